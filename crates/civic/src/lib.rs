@@ -14,6 +14,7 @@
 pub mod build;
 pub mod decide;
 pub mod evaluate;
+pub mod few;
 pub mod hex;
 pub mod id;
 pub mod manage;

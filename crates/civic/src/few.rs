@@ -1,0 +1,41 @@
+//! Small numbers. In a hamlet, "4 of 5 are content" points at one neighbour. [`enough`] decides for every published number about people
+//! whether it may be shown. A result that may not be shown is not stored either, so no entry, export or backup can hold it.
+
+/// What a number is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Figure {
+    /// What people answered in confidence: a vote, a survey, one question of it, one statement, "content of asked".
+    Answers,
+    /// Groups of people who answered alike.
+    Map,
+    /// How many people are of one kind, or did one thing.
+    Group,
+}
+
+impl Figure {
+    /// The fewest people who hide each other (design: §4.6). Pages may name this number; only [`enough`] compares with it.
+    pub const fn least(self) -> i64 {
+        match self {
+            Self::Answers => 10,
+            Self::Map => 30,
+            Self::Group => 5,
+        }
+    }
+}
+
+/// Whether a figure about so many people or households may be shown.
+pub const fn enough(figure: Figure, people: i64) -> bool {
+    people >= figure.least()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_figure_is_shown_from_its_own_number_on() {
+        for (figure, least) in [(Figure::Answers, 10), (Figure::Map, 30), (Figure::Group, 5)] {
+            assert!(enough(figure, least) && !enough(figure, least - 1) && !enough(figure, 0));
+        }
+    }
+}
