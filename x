@@ -310,6 +310,23 @@ check() {
   finish
 }
 
+# Results of other programs are not in this repository. The tests reach them through this variable alone.
+find_references() {
+  local folder=${WUGONG_TEST_REFERENCES:-$root/../shared/data}
+  [ -d "$folder" ] || return 1
+  WUGONG_TEST_REFERENCES=$(cd "$folder" && pwd)
+  export WUGONG_TEST_REFERENCES
+}
+
+compare_with_references() {
+  local name="Comparisons with reference results"
+  if find_references; then
+    tests "$name" cargo test --locked --workspace --no-fail-fast --test elections --test matching --test opinion --test panels the_references
+  else
+    step "$name: not run, the data are not here (WUGONG_TEST_REFERENCES names their folder)" true
+  fi
+}
+
 test_all() {
   need_rust
   need_postgres
@@ -334,7 +351,8 @@ test_all() {
   beside=($!)
   nice -n 10 x.d/lint >"$scratch/lints" 2>&1 &
   beside+=($!)
-  tests "Tests in Rust" cargo test --locked --workspace --no-fail-fast
+  tests "Tests in Rust" env -u WUGONG_TEST_REFERENCES cargo test --locked --workspace --no-fail-fast -- --skip the_references
+  compare_with_references
   wait "${beside[1]}" || looked=$?
   since=$began step "Lints (clippy), beside those" told "$scratch/lints" "$looked"
   wait "${beside[0]}" || clicked=$?
@@ -350,6 +368,7 @@ test_some() {
   mkdir -p web/dist
   open_scratch
   start_postgres
+  find_references || true
   cargo test --locked "$@"
 }
 

@@ -28,15 +28,6 @@ fn size(n: usize) -> u64 {
     u64::try_from(n).unwrap()
 }
 
-fn folder() -> Option<PathBuf> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data/budget");
-    if folder.is_dir() {
-        return Some(folder);
-    }
-    eprintln!("skipped: there is no {}", folder.display());
-    None
-}
-
 /// What a count says, as the references write it.
 #[derive(Debug, PartialEq, Eq)]
 struct Said {
@@ -237,7 +228,7 @@ fn announced(file: &pabulib::File) -> Option<Vec<String>> {
 
 #[test]
 fn real_elections_come_out_as_the_references_say() {
-    let Some(folder) = folder() else { return };
+    let Some(folder) = table::folder("budget") else { return };
     let mut files: Vec<PathBuf> =
         std::fs::read_dir(folder.join("expected")).unwrap().map(|entry| entry.unwrap().path()).collect();
     files.sort();

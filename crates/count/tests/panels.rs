@@ -25,15 +25,6 @@ use serde_json::{Value, json};
 use std::cell::Cell;
 use std::path::{Path, PathBuf};
 
-fn folder() -> Option<PathBuf> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data/panel");
-    if folder.is_dir() {
-        return Some(folder);
-    }
-    eprintln!("skipped: there is no {}", folder.display());
-    None
-}
-
 fn read(path: &Path) -> (Pool, i64) {
     let bytes = |name: &str| std::fs::read(path.join(name)).unwrap();
     let meta: Value = serde_json::from_slice(&bytes("meta.json")).unwrap();
@@ -79,7 +70,7 @@ fn check(pool: &Pool, size: i64, lottery: &Lottery) {
 
 #[test]
 fn chances_are_those_of_the_references() {
-    let Some(folder) = folder() else { return };
+    let Some(folder) = table::folder("panel") else { return };
     // The larger pools take seconds each.
     let all = table::all();
     let quick = ["adv", "example", "sf_fixture", "opendlp", "village"];
@@ -189,10 +180,21 @@ fn who_fits_in_no_panel_has_no_chance_and_everybody_else_has_one() {
 
 #[test]
 fn every_forged_certificate_is_rejected() {
+    let invented = |people, size: u8| (invented::invented(people, size.into()).unwrap(), i64::from(size));
+    forge(vec![("promising", promising()), ("40 people", invented(40, 8)), ("60 people", invented(60, 12))]);
+}
+
+#[test]
+fn forged_certificates_for_the_pools_of_the_references_are_rejected() {
+    let Some(folder) = table::folder("panel") else { return };
     let known = ["sf_fixture_22", "adv/adv_tiny_755", "adv/adv_tiny_1072", "adv/adv_tiny_641", "adv/adv_tiny_1122"];
-    let known = folder().into_iter().flat_map(|folder| known.map(|name| (name, read(&folder.join(name)))));
+    forge(known.map(|name| (name, read(&folder.join(name)))).into());
+}
+
+/// Changes each published lottery in one place after another and expects the verifier to notice.
+fn forge(pools: Vec<(&str, (Pool, i64))>) {
     let (mut forgeries, mut still) = (0, 0);
-    for (name, (pool, size)) in known.chain([("promising", promising())]) {
+    for (name, (pool, size)) in pools {
         let found = lottery(&pool, size, Rule::Leximin, 100).unwrap();
         let result = published(&pool, size, &found);
         assert_eq!(verify(&result.to_string(), &pool).as_deref(), Ok(result["minimum"].as_str().unwrap()), "{name}");
@@ -224,7 +226,7 @@ fn every_forged_certificate_is_rejected() {
 
 #[test]
 fn other_ideas_of_fairness_reach_the_values_of_the_references() {
-    let Some(folder) = folder() else { return };
+    let Some(folder) = table::folder("panel") else { return };
     // The sum of the logarithms, each chance as a multiple of the mean.
     for (name, expected) in [("opendlp_monitoring_28", -0.494_724_7), ("sf_fixture_22", -4.953_008_7)] {
         let (pool, size) = read(&folder.join(name));
@@ -268,8 +270,8 @@ fn short_of_nash(panels: &[Vec<usize>], chances: &[f64]) -> f64 {
 }
 
 #[test]
-fn other_ideas_of_fairness_are_reached_where_quotas_do_not_show_what_is_possible() {
-    let Some(folder) = folder() else { return };
+fn other_ideas_of_fairness_are_reached_where_the_references_hide_what_is_possible() {
+    let Some(folder) = table::folder("panel") else { return };
     let mut paths: Vec<PathBuf> =
         std::fs::read_dir(folder.join("adv")).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();

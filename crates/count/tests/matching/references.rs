@@ -7,11 +7,8 @@ use std::path::PathBuf;
 
 /// The folder and what is expected of its files.
 fn expected() -> Option<(PathBuf, Value)> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data/matching");
-    let Ok(expected) = std::fs::read(folder.join("expected.json")) else {
-        eprintln!("skipped: there is no {}", folder.display());
-        return None;
-    };
+    let folder = table::folder("matching")?;
+    let expected = std::fs::read(folder.join("expected.json")).unwrap();
     Some((folder, serde_json::from_slice(&expected).unwrap()))
 }
 

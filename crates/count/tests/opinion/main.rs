@@ -19,12 +19,7 @@ use count::opinion::{Vote, Votes, hash};
 use std::path::{Path, PathBuf};
 
 fn folder() -> Option<PathBuf> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data/opinion");
-    if folder.is_dir() {
-        return Some(folder);
-    }
-    eprintln!("skipped: there is no {}", folder.display());
-    None
+    table::folder("opinion")
 }
 
 /// A conversation of openData, with its votes.

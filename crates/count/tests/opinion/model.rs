@@ -75,7 +75,7 @@ fn votes_are_foretold_as_well_as_by_the_references() {
 }
 
 #[test]
-fn real_conversations_have_a_structure_and_shuffled_ones_have_none() {
+fn the_references_have_a_structure_and_shuffled_ones_have_none() {
     let (cases, draws) = if table::all() { (10, 20) } else { (5, 3) };
     let (mut found, mut tried) = (0, 0);
     for (name, ..) in &QUALITY[..cases] {
@@ -91,7 +91,7 @@ fn real_conversations_have_a_structure_and_shuffled_ones_have_none() {
 }
 
 #[test]
-fn published_groups_stay_when_votes_are_missing() {
+fn published_groups_of_the_references_stay_when_votes_are_missing() {
     for (name, ..) in &QUALITY[..if table::all() { 10 } else { 5 }] {
         let Some(votes) = inside(name) else { return };
         let map = Map::new(&votes, 0, None);

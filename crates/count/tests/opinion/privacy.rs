@@ -31,11 +31,17 @@ fn small(shown: &Snapshot) -> Vec<String> {
 
 #[test]
 fn no_published_figure_is_about_few() {
-    let mut all: Vec<(String, Votes)> = [12, 29, 45, 120].map(|n| (format!("{n} people"), two_minds(n))).to_vec();
-    if let Some(folder) = folder() {
-        let names = ["london.youth.policing", "brexit-consensus", "15-per-hour-seattle"];
-        all.extend(names.map(|name| (name.to_owned(), open(&folder, name).votes())));
-    }
+    none_is_about_few([12, 29, 45, 120].map(|n| (format!("{n} people"), two_minds(n))).into());
+}
+
+#[test]
+fn no_published_figure_of_the_references_is_about_few() {
+    let Some(folder) = folder() else { return };
+    let names = ["london.youth.policing", "brexit-consensus", "15-per-hour-seattle"];
+    none_is_about_few(names.map(|name| (name.to_owned(), open(&folder, name).votes())).into());
+}
+
+fn none_is_about_few(all: Vec<(String, Votes)>) {
     for (name, votes) in all {
         for groups in 1..=4 {
             let found = small(&Snapshot::new(&votes, &Map::plain(&votes.moderated(), groups), LEAST));

@@ -2,7 +2,7 @@
 //! `WUGONG_TEST_TABLE=1 ./x test -- -p count --release references`.
 
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
 /// The tables by the name that stands in the document, with the heads of their columns.
@@ -24,6 +24,20 @@ static FOUND: Mutex<Found> = Mutex::new(BTreeMap::new());
 #[expect(clippy::disallowed_methods, reason = "tables and slow cases are made only when they are asked for")]
 fn asked(name: &str) -> bool {
     std::env::var_os(name).is_some()
+}
+
+/// One part of the reference data, which are not in this repository. `None` where `WUGONG_TEST_REFERENCES` names no folder.
+///
+/// `./x test` picks the comparisons by their names and runs them as a step of their own. Any other test that asks here fails.
+#[expect(clippy::disallowed_methods, reason = "only the caller of the tests knows where the data lie")]
+pub fn folder(part: &str) -> Option<PathBuf> {
+    let test = std::thread::current().name().unwrap_or_default().to_owned();
+    assert!(test.contains("the_references"), "{test} reads reference data: put `the_references` into its name");
+    let folder = std::env::var_os("WUGONG_TEST_REFERENCES").map(|all| Path::new(&all).join(part));
+    if folder.is_none() {
+        eprintln!("not compared: WUGONG_TEST_REFERENCES is not set");
+    }
+    folder
 }
 
 /// Whether slow cases run too: with `COUNT_ALL=1`, and for the tables.
