@@ -1,13 +1,17 @@
 //! Every column that can hold something of a person says for what and until when (个保法 art. 19: the shortest time needed).
 //!
 //! `docs/retention.md` has two tables. The first lists personal columns: `table.column | purpose | kept until`. The second lists
-//! columns that could hold something of a person and do not: `table.column | why not`. Every column of text or bytes stands in
-//! one of them, unless its last word says that only the program writes it (a state, a digest, a day). `adult_from` is not a
-//! day like others: it comes from a birthday.
+//! columns that could hold something of a person and do not: `table.column | why not`.
+//!
+//! A list of forbidden names misses `stars` and `stance`, so this guard asks for the meaning. These need a row, whatever their type:
+//! - every column of a table about a person. A new one needs it in the first table;
+//! - every new column of any other table.
+//!
+//! An older column of another table needs a row if it holds text or bytes that the program does not write itself.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::sql::with_added;
+use crate::sql::{Table, with_added};
 use crate::tree;
 use crate::{finds, none};
 
@@ -17,35 +21,62 @@ const MECHANICAL: &str = "abbreviation adoption channel code day digest field fr
 
 const PATH: &str = "docs/retention.md";
 
-/// Rows of the Markdown tables whose first cell is a `table.column`: the column and the other cells.
+/// Columns of later migrations are new.
+const RELEASED: u32 = 124;
+
+/// Tables of persons. A table with a column `<one of these>_id` is about a person too.
+const PERSONS: &str = "account helper household phone_code question resident subject taker unit voter writer";
+
+/// Rows of the Markdown tables whose first cell is `table.column` or `table.column, other, ..`: each column with the other cells.
 fn rows(markdown: &str) -> BTreeMap<String, Vec<String>> {
-    let lines = markdown.lines().filter_map(|line| line.trim().strip_prefix('|'));
-    lines
-        .filter_map(|line| {
-            let mut cells = line.trim_end_matches('|').split('|').map(|cell| cell.trim().trim_matches('`').to_owned());
-            let column = cells.next().filter(|cell| cell.contains('.') && !cell.contains(' '))?;
-            Some((column, cells.collect()))
-        })
-        .collect()
+    let mut rows = BTreeMap::new();
+    for line in markdown.lines().filter_map(|line| line.trim().strip_prefix('|')) {
+        let mut cells: Vec<String> =
+            line.trim_end_matches('|').split('|').map(|cell| cell.trim().replace('`', "")).collect();
+        let first = cells.remove(0);
+        let Some((table, columns)) = first.split_once('.').filter(|(table, _)| !table.contains(' ')) else { continue };
+        rows.extend(columns.split(", ").map(|column| (format!("{table}.{column}"), cells.clone())));
+    }
+    rows
 }
 
-fn can_be_personal(name: &str, definition: &str) -> bool {
+fn is_free_text(name: &str, definition: &str) -> bool {
     let text = ["TEXT", "BYTEA"].iter().any(|kind| definition.to_ascii_uppercase().starts_with(kind));
     let last = name.rsplit('_').next().unwrap_or(name);
-    text && (name.starts_with("adult") || !MECHANICAL.split(' ').any(|word| word == last))
+    text && !MECHANICAL.split(' ').any(|word| word == last)
 }
 
-fn breaches(migrations: &[&str], markdown: &str) -> Vec<String> {
+fn is_about_a_person(table: &Table) -> bool {
+    let person = |word: &str| PERSONS.split(' ').any(|one| one == word);
+    person(&table.name) || table.columns.iter().any(|(name, _)| name.strip_suffix("_id").is_some_and(person))
+}
+
+/// `migrations`: the number and the text of each.
+fn breaches(migrations: &[(u32, &str)], markdown: &str) -> Vec<String> {
     let rows = rows(markdown);
+    let tables: Vec<(bool, Table)> = migrations
+        .iter()
+        .flat_map(|(number, sql)| with_added(sql).into_iter().map(|table| (*number > RELEASED, table)))
+        .collect();
+    let personal: BTreeSet<&String> =
+        tables.iter().filter(|(_, table)| is_about_a_person(table)).map(|(_, table)| &table.name).collect();
     let mut known = Vec::new();
     let mut found = Vec::new();
-    for table in migrations.iter().flat_map(|sql| with_added(sql)) {
+    for (new, table) in &tables {
+        let personal = personal.contains(&table.name);
         for (name, definition) in &table.columns {
             let column = format!("{}.{name}", table.name);
-            if can_be_personal(name, definition) && !rows.contains_key(&column) {
-                found.push(format!(
+            match rows.get(&column) {
+                None if ["county_id", "id", "version"].contains(&name.as_str()) => {}
+                None if *new || personal || is_free_text(name, definition) => found.push(format!(
                     "{column}: no row in {PATH} says for what it is kept and until when, or why it is nobody's"
-                ));
+                )),
+                Some(cells) if *new && personal && cells.len() < 2 => {
+                    found.push(format!(
+                        "{column}: is about a person, so its row belongs into the first table of {PATH}"
+                    ));
+                }
+                _ => {}
             }
             known.push(column);
         }
@@ -63,8 +94,9 @@ fn breaches(migrations: &[&str], markdown: &str) -> Vec<String> {
 
 #[test]
 fn every_personal_column_states_its_retention() {
-    let migrations: Vec<&str> =
-        tree::texts(&["sql"]).filter(|(file, _)| file.path.starts_with("schema/")).map(|(_, text)| text).collect();
+    let number = |path: &str| path.strip_prefix("schema/")?.split('_').next()?.parse().ok();
+    let migrations: Vec<(u32, &str)> =
+        tree::texts(&["sql"]).filter_map(|(file, text)| Some((number(&file.path)?, text))).collect();
     none(&breaches(&migrations, tree::text(PATH).expect("docs/retention.md is there")));
 }
 
@@ -73,17 +105,50 @@ fn a_personal_column_without_retention_is_found() {
     let sql = "CREATE TABLE resident (county_id UUID, id UUID, given_name TEXT, phone TEXT, named_at BIGINT, adult_from TEXT, state TEXT,
                moved_on TEXT, PRIMARY KEY (county_id, id));
                ALTER TABLE resident ADD COLUMN nickname TEXT;";
-    let table = "| column | purpose | kept until |\n|---|---|---|\n| `resident.given_name` | to know who it is | the person leaves |\n\
+    let table = "| column | purpose | kept until |\n|---|---|---|\n| `resident.given_name`, `state`, `moved_on` | to know who it is | the person leaves |\n\
                  | resident.adult_from | may take part | |\n| resident.gone | x | y |\n";
     finds(
-        &breaches(&[sql], table),
+        &breaches(&[(1, sql)], table),
         &[
             "resident.phone: no row",
+            "resident.named_at: no row",
             "resident.nickname: no row",
             "resident.adult_from: has an empty cell",
             "resident.gone: stands in docs/retention.md but in no migration",
         ],
     );
+}
+
+#[test]
+fn a_new_column_with_an_honest_name_is_found_whatever_its_type() {
+    let old =
+        (1, "CREATE TABLE seat (county_id UUID, resident_id UUID); CREATE TABLE place (county_id UUID, id UUID);");
+    let known = "| `seat.resident_id` | who sits there | the meeting ends |\n";
+    for name in [
+        "党员",
+        "信仰",
+        "low_income",
+        "absent_count",
+        "stars",
+        "last_login",
+        "stance",
+        "remark",
+        "cert_no",
+        "mood_kind",
+    ] {
+        for kind in ["TEXT", "BIGINT", "BOOLEAN", "UUID", "DOUBLE PRECISION"] {
+            let added = |table: &str, markdown: &str| {
+                breaches(&[old, (RELEASED + 1, &format!("ALTER TABLE {table} ADD COLUMN {name} {kind};"))], markdown)
+            };
+            for table in ["resident", "seat", "place"] {
+                finds(&added(table, known), &[&format!("{table}.{name}: no row")]);
+            }
+            finds(
+                &added("seat", &format!("{known}| `seat.{name}` | an enum |")),
+                &[&format!("seat.{name}: is about a person")],
+            );
+        }
+    }
 }
 
 /// Labels of fields into which somebody writes who a person is or how to reach one.
