@@ -1,6 +1,8 @@
-//! Ids of things: UUIDv7, made by the application (so that every engine and every node agrees), never shown as codes.
+//! Ids of things: UUIDs that the application makes, never shown as codes. They sort in the order of their making and tell no time of day
+//! (`docs/decisions/0155-ids-and-times.md`).
 
 use crate::time::Timestamp;
+use sha2::{Digest, Sha256};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::marker::PhantomData;
@@ -10,6 +12,16 @@ use uuid::Uuid;
 pub trait Chance {
     /// Fills the whole slice.
     fn fill(&mut self, bytes: &mut [u8]);
+
+    /// A number above all that this source gave before. It orders the ids of one day. A source that does not count leaves their order to chance.
+    fn serial(&mut self) -> u64 {
+        0
+    }
+
+    /// A random UUID for something that needs no order: the key of a form, the number of a request.
+    fn key(&mut self) -> Uuid {
+        uuid::Builder::from_random_bytes(self.salt()).into_uuid()
+    }
 
     /// 16 fresh bytes: a salt, a nonce.
     fn salt(&mut self) -> [u8; 16] {
@@ -47,12 +59,36 @@ pub trait Chance {
 pub struct Id<T>(Uuid, PhantomData<fn() -> T>);
 
 impl<T> Id<T> {
-    /// A fresh, time-ordered id.
+    /// A fresh id, of version 8 (RFC 9562): 16 bits of the day, 44 of [`Chance::serial`], 62 of chance. It sorts after every id of version 7,
+    /// which older releases made.
     pub fn fresh(now: Timestamp, chance: &mut (impl Chance + ?Sized)) -> Self {
         let mut bytes = [0; 10];
         chance.fill(&mut bytes);
-        let millis = u64::try_from(now.millis()).unwrap_or(0);
-        Self::from(uuid::Builder::from_unix_timestamp_millis(millis, &bytes).into_uuid())
+        let [_, _, random @ ..] = bytes;
+        let day = now.day_number().clamp(0, 0xffff).unsigned_abs();
+        let serial = chance.serial() & ((1 << 44) - 1);
+        // Bits 12 to 15 stay free for the version.
+        let order = (day << 48) | ((serial >> 12) << 16) | (serial & 0xfff);
+        let bytes = Uuid::from_u64_pair(order, u64::from_be_bytes(random)).into_bytes();
+        Self::from(uuid::Builder::from_custom_bytes(bytes).into_uuid())
+    }
+
+    /// The serial number of an id that [`Id::fresh`] made; `None` for any other.
+    pub fn serial(self) -> Option<u64> {
+        let (order, _) = self.0.as_u64_pair();
+        (self.0.get_version_num() == 8).then_some((((order >> 16) & 0xffff_ffff) << 12) | (order & 0xfff))
+    }
+
+    /// The public stand-in for the id of something that a resident may send without a name. It is a digest, so it tells neither the order nor
+    /// the millisecond that an id of an older release holds.
+    pub fn alias(self) -> Uuid {
+        let digest = Sha256::new().chain_update(b"wugong.alias.1\0").chain_update(self.0.as_bytes()).finalize();
+        uuid::Builder::from_random_bytes(digest.first_chunk().copied().unwrap_or_default()).into_uuid()
+    }
+
+    /// Whether this was read from an [`Id::alias`].
+    pub fn is_alias(self) -> bool {
+        self.0.get_version_num() == 4
     }
 
     /// Reads the hyphenated form.
@@ -191,4 +227,43 @@ ids! {
     DossierTag DossierId "a dossier of a matter";
     EntryTag EntryId "a record entry";
     JobTag JobId "a job";
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Its bytes fall while its serial numbers rise.
+    struct Counter(u64);
+    impl Chance for Counter {
+        fn fill(&mut self, bytes: &mut [u8]) {
+            bytes.fill(!self.0.to_le_bytes()[0]);
+        }
+        fn serial(&mut self) -> u64 {
+            self.0 += 1;
+            self.0
+        }
+    }
+
+    /// 2026-04-12, 0:00 in China.
+    const MIDNIGHT: Timestamp = Timestamp::from_millis(1_775_923_200_000);
+
+    #[test]
+    fn an_id_is_the_same_at_every_time_of_its_day() {
+        let id = |ms| NeedId::fresh(MIDNIGHT.plus_millis(ms), &mut Counter(7));
+        assert_eq!(id(0), id(86_399_999));
+        assert!(id(-1) < id(0) && id(0) < id(86_400_000));
+    }
+
+    #[test]
+    fn ids_sort_in_the_order_of_their_making_and_after_those_of_older_releases() {
+        let mut last = NeedId::parse("01ffffff-ffff-7fff-bfff-ffffffffffff").unwrap();
+        assert_eq!(last.serial(), None);
+        for before in [0, 1, 0xffe, 0xfff, 0xffff, 1 << 43] {
+            let id = NeedId::fresh(MIDNIGHT, &mut Counter(before));
+            assert!(last < id && !id.is_alias() && NeedId::from(id.alias()).is_alias(), "{id}");
+            assert_eq!(id.serial(), Some(before + 1));
+            last = id;
+        }
+    }
 }

@@ -5,6 +5,11 @@
 
 use std::fmt;
 
+const HOUR_MS: i64 = 3_600_000;
+const DAY_MS: i64 = 24 * HOUR_MS;
+/// Rounded times follow China's midnight. A day of UTC beside a legal day would tell "before 8:00" from "after 8:00".
+const CHINA_MS: i64 = 8 * HOUR_MS;
+
 /// An instant: milliseconds since 1970-01-01 UTC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp(i64);
@@ -26,6 +31,22 @@ impl Timestamp {
     pub fn rfc3339(self) -> String {
         let at = jiff::Timestamp::from_millisecond(self.0).unwrap_or(jiff::Timestamp::UNIX_EPOCH);
         format!("{at:.3}")
+    }
+    /// The start of the span of `span_ms` in which it lies. Spans begin at midnight in China. `span_ms` must be above zero.
+    pub const fn floor(self, span_ms: i64) -> Self {
+        self.plus_millis(-self.0.saturating_add(CHINA_MS).rem_euclid(span_ms))
+    }
+    /// The start of its hour: for a stored time that must not be matched with another.
+    pub const fn whole_hour(self) -> Self {
+        self.floor(HOUR_MS)
+    }
+    /// The start of its day in China, for the same purpose.
+    pub const fn whole_day(self) -> Self {
+        self.floor(DAY_MS)
+    }
+    /// Days since 1970-01-01 in China.
+    pub(crate) const fn day_number(self) -> i64 {
+        self.0.saturating_add(CHINA_MS).div_euclid(DAY_MS)
     }
     /// The instant `seconds` later.
     pub const fn plus_seconds(self, seconds: i64) -> Self {

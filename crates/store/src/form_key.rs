@@ -28,11 +28,11 @@ pub fn seen(tx: &mut Tx<'_>, owner: &str, form: Uuid, digest: [u8; 32]) -> Resul
     })
 }
 
-/// Remembers the answer of a form.
+/// Remembers the answer of a form. The row keeps only the day: exact times would be a log of when its owner was here.
 pub fn keep(tx: &mut Tx<'_>, owner: &str, form: Uuid, digest: [u8; 32], answer: &str, now: Timestamp) -> Result<()> {
     tx.run(
         sql!("INSERT INTO form_key (county_id, owner, form, digest, answer, at) VALUES ($1, $2, $3, $4, $5, $6)"),
-        args![owner, form, digest, answer, now],
+        args![owner, form, digest, answer, now.whole_day()],
     )?;
     Ok(())
 }

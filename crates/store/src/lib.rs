@@ -31,6 +31,7 @@ pub mod record;
 mod row;
 pub mod rules;
 pub mod search;
+pub mod serial;
 pub mod share;
 mod sizes;
 pub mod stage;

@@ -68,6 +68,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     122 "0122_conversation"
     123 "0123_county_lists"
     124 "0124_panel_change"
+    155 "0155_rounded_times"
 };
 
 /// The text of a migration for one engine, and its digest.

@@ -25,6 +25,9 @@ impl Chance for Unforeseen {
     fn fill(&mut self, bytes: &mut [u8]) {
         getrandom::fill(bytes).expect("the operating system gives random bytes");
     }
+    fn serial(&mut self) -> u64 {
+        store::serial::next()
+    }
 }
 
 /// Opens the database, and makes the folder of data where there is none.

@@ -211,7 +211,8 @@ impl Worker {
                     let mut gone = store::form_key::forget(tx, now.plus_millis(-FORM_KEY_MS), SWEEP_ROWS)?;
                     gone += store::form_key::forget_told(tx, now.plus_millis(-AGAIN_MS), SWEEP_ROWS)?;
                     gone += store::people::session::forget(tx, now)?;
-                    gone += store::people::phone_code::forget(tx, now.plus_millis(-DAY_MS))?;
+                    gone +=
+                        store::people::phone_code::forget(tx, now.plus_seconds(-civic::people::sign_in::CODE_SECONDS))?;
                     gone += store::people::password_link::forget(tx, now.plus_millis(-LINK_MS))?;
                     gone += store::limit::forget(tx, now.plus_millis(-DAY_MS))?;
                     gone += store::backup::forget(tx, now.plus_millis(-BACKUP_MS))?;

@@ -147,7 +147,7 @@ impl Refuse for SignInRefusal {
     }
 }
 
-/// A code that was sent to a phone. One stands for a phone at a time. Deleted a day after it was sent.
+/// A code that was sent to a phone. One stands for a phone at a time. Deleted when it is used or has run out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PhoneCode {
     /// The phone.
@@ -298,7 +298,7 @@ tokens! {
 }
 
 impl Lasting {
-    /// After how many seconds without use it ends.
+    /// After how many seconds without a noted use it ends.
     pub const fn idle_seconds(self) -> i64 {
         match self {
             Self::Long => 60 * DAY,
@@ -315,8 +315,15 @@ impl Lasting {
     /// How often its last use is noted. Only as fine as ending it needs: nobody's time online is recorded (domain: AF1).
     pub const fn note_seconds(self) -> i64 {
         match self {
-            Self::Long => DAY,
-            Self::Short => 10 * 60,
+            Self::Long => 7 * DAY,
+            Self::Short => HOUR,
+        }
+    }
+    /// A moment as a session keeps it. The exact one would match something that was sent without a name.
+    const fn rounded(self, now: Timestamp) -> Timestamp {
+        match self {
+            Self::Long => now.whole_day(),
+            Self::Short => now.whole_hour(),
         }
     }
 }
@@ -334,7 +341,7 @@ pub struct Session {
     pub helping: Option<ResidentId>,
     /// How long it lasts.
     pub lasting: Lasting,
-    /// When it began.
+    /// The day on which it began; of a short one, the hour.
     pub began: Timestamp,
     /// When it was used last, as noted; not later than [`Lasting::note_seconds`] behind the truth.
     pub noted: Timestamp,
@@ -350,7 +357,8 @@ pub fn begin_session(
 ) -> ([u8; 32], Session) {
     let token = chance.token();
     let hash = token_hash(&token);
-    (token, Session { hash, account, resident: None, helping: None, lasting, began: now, noted: now })
+    let began = lasting.rounded(now);
+    (token, Session { hash, account, resident: None, helping: None, lasting, began, noted: began })
 }
 
 impl Session {
@@ -362,7 +370,8 @@ impl Session {
 
     /// The session with its use noted, when that is due; `None` when nothing has to be written.
     pub fn note(&self, now: Timestamp) -> Option<Self> {
-        (now >= self.noted.plus_seconds(self.lasting.note_seconds())).then(|| Self { noted: now, ..self.clone() })
+        (now >= self.noted.plus_seconds(self.lasting.note_seconds()))
+            .then(|| Self { noted: self.lasting.rounded(now), ..self.clone() })
     }
 }
 
@@ -476,7 +485,8 @@ mod tests {
 
     #[test]
     fn a_session_ends_when_idle_and_in_any_case() {
-        let (token, session) = begin_session(account(), Lasting::Short, at(0), &mut Counter(0));
+        let at = |seconds| at(0).whole_day().plus_seconds(seconds);
+        let (token, session) = begin_session(account(), Lasting::Short, at(61), &mut Counter(0));
         assert_eq!(token_hash(&token), session.hash);
         assert!(session.holds_at(at(2 * HOUR - 1)) && !session.holds_at(at(2 * HOUR)));
         assert_eq!(session.note(at(9 * 60)), None, "use is noted coarsely");
@@ -486,7 +496,7 @@ mod tests {
             assert!(busy.holds_at(at(hour * HOUR)));
         }
         assert!(!busy.holds_at(at(12 * HOUR)));
-        let (_, resident) = begin_session(account(), Lasting::Long, at(0), &mut Counter(0));
+        let (_, resident) = begin_session(account(), Lasting::Long, at(9 * HOUR), &mut Counter(0));
         assert!(resident.holds_at(at(59 * DAY)) && !resident.holds_at(at(60 * DAY)));
     }
 }

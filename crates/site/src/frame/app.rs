@@ -78,6 +78,9 @@ impl Chance for OsChance {
     fn fill(&mut self, bytes: &mut [u8]) {
         (self.0)(bytes);
     }
+    fn serial(&mut self) -> u64 {
+        store::serial::next()
+    }
 }
 
 struct Inner {

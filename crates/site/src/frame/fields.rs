@@ -48,7 +48,7 @@ pub struct Fields {
 impl Fields {
     /// An empty form with a fresh key, for the first showing.
     pub fn empty(app: &App) -> Self {
-        let key = civic::id::Id::<()>::fresh(app.now(), &mut app.chance());
+        let key = civic::id::Chance::key(&mut app.chance());
         Self { values: vec![("form".to_owned(), key.to_string())], ..Self::default() }
     }
     /// The same with a value put in beforehand.
@@ -66,7 +66,7 @@ impl Fields {
     /// The same under a fresh key: the form that it is shown in now is another one.
     #[must_use]
     pub fn fresh_key(self, app: &App) -> Self {
-        let key = civic::id::Id::<()>::fresh(app.now(), &mut app.chance());
+        let key = civic::id::Chance::key(&mut app.chance());
         self.with_text("form", key.to_string())
     }
     /// Fields from pairs, for tests and for forms made by the program.

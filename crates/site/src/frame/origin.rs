@@ -1,6 +1,7 @@
 //! Where a request says that it comes from.
 
 use axum::http::{HeaderMap, Uri, header};
+use civic::people::sign_in::{Secret, keyed};
 use std::net::{IpAddr, SocketAddr};
 
 /// Where a write comes from, as far as the browser tells.
@@ -90,6 +91,13 @@ fn authority(address: &str) -> String {
 fn bare(host: &str, scheme: &str) -> String {
     let usual = if same(scheme, "http") { ":80" } else { ":443" };
     host.strip_suffix(usual).unwrap_or(host).to_ascii_lowercase()
+}
+
+/// One of 65,536 groups into which addresses fall. Rate limits count by group: a longer digest would give its address away to somebody
+/// who holds the secret and tries all addresses.
+pub(super) fn group(secret: &[u8; 32], address: &str) -> String {
+    let [first, second, ..] = keyed(&Secret(*secret), "wugong.address-group.1", &[address.as_bytes()]);
+    civic::hex::hex(&[first, second])
 }
 
 #[cfg(test)]

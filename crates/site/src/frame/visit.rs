@@ -19,7 +19,7 @@ use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use civic::hex::hex;
-use civic::id::{AccountId, Id, PlaceId, ResidentId};
+use civic::id::{AccountId, Chance, PlaceId, ResidentId};
 use civic::people::sign_in::keyed;
 use civic::people::standing::{Action, Asker, Permit, Post, Visibility, permit};
 use civic::record::Actor;
@@ -83,7 +83,7 @@ pub struct Visit {
     pub here: String,
     /// Who is signed in.
     pub signed: Option<Arc<Signed>>,
-    /// The client's address, for rate limits only ([`Visit::subject`]); of IPv6 the network, which one household has for itself.
+    /// The group of the client's address, for rate limits only ([`Visit::subject`]).
     pub client: String,
     /// The number of the request in the log.
     pub request_id: String,
@@ -237,7 +237,7 @@ impl Visit {
 
     /// A fresh key for one form of a page that has several; [`Fields::empty`] brings its own.
     pub fn form_key(&self) -> String {
-        Id::<()>::fresh(self.now, &mut self.app.chance()).to_string()
+        self.app.chance().key().to_string()
     }
 
     /// A subject of rate limits. Addresses, numbers and accounts do not stand in the table as they are: beside the moment of a try they
@@ -248,13 +248,11 @@ impl Visit {
         let short: String = hex(&hash).chars().take(32).collect();
         format!("{what}:{short}")
     }
-    /// The subject under which a resident's or visitor's writes of one kind are counted; none for whoever holds a post.
+    /// The subject under which a resident's or visitor's writes of one kind are counted; none for the holder of a post. A resident is
+    /// counted by the session's cookie, which is stored nowhere. Counted by account, the row would name the author of an unnamed need.
     pub fn limited(&self, what: &str) -> Option<String> {
-        match &self.signed {
-            Some(signed) if !signed.standings.is_empty() => None,
-            Some(signed) => Some(self.subject(what, &signed.account.to_string())),
-            None => Some(self.subject(what, &self.client)),
-        }
+        let holds_post = self.signed.as_ref().is_some_and(|signed| !signed.standings.is_empty());
+        (!holds_post).then(|| self.subject(what, self.token.as_deref().unwrap_or(&self.client)))
     }
 
     /// Remembers what was sent, for the page of an error.
@@ -345,8 +343,7 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
     let method = request.method().clone();
     // The log names the route and never the path: a slip's code or a one-time link in it opens what is not public.
     let route = request.extensions().get::<MatchedPath>().map_or("-", |m| m.as_str()).to_owned();
-    let mut chance = app.chance();
-    let request_id = Id::<()>::fresh(started, &mut chance).to_string();
+    let request_id = app.chance().key().to_string();
     if let Some(answer) = super::pages::health(app, &path, &request_id).await {
         return numbered(answer, request_id);
     }
@@ -411,7 +408,7 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
         here,
         path: path.clone(),
         signed: None,
-        client,
+        client: origin::group(&app.setup().secret, &client),
         request_id: request_id.clone(),
         cookies: Shared::new(headers.clone()),
         own_page: from == From::Here,
@@ -440,6 +437,10 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
                 visit.token = token;
             }
             visit.signed = signed.map(Arc::new);
+            if !reads {
+                // If the database is away, the handler meets the same error and gives back what was typed.
+                let _ = app.db().read(county.id, store::serial::catch_up).await;
+            }
             request.extensions_mut().insert(visit.clone());
             let response = next.run(request).await;
             match keep {

@@ -75,10 +75,10 @@ pub fn events(managed: &Managed, w: &W, today: Day) -> Vec<Event> {
             let turn = if fault.waits() { "wait" } else { "" };
             let mut details: Vec<Detail> = fault.answer.iter().map(|text| Detail::Text(text.clone())).collect();
             details.push(Detail::Link {
-                href: format!("/f/{}#fault-{}", one.number, fault.id),
+                href: format!("/f/{}#fault-{}", one.number, fault.id.alias()),
                 text: w.t("inspection-read"),
             });
-            let id = format!("fault-{}", fault.id);
+            let id = format!("fault-{}", fault.id.alias());
             add(id, fault.noted_on, w.t1("inspection-say", "name", &one.sheet.name), turn, details);
             if let Some(on) = fault.settled_on {
                 let say = w.t1(
@@ -90,7 +90,7 @@ pub fn events(managed: &Managed, w: &W, today: Day) -> Vec<Event> {
                     "name",
                     &one.sheet.name,
                 );
-                add(format!("fault-done-{}", fault.id), on, say, "", Vec::new());
+                add(format!("fault-done-{}", fault.id.alias()), on, say, "", Vec::new());
             }
         }
     }

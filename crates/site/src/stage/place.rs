@@ -99,7 +99,7 @@ async fn show(visit: Visit, Path((code, stage)): Path<(String, String)>, fields:
         ways: ways(&v, stage, &own.code.to_string(), near, &open),
         note: w.t(&format!("stage-note-{}", stage.as_str())),
         lines: line_views(&rows, &visit),
-        after: next.map(|last| format!("{here}?after={}.{}", last.moved_at.millis(), last.matter.id)),
+        after: next.map(|last| format!("{here}?after={}.{}", last.moved_at.millis(), last.matter.id.alias())),
         first: after.map(|_| here.clone()),
         here,
         v,

@@ -64,6 +64,8 @@ fn writer(path: &Path) -> Result<rusqlite::Connection> {
             message: format!("this folder cannot hold the database: no write-ahead log there, only {mode}"),
         });
     }
+    // Without this, a deleted ballot, number or name stays readable in the free space of the file.
+    conn.pragma_update(None, "secure_delete", true).map_err(|e| Error::sqlite(&e))?;
     // FULL: an acknowledged write must survive a power cut; the group commit pays for it.
     conn.execute_batch(&format!(
         "PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; PRAGMA cache_size = -{WRITER_CACHE_KIB}; PRAGMA wal_autocheckpoint = 2000;"

@@ -260,7 +260,11 @@ pub fn list(
     after: Option<(Timestamp, MatterId)>,
     rows_max: u32,
 ) -> Result<Vec<Line>> {
-    let (at, id) = after.map_or((i64::MAX, Uuid::max()), |(at, id)| (at.millis(), id.uuid()));
+    let (at, id) = match after {
+        Some((at, alias)) if alias.is_alias() => (at.millis(), behind(tx, at, alias.uuid())?),
+        Some((at, id)) => (at.millis(), id.uuid()),
+        None => (i64::MAX, Uuid::max()),
+    };
     // Where fewer are so far than are asked for, the way through all the others ends with the last of them.
     let rows_max = match far {
         Far::Anywhere => rows_max,
@@ -355,7 +359,25 @@ pub fn list(
     }
 }
 
-/// Notes that something happened to a matter that did not change its own row (a meeting over it, an objection).
+/// The id behind the alias in a link to the next page. If that matter has moved since, the page begins with all matters of that moment.
+fn behind(tx: &mut Tx<'_>, moved_at: Timestamp, alias: Uuid) -> Result<Uuid> {
+    let ids: Vec<(MatterId,)> = tx.all(
+        sql!("SELECT id FROM matter WHERE county_id = $1 AND number IS NOT NULL AND moved_at = $2 ORDER BY id LIMIT 100000"),
+        args![moved_at],
+    )?;
+    Ok(ids.into_iter().find(|(id,)| id.alias() == alias).map_or(Uuid::max(), |(id,)| id.uuid()))
+}
+
+/// As [`moved`], for an act of a resident: an objection, a fault report, a pledge. Feeds and the API publish this time, so it is only the day.
+pub fn moved_by_resident(tx: &mut Tx<'_>, id: MatterId, now: Timestamp) -> Result<()> {
+    tx.run(
+        sql!("UPDATE matter SET moved_at = $3 WHERE county_id = $1 AND id = $2 AND moved_at < $3"),
+        args![id, now.whole_day()],
+    )?;
+    Ok(())
+}
+
+/// Notes that something happened to a matter that did not change its own row (a meeting over it, an answer).
 pub fn moved(tx: &mut Tx<'_>, id: MatterId, now: Timestamp) -> Result<()> {
     match tx.run(sql!("UPDATE matter SET moved_at = $3 WHERE county_id = $1 AND id = $2"), args![id, now])? {
         0 => Err(Error::Missing),

@@ -11,8 +11,12 @@ impl FromRow for PhoneCode {
     }
 }
 
-/// Writes the code that stands for its phone from now on.
+/// Writes the code that stands for its phone from now on. A used code is deleted: its row would say who signed in at which moment.
 pub fn put(tx: &mut Tx<'_>, code: &PhoneCode) -> Result<()> {
+    if code.used {
+        tx.run(sql!("DELETE FROM phone_code WHERE county_id = $1 AND phone = $2"), args![code.phone.as_str()])?;
+        return Ok(());
+    }
     tx.run(
         sql!(
             "INSERT INTO phone_code (county_id, phone, hash, sent_at, wrong, used) VALUES ($1, $2, $3, $4, $5, $6)

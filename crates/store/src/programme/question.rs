@@ -134,13 +134,23 @@ pub fn by_code(tx: &mut Tx<'_>, code: SlipCode) -> Result<Question> {
     )
 }
 
-/// The questions about an announcement in the order in which they were entered, after the question `after`; those taken back left out.
+/// The questions about an announcement in the order in which they were entered, after the question with the id or alias `after`; those taken back left out.
 pub fn of_announcement(
     tx: &mut Tx<'_>,
     announcement: AnnouncementId,
     after: Option<QuestionId>,
     rows_max: u32,
 ) -> Result<Vec<Question>> {
+    let after = match after {
+        Some(alias) if alias.is_alias() => {
+            let ids: Vec<(QuestionId,)> = tx.all(
+                sql!("SELECT id FROM question WHERE county_id = $1 AND announcement_id = $2 ORDER BY id LIMIT 100000"),
+                args![announcement],
+            )?;
+            ids.into_iter().map(|(id,)| id).find(|id| id.alias() == alias.uuid())
+        }
+        id => id,
+    };
     tx.all(
         sql!(
             "SELECT id, announcement_id, code, channel, received_on, text, phone, due_on, answer_rule, state, public_text, answer,

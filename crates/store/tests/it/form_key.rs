@@ -3,6 +3,7 @@ use store::form_key::{self, Seen};
 use store::{Error, Quiet};
 use uuid::Uuid;
 
+const DAY: i64 = 86_400_000;
 const FORM: Uuid = Uuid::from_u128(1);
 
 fn keep(ground: &Ground, owner: &'static str, after_ms: i64) -> store::Result<()> {
@@ -31,12 +32,12 @@ fn the_same_form_gives_the_first_answer_and_other_content_shows_what_was_saved()
 #[test]
 fn keys_are_forgotten_in_portions_the_oldest_first() {
     for ground in grounds() {
-        for (owner, after_ms) in [("a", 0), ("b", 1), ("c", 2), ("d", 3)] {
+        for (owner, after_ms) in [("a", 0), ("b", DAY), ("c", 2 * DAY), ("d", 3 * DAY)] {
             keep(&ground, owner, after_ms).unwrap();
         }
         let forget = || {
             let forgotten = ground.db.write_now(ground.county, |tx| {
-                let rows = form_key::forget(tx, NOW.plus_millis(3), 2)?;
+                let rows = form_key::forget(tx, NOW.whole_day().plus_millis(3 * DAY), 2)?;
                 Ok::<_, Error>(tx.commit_quiet(Quiet::Nothing, rows))
             });
             forgotten.unwrap()

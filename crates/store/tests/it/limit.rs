@@ -1,6 +1,7 @@
-use crate::ground::{Ground, NOW, grounds};
+use crate::ground::{Ground, grounds};
 use store::{Error, Quiet, limit};
 
+const NOW: civic::time::Timestamp = crate::ground::NOW.whole_hour();
 const MINUTE: i64 = 60_000;
 
 fn take(ground: &Ground, subject: &'static str, after_ms: i64) -> bool {
@@ -21,7 +22,7 @@ fn three_tries_in_a_minute_and_not_a_fourth() {
             "{}: tries that are refused do not open a new window",
             ground.name
         );
-        assert!(take(&ground, "phone", MINUTE), "{}: the window began with the first try", ground.name);
+        assert!(take(&ground, "phone", MINUTE), "{}: the next minute is a new window", ground.name);
         assert_eq!([1, 2, 3].map(|ms| take(&ground, "phone", MINUTE + ms)), [true, true, false], "{}", ground.name);
     }
 }
@@ -55,7 +56,7 @@ fn tries_at_the_same_instant_are_all_counted() {
 fn old_windows_are_forgotten() {
     for ground in grounds() {
         take(&ground, "old", 0);
-        take(&ground, "new", MINUTE);
+        take(&ground, "new", 60 * MINUTE);
         let forgotten = ground.db.write_now(ground.county, |tx| {
             let rows = limit::forget(tx, NOW.plus_millis(MINUTE))?;
             Ok::<_, Error>(tx.commit_quiet(Quiet::Limit, rows))

@@ -7,12 +7,15 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 use std::ops::RangeInclusive;
 
 /// A source of chance that begins again with the same seed.
-pub(super) struct Draw(ChaCha20Rng);
+pub(super) struct Draw {
+    bytes: ChaCha20Rng,
+    serial: u64,
+}
 
 impl Draw {
     /// Begins.
     pub(super) fn new(seed: u64) -> Self {
-        Self(ChaCha20Rng::seed_from_u64(seed))
+        Self { bytes: ChaCha20Rng::seed_from_u64(seed), serial: 0 }
     }
 
     /// Thirty-two bytes, for a secret.
@@ -59,6 +62,10 @@ impl Draw {
 
 impl Chance for Draw {
     fn fill(&mut self, bytes: &mut [u8]) {
-        self.0.fill_bytes(bytes);
+        self.bytes.fill_bytes(bytes);
+    }
+    fn serial(&mut self) -> u64 {
+        self.serial += 1;
+        self.serial
     }
 }

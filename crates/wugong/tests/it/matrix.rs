@@ -832,6 +832,12 @@ impl Scene {
         }
     }
 
+    /// An address for every page of the site, drafts too.
+    pub fn pages(&self) -> Vec<String> {
+        let pages = TABLE.iter().filter(|row| row.method == "GET");
+        pages.flat_map(|row| [false, true].map(|draft| self.path(row.path, draft))).flatten().collect()
+    }
+
     /// The address of a row's thing; `None` where a path has no sample yet.
     pub fn path(&self, path: &'static str, draft: bool) -> Option<String> {
         Some(match (path, draft) {

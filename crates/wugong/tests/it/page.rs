@@ -394,18 +394,25 @@ impl Form {
         panic!("the form for {} has no such field: {name}; it has {:?}", self.action, self.fields)
     }
 
-    /// Sends it, as the browser of this visitor would. May be done twice: the form stays as it is.
-    #[track_caller]
-    pub fn send(&self) -> Page {
-        let sent: Vec<(&str, &str)> = self
-            .fields
+    fn sent(&self) -> Vec<(&str, &str)> {
+        self.fields
             .iter()
             .filter(|f| f.on && f.kind != Kind::File && !f.name.is_empty())
             .map(|f| (f.name.as_str(), f.value.as_str()))
-            .collect();
+            .collect()
+    }
+    /// The query that a search form would send.
+    pub fn query(&self) -> String {
+        form_urlencoded(self.sent().into_iter())
+    }
+
+    /// Sends it, as the browser of this visitor would. May be done twice: the form stays as it is.
+    #[track_caller]
+    pub fn send(&self) -> Page {
+        let sent = self.sent();
         if !self.post {
             let path = self.action.split('?').next().unwrap_or_default();
-            return self.visitor.get(&format!("{path}?{}", form_urlencoded(sent.into_iter())));
+            return self.visitor.get(&format!("{path}?{}", self.query()));
         }
         let origin = format!("https://{}", self.visitor.host);
         let request = Request::post(&self.action)

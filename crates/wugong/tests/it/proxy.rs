@@ -206,7 +206,8 @@ fn the_example_of_nginx_carries_sign_in_addresses_and_large_forms_as_the_program
     assert_eq!(elsewhere.status, 403, "a form of another site");
 
     // Whatever a client says of its address, the one that counts is the one that nginx sees.
-    let limited = (1..=80_u128).find(|n| {
+    // A new window may begin on the way, so there are tries for two.
+    let limited = (1..=130_u128).find(|n| {
         let pretended = format!("x-forwarded-for: 10.9.0.{n}");
         let (sent, _) = nginx.ask("/need", &["--header", &pretended, "--data", &need(0xf000 + n, "the+lane+floods")]);
         assert!(sent.status == 303 || sent.status == 429, "{} {}", sent.status, sent.body);

@@ -58,6 +58,9 @@ impl Chance for Seeded {
     fn fill(&mut self, bytes: &mut [u8]) {
         self.0.lock().unwrap().fill_bytes(bytes);
     }
+    fn serial(&mut self) -> u64 {
+        store::serial::next()
+    }
 }
 
 /// A small county.

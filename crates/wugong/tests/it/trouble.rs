@@ -322,7 +322,7 @@ fn upgraded(engine: &str, place: &crate::program::Place, url: &str) {
 }
 
 /// Tells a story on an empty database of each engine, with a place beside it.
-fn on_empty(name: &str, story: impl Fn(&str, &crate::program::Place, &str)) {
+pub fn on_empty(name: &str, story: impl Fn(&str, &crate::program::Place, &str)) {
     let place = crate::program::Place::new();
     std::fs::create_dir_all(place.0.join("data")).unwrap();
     story("sqlite", &place, &place.file("data/wugong.db"));

@@ -87,7 +87,7 @@ where
         }
         let after = move_on(&before)?;
         contribution::change(tx, &after)?;
-        matter::moved(tx, after.matter, own.now)?;
+        matter::moved_by_resident(tx, after.matter, own.now)?;
         let entry = Entry::of(&after, verb, own.actor(None), own.now, &mut own.app.chance());
         Ok(Once { entries: vec![entry], to: "/mine/gifts".to_owned() })
     })

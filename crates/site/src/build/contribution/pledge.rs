@@ -107,7 +107,7 @@ pub(super) async fn pledge(visit: Visit, Path(id): Path<String>, mut f: Fields) 
             let giver = (Giver::Resident(resident.id), sent.is("named", "1"));
             let made = law::pledge(&planned, giver, &typed(&sent, kind), &with).map_err(|r| Error::faults(&r))?;
             contribution::put(tx, &made)?;
-            matter::moved(tx, made.matter, own.now)?;
+            matter::moved_by_resident(tx, made.matter, own.now)?;
             let entry = Entry::of(&made, Verb::Create, own.actor(None), own.now, &mut chance);
             Ok(Once { entries: vec![entry], to: format!("/projects/{id}/book?pledged=1") })
         })

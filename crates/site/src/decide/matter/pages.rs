@@ -28,7 +28,7 @@ use civic::decide::point::Point;
 use civic::decide::poll::Poll;
 use civic::decide::prior_step::PriorStep;
 use civic::decide::topic::{Topic, TopicState};
-use civic::id::{CountyId, Id, MatterId};
+use civic::id::{CountyId, MatterId};
 use civic::people::place::{Place, PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
 use civic::stage::{Stage, StageState, Waiver};
@@ -165,8 +165,10 @@ async fn list(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<
     let category = category.map(Token::as_str).unwrap_or_default();
     let here = format!("{action}?state={state}&category={category}");
     let more = cut(&mut rows, LINES_MAX);
-    let next =
-        rows.last().filter(|_| more).map(|last| format!("{here}&after={}.{}", last.moved_at.millis(), last.matter.id));
+    let next = rows
+        .last()
+        .filter(|_| more)
+        .map(|last| format!("{here}&after={}.{}", last.moved_at.millis(), last.matter.id.alias()));
     let halves = HALVES.iter().map(|(half, _)| ((*half).to_owned(), w.t(&format!("place-{half}"))));
     let single = PlanState::ALL.iter().filter(|s| **s != PlanState::Raised);
     let states = halves.chain(single.map(|s| (s.as_str().to_owned(), w.token(*s)))).collect();
@@ -495,7 +497,7 @@ fn events(loaded: &Loaded, said: Say<'_>) -> Vec<Event> {
             details.push(Detail::Text(w.t("matter-merged-credit")));
         }
         events.push(Event {
-            id: anchor("need", one.id),
+            id: format!("need-{}", one.id.alias()),
             day: one.raised,
             when: w.day(&one.raised, &today),
             figure: Figure { n: "1".to_owned(), unit: w.t("matter-unit-raised") },
@@ -526,7 +528,7 @@ fn events(loaded: &Loaded, said: Say<'_>) -> Vec<Event> {
                 None => w.t("matter-answered"),
             };
             events.push(Event {
-                id: anchor("answer", one.id),
+                id: format!("answer-{}", one.id.alias()),
                 day,
                 when: w.day(&day, &today),
                 figure: Figure::default(),
@@ -564,7 +566,7 @@ fn events(loaded: &Loaded, said: Say<'_>) -> Vec<Event> {
             details.push(Detail::Table { caption: w.t("matter-options"), head, rows });
         }
         events.push(Event {
-            id: anchor("topic", one.id),
+            id: format!("topic-{}", one.id),
             day,
             when: w.day(&day, &today),
             figure: if n > 0 {
@@ -586,8 +588,4 @@ fn events(loaded: &Loaded, said: Say<'_>) -> Vec<Event> {
     events.extend(formal::events(&loaded.meetings, &loaded.hung, said));
     events.extend(resolved::events(&loaded.after, w, today));
     events
-}
-
-fn anchor<T>(noun: &str, id: Id<T>) -> String {
-    format!("{noun}-{id}")
 }

@@ -92,7 +92,7 @@ fn take(
     let new = ObjectionId::fresh(visit.now, &mut chance);
     let made = law::object(hung.hanging, objected, &in_force, visit.today, new, visit.now).refuse()?;
     objection::put(tx, &made)?;
-    matter::moved(tx, made.matter, visit.now)?;
+    matter::moved_by_resident(tx, made.matter, visit.now)?;
     let entry = Entry::of(&made, Verb::Object, actor, visit.now, &mut chance);
     Ok((made, entry))
 }
@@ -355,7 +355,7 @@ pub(super) async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) 
             let to = match (outcome, project) {
                 (ObjectionOutcome::Changed, Some(project)) => format!("/projects/{project}/account/new"),
                 (ObjectionOutcome::Changed, None) => format!("{base}/correct"),
-                _ => format!("{page}#o-{id}"),
+                _ => format!("{page}#o-{}", id.alias()),
             };
             Ok(Once { entries, to })
         })

@@ -39,7 +39,7 @@ pub fn objection_views(objections: &[Objection], w: &W, today: Day, handles: boo
                 w.t2(key, "day", w.day(&on, &today), "n", one.answered_in_days().unwrap_or(0))
             });
             ObjectionView {
-                anchor: format!("o-{}", one.id),
+                anchor: format!("o-{}", one.id.alias()),
                 title: w.t2("objection-number", "n", at + 1, "day", w.day(&one.received_on, &today)),
                 owed: match one.due_on.filter(|_| waits) {
                     Some(due) => w.t1("objection-owed-by", "day", w.day(&due, &today)),
@@ -77,7 +77,7 @@ pub fn events(one: &Objection, page: &str, w: &W, today: Day) -> Vec<Event> {
     let mut events = Vec::new();
     let waits = one.state == ObjectionState::Waiting;
     events.push(Event {
-        id: format!("objection-{}", one.id),
+        id: format!("objection-{}", one.id.alias()),
         day: one.received_on,
         when: w.day(&one.received_on, &today),
         figure: Figure { n: "1".to_owned(), unit: w.t("objection-unit") },
@@ -87,11 +87,11 @@ pub fn events(one: &Objection, page: &str, w: &W, today: Day) -> Vec<Event> {
         },
         turn: if waits { "wait" } else { "" },
         opt: false,
-        details: vec![Detail::Link { href: format!("{page}#o-{}", one.id), text: w.t("objection-read") }],
+        details: vec![Detail::Link { href: format!("{page}#o-{}", one.id.alias()), text: w.t("objection-read") }],
     });
     if let (Some(on), Some(answer), Some(outcome)) = (one.answered_on, &one.answer, one.outcome) {
         events.push(Event {
-            id: format!("objection-answer-{}", one.id),
+            id: format!("objection-answer-{}", one.id.alias()),
             day: on,
             when: w.day(&on, &today),
             figure: Figure::default(),

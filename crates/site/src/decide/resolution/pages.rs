@@ -226,7 +226,11 @@ fn first_view(needs: &[Need], matter: &Matter, number: &str, w: &W, today: Day) 
     needs.iter().find_map(|need| {
         let public = need.public(matter, today)?;
         let text = public.text.map(str::to_owned).or_else(|| matter.title.clone())?;
-        Some(FirstView { href: format!("/m/{number}#need-{}", need.id), when: w.day(&need.raised, &today), text })
+        Some(FirstView {
+            href: format!("/m/{number}#need-{}", need.id.alias()),
+            when: w.day(&need.raised, &today),
+            text,
+        })
     })
 }
 

@@ -87,7 +87,7 @@ fn fault(one: &Inspection, w: &W, today: Day, handles: bool) -> FaultView {
         (state, _) => w.t(&format!("inspection-say-{}", civic::token::Token::as_str(state))),
     };
     FaultView {
-        id: format!("fault-{}", one.id),
+        id: format!("fault-{}", one.id.alias()),
         day: one.noted_on,
         when: w.day(&one.noted_on, &today),
         say,
@@ -147,7 +147,7 @@ fn back(around: &Around, w: &W, today: Day) -> Vec<LinkView> {
         let first = around.needs.iter().filter(|one| one.public(matter, today).is_some()).min_by_key(|one| one.raised);
         if let Some(first) = first {
             let text = first.public(matter, today).and_then(|one| one.text.map(str::to_owned)).unwrap_or_default();
-            let href = format!("/m/{number}#need-{}", first.id);
+            let href = format!("/m/{number}#need-{}", first.id.alias());
             let note = w.t1("facility-back-need", "day", w.day(&first.raised, &today));
             links.push(LinkView { href, text: if text.is_empty() { w.t("facility-back-first") } else { text }, note });
         }

@@ -111,7 +111,7 @@ pub(super) async fn send(visit: Visit, Path(number): Path<String>, mut f: Fields
                 entries.push(Entry::of(&after, Verb::Change, Actor::NOBODY, own.now, &mut chance));
             }
             if let Some(id) = about.matter {
-                matter::moved(tx, id, own.now)?;
+                matter::moved_by_resident(tx, id, own.now)?;
             }
             Ok(Once { entries, to: format!("/reports/{}?sent=1", code.digits()) })
         })

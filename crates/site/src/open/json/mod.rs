@@ -115,7 +115,7 @@ fn day_and<T>(text: &str, id: impl Fn(&str) -> Option<T>) -> Option<(Day, T)> {
 
 /// Where the page of a list of matters begins that comes after `last`: they are ordered by when they moved.
 pub(super) fn matter_mark(last: &matter::Line) -> String {
-    format!("{}.{}", last.moved_at.millis(), last.matter.id)
+    format!("{}.{}", last.moved_at.millis(), last.matter.id.alias())
 }
 
 /// Reads [`matter_mark`].

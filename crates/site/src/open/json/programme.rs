@@ -191,7 +191,7 @@ async fn one_announcement(visit: Visit, Path(id): Path<String>) -> Result<Respon
 /// Only the words that were made public with the answer: what somebody wrote may tell who it was.
 fn question_of(one: Asked) -> Question {
     Question {
-        id: one.id.to_string(),
+        id: one.id.alias().to_string(),
         received_on: one.received.to_string(),
         state: one.state.as_str().to_owned(),
         due_on: day(one.due),
@@ -219,7 +219,7 @@ async fn questions(visit: Visit, Path(id): Path<String>, asked: Fields) -> Resul
             question::of_announcement(tx, id, after, ITEMS_MAX + 1)
         })
         .await?;
-    page((&visit, &asked, &[]), rows, |last| last.id.to_string(), question_of)
+    page((&visit, &asked, &[]), rows, |last| last.id.alias().to_string(), question_of)
 }
 
 fn disclosure_of(row: disclosure::Line) -> Disclosure {

@@ -69,7 +69,7 @@ fn question_view(one: &Question, w: &W, today: Day, handles: bool) -> QuestionVi
     let over = one.overdue(today);
     let due = one.due.filter(|_| waits);
     QuestionView {
-        anchor: format!("q-{}", one.id),
+        anchor: format!("q-{}", one.id.alias()),
         came: w.t1("question-came", "day", w.day(&one.received, &today)),
         text: one.public_text.clone(),
         answer: one.answer.clone(),
@@ -170,7 +170,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         over: (one.ended.is_none() && !alive).then(|| w.t("announcement-over")),
         corrections: corrections.iter().map(|one| correction_view(one, &w, today)).collect(),
         questions: questions.iter().map(|one| question_view(one, &w, today, keeps)).collect(),
-        next: questions.last().filter(|_| more).map(|last| format!("/announcements/{id}?after={}", last.id)),
+        next: questions.last().filter(|_| more).map(|last| format!("/announcements/{id}?after={}", last.id.alias())),
         first: after.map(|_| format!("/announcements/{id}")),
         here: format!("/announcements/{id}"),
         ask: at("ask"),

@@ -282,7 +282,8 @@ pub(super) async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) 
         let answered = waiting.answer(&public_text, &answer, today).map_err(|faults| Error::faults(&faults))?;
         question::change(tx, &answered)?;
         let entry = Entry::of(&answered, Verb::Answer, actor, now, &mut app.chance());
-        let to = if calls_back { format!("/questions/{id}") } else { format!("/announcements/{about}#q-{id}") };
+        let to =
+            if calls_back { format!("/questions/{id}") } else { format!("/announcements/{about}#q-{}", id.alias()) };
         Ok(Once { entries: vec![entry], to })
     })
     .await;
@@ -302,7 +303,7 @@ pub(super) async fn told(visit: Visit, Path(id): Path<String>, f: Fields) -> Res
         let told = question::get(tx, id)?.told(today).refuse()?;
         question::change(tx, &told)?;
         let entry = Entry::of(&told, Verb::Deliver, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/announcements/{about}#q-{id}") })
+        Ok(Once { entries: vec![entry], to: format!("/announcements/{about}#q-{}", id.alias()) })
     })
     .await
 }
@@ -357,7 +358,7 @@ fn slip_page(visit: &Visit, question: &Question, loaded: &Loaded, sent: bool, f:
         qr,
         state: w.token(question.state),
         about: loaded.noun.title.clone(),
-        about_href: format!("/announcements/{}#q-{}", question.announcement, question.id),
+        about_href: format!("/announcements/{}#q-{}", question.announcement, question.id.alias()),
         text: Some(question.text.clone()).filter(|text| !text.is_empty()),
         due: due.map(|due| w.t1("question-owed-by", "day", w.day(&due, &today))),
         left: due.map(|due| w.t1(if over { "days-over" } else { "days-left" }, "n", today.until(due).abs())),
