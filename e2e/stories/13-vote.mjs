@@ -53,6 +53,37 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await printed(resident, pdf, `ballot-${mode}`, { says: ["东头装6盏路灯", t("poll-sheet-how")] });
   });
 
+  await step("paper does not replace that ballot unasked; after a withdrawal two people type the sheet", async () => {
+    const hand = async () => {
+      await p.goto(`${poll}/keep?q=${encodeURIComponent("柳建平")}`);
+      await p.locator('form[action$="/paper"] button').first().click();
+    };
+    await hand();
+    await says(p, t("poll-hand-wait"));
+    await resident.goto(`${poll}/ballot`);
+    await look(resident);
+    await shot("asked", resident);
+    await button(resident, "poll-withdraw").click();
+    await says(resident, t("poll-withdrawn"));
+    await hand();
+    await says(p, t("poll-noted"));
+    const checker = await as("supervision");
+    await checker.goto(poll);
+    await link(checker, "poll-check").click();
+    for (const key of ["poll-went-out", "poll-came-back"]) await field(checker, key).fill("1");
+    await pick(checker, t("poll-present"));
+    await button(checker, "poll-witness-go").click();
+    await says(checker, t("poll-noted"));
+    for (const [who, n] of [[p, 0], [checker, 1]]) {
+      await field(who, "poll-sheets-label").fill("1 3");
+      await button(who, "poll-sheets-go").click();
+      await says(who, t("poll-paper-typed", { keeper: 1, checker: n }));
+    }
+    await says(checker, t("poll-paper-alike"));
+    await look(checker);
+    await shot("check", checker);
+  });
+
   await step("an earlier result says in plain words why, and the page counts it again without a network", async () => {
     await resident.goto("/");
     await resident.locator("header.top .brand").click();

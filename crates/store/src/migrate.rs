@@ -68,6 +68,8 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     122 "0122_conversation"
     123 "0123_county_lists"
     124 "0124_panel_change"
+    135 "0135_errand"
+    136 "0136_poll_paper"
     155 "0155_rounded_times"
 };
 

@@ -57,6 +57,8 @@ pub enum Quiet {
     Turn,
     /// A secret answer was given: an entry would say when, and the moment leads to who gave it (design: §4.6).
     Secret,
+    /// A resident was told what was done in their name: an entry would say who needs help.
+    Notification,
     /// A rate limit counted.
     Limit,
     /// A job was queued, claimed, done or failed.

@@ -215,6 +215,7 @@ impl Worker {
                         store::people::phone_code::forget(tx, now.plus_seconds(-civic::people::sign_in::CODE_SECONDS))?;
                     gone += store::people::password_link::forget(tx, now.plus_millis(-LINK_MS))?;
                     gone += store::limit::forget(tx, now.plus_millis(-DAY_MS))?;
+                    gone += store::people::notification::forget(tx, today, SWEEP_ROWS)?;
                     gone += store::backup::forget(tx, now.plus_millis(-BACKUP_MS))?;
                     gone += store::people::opening::forget(tx, today.plus(-opening::KEPT_DAYS), SWEEP_ROWS)?;
                     gone +=

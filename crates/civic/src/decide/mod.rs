@@ -2,6 +2,7 @@
 
 pub mod answer;
 pub mod attendance;
+pub mod caster;
 pub mod code;
 pub mod conversation;
 pub mod convocation;
@@ -14,6 +15,7 @@ pub mod option;
 pub mod panel;
 pub mod point;
 pub mod poll;
+pub mod poll_paper;
 pub mod posting;
 pub mod prior_step;
 pub mod resolution;

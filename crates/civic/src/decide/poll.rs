@@ -6,7 +6,9 @@
 
 use crate::decide::code::PublicNumber;
 use crate::decide::matter::Matter;
+use crate::decide::poll_paper::PaperCount;
 use crate::evaluate::survey::Frame;
+use crate::few::{Figure, enough};
 use crate::id::{Chance, MatterId, PlaceId, PollId};
 use crate::money::Fen;
 use crate::record::{Noun, Recorded, Sheet, Shown};
@@ -33,7 +35,7 @@ pub const SHEETS_MAX: usize = 200;
 /// So many days after the last one sheets of paper are still typed in; then what nobody counted is counted, since names and ballots part.
 pub const COUNTED_AFTER: u16 = 14;
 /// From how many ballots on a result is shown (design: §4.6).
-pub const SHOWN_FROM: i64 = 10;
+pub const SHOWN_FROM: i64 = Figure::Answers.least();
 /// The longest number that a lot is drawn by.
 pub const LOT_MAX: usize = 40;
 
@@ -74,16 +76,31 @@ pub enum Typed {
 /// What came of a vote.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// How many ballots were counted.
-    pub ballots: i64,
-    /// SHA-256 of the file of ballots.
-    pub file: String,
+    /// How many ballots were counted. `None` if they were too few to show.
+    pub ballots: Option<i64>,
+    /// SHA-256 of the file of ballots. `None` if the file is not published.
+    pub file: Option<String>,
+    /// The account of the paper. Older votes have none.
+    pub paper: Option<PaperCount>,
     /// What gets the money, by place on the ballot from 1, in the order in which it was bought. Of a tie, what stands equal.
     pub chosen: Vec<usize>,
     /// The public number that decided between equals.
     pub lot: Option<String>,
     /// On which day it was counted.
     pub closed_on: Day,
+}
+
+/// The ballots that go into a count.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Turnout {
+    /// How many came by a page.
+    pub pages: i64,
+    /// How many came on paper.
+    pub sheets: i64,
+    /// SHA-256 of the file of them all.
+    pub file: String,
+    /// The account of the paper.
+    pub paper: PaperCount,
 }
 
 /// A priority vote.
@@ -111,7 +128,7 @@ pub struct Poll {
     pub until: Day,
     /// What can be ticked, in the order of the ballot.
     pub options: Vec<PollOption>,
-    /// How many sheets of paper were typed in.
+    /// How many ballots of a result that is shown came on paper.
     pub sheets: i64,
     /// How far it is.
     pub state: PollState,
@@ -202,6 +219,18 @@ pub enum PollRefusal {
         /// Its last day.
         until: Day,
     },
+    /// More sheets at once than one form takes.
+    Batch,
+    /// The checker types more sheets than the checker counted.
+    MoreThanBack,
+    /// More sheets came back than went out, or fewer than the checker typed.
+    Back,
+    /// One person tries to be keeper and checker.
+    SamePerson,
+    /// The two have not typed all sheets alike.
+    Unchecked,
+    /// There is no such ballot or sheet to withdraw or to object to.
+    NoBallot,
     /// It was counted already.
     Counted,
     /// A lot is drawn by a number that everybody saw: digits only.
@@ -243,6 +272,12 @@ impl Refuse for PollRefusal {
             Self::TooMany { .. } => "refusal-poll-too-many",
             Self::Running { .. } => "refusal-poll-running",
             Self::Counted => "refusal-poll-counted",
+            Self::Batch => "refusal-poll-batch",
+            Self::MoreThanBack => "refusal-poll-more-than-back",
+            Self::Back => "refusal-poll-back",
+            Self::SamePerson => "refusal-poll-same-person",
+            Self::Unchecked => "refusal-poll-unchecked",
+            Self::NoBallot => "refusal-poll-no-ballot",
             Self::Lot => "refusal-poll-lot",
         }
     }
@@ -255,6 +290,7 @@ impl Refuse for PollRefusal {
             Self::Twice { name } => vec![("name", Value::Text(name.clone()))],
             Self::NotYet { from } => vec![("day", Value::Day(*from))],
             Self::Over { until } | Self::Running { until } => vec![("day", Value::Day(*until))],
+            Self::Batch => vec![("max", Value::Int(i64::try_from(SHEETS_MAX).unwrap_or(0)))],
             Self::TooMany { handed } => vec![("n", Value::Int(*handed))],
             _ => Vec::new(),
         }
@@ -267,6 +303,7 @@ impl Refuse for PollRefusal {
             Self::Days => Some("until"),
             Self::Line { .. } | Self::TooMany { .. } => Some("sheets"),
             Self::Nothing => Some("pick"),
+            Self::Back => Some("came_back"),
             Self::Lot => Some("lot"),
             _ => None,
         }
@@ -410,8 +447,8 @@ impl Poll {
         self.picked(picks).ok_or(PollRefusal::Nothing)
     }
 
-    /// Whether a sheet of paper can be handed to a household or a person. Whoever voted by a page votes on paper from then on: one
-    /// ballot, however it comes.
+    /// Whether a sheet of paper can be handed to a household or a person. If they voted by a page, a
+    /// [`super::poll_paper::Request`] decides as well.
     pub fn hand_out(&self, (asked, part): (bool, Part), today: Day) -> Result<(), PollRefusal> {
         self.takes(today)?;
         match (asked, part) {
@@ -421,37 +458,35 @@ impl Poll {
         }
     }
 
-    /// Sheets of paper as the keeper types them in: a line is a sheet, the numbers of what is ticked with blanks or commas between. They
-    /// come in until the vote is counted, and never more of them than were handed out.
-    pub fn typed_in(
-        &self,
-        lines: &str,
-        handed: i64,
-        today: Day,
-        chance: &mut dyn Chance,
-    ) -> Result<(Self, Vec<Paper>), PollRefusal> {
-        if self.state != PollState::Open {
-            return Err(PollRefusal::Counted);
+    /// Whether its paper can be counted and typed: from its first day until the vote is counted.
+    pub fn takes_paper(&self, today: Day) -> Result<(), PollRefusal> {
+        match self.state {
+            PollState::Open if today < self.from => Err(PollRefusal::NotYet { from: self.from }),
+            PollState::Open => Ok(()),
+            _ => Err(PollRefusal::Counted),
         }
-        if today < self.from {
-            return Err(PollRefusal::NotYet { from: self.from });
-        }
+    }
+
+    /// Reads typed sheets of paper. A line is a sheet: the ticked numbers with blanks or commas between, or `0` for a blank or spoiled one.
+    pub fn typed_in(&self, lines: &str, today: Day, chance: &mut dyn Chance) -> Result<Vec<Paper>, PollRefusal> {
+        self.takes_paper(today)?;
         let mut sheets = Vec::new();
         for (line, typed) in (1..).zip(lines.lines()).filter(|(_, line)| !line.trim().is_empty()) {
             let digits = text::plain_digits(typed);
             let numbers = digits.split([' ', ',', '，', '、', '\t', '\r', '.']).filter(|part| !part.is_empty());
             let picks: Option<Vec<usize>> = numbers.map(|part| part.parse().ok()).collect();
-            let picks = picks.and_then(|picks| self.picked(picks)).ok_or(PollRefusal::Line { line })?;
+            let picks = picks
+                .and_then(|picks| if picks == [0] { Some(Vec::new()) } else { self.picked(picks) })
+                .ok_or(PollRefusal::Line { line })?;
             sheets.push(Paper { id: uuid::Builder::from_random_bytes(chance.salt()).into_uuid(), picks });
         }
         if sheets.is_empty() {
             return Err(PollRefusal::Line { line: 1 });
         }
-        let more = i64::try_from(sheets.len()).unwrap_or(i64::MAX);
-        if sheets.len() > SHEETS_MAX || self.sheets.saturating_add(more) > handed {
-            return Err(PollRefusal::TooMany { handed });
+        if sheets.len() > SHEETS_MAX {
+            return Err(PollRefusal::Batch);
         }
-        Ok((Self { sheets: self.sheets + more, ..self.clone() }, sheets))
+        Ok(sheets)
     }
 
     /// Whether it can be counted: after its last day, once.
@@ -467,18 +502,28 @@ impl Poll {
     /// are shown, nothing of it is said.
     pub fn counted(
         &self,
-        (ballots, file): (i64, String),
+        turnout: Turnout,
         found: Result<Vec<usize>, Vec<usize>>,
         today: Day,
     ) -> Result<Self, PollRefusal> {
         self.countable(today)?;
-        let (state, chosen) = match found {
-            _ if ballots < SHOWN_FROM => (PollState::Closed, Vec::new()),
+        let Turnout { pages, sheets, file, paper } = turnout;
+        let nothing =
+            Outcome { ballots: None, file: None, paper: None, chosen: Vec::new(), lot: None, closed_on: today };
+        if !enough(Figure::Answers, pages + sheets) {
+            return Ok(Self { state: PollState::Closed, sheets: 0, outcome: Some(nothing), ..self.clone() });
+        }
+        let (state, mut chosen) = match found {
             Ok(chosen) => (PollState::Closed, chosen),
             Err(equal) => (PollState::Tied, equal),
         };
-        let outcome = Outcome { ballots, file, chosen, lot: None, closed_on: today };
-        Ok(Self { state, outcome: Some(outcome), ..self.clone() })
+        // The two who typed the paper could subtract it from the file and read the few other ballots.
+        let file = (pages == 0 || enough(Figure::Answers, pages)).then_some(file);
+        if file.is_none() {
+            chosen.sort_unstable();
+        }
+        let outcome = Outcome { ballots: Some(pages + sheets), file, paper: Some(paper), chosen, ..nothing };
+        Ok(Self { state, sheets, outcome: Some(outcome), ..self.clone() })
     }
 
     /// A public number that can tell equals apart: digits as everybody saw them drawn. The ballots stand before it is drawn, so that nobody
@@ -493,7 +538,10 @@ impl Poll {
     }
 
     /// With what got the money after a lot.
-    pub fn drawn(&self, lot: String, chosen: Vec<usize>) -> Result<Self, PollRefusal> {
+    pub fn drawn(&self, lot: String, mut chosen: Vec<usize>) -> Result<Self, PollRefusal> {
+        if !self.published() {
+            chosen.sort_unstable();
+        }
         match (self.state, &self.outcome) {
             (PollState::Tied, Some(outcome)) => {
                 let outcome = Outcome { chosen, lot: Some(lot), ..outcome.clone() };
@@ -505,7 +553,12 @@ impl Poll {
 
     /// What everybody may see of it: nothing before it is counted, and nothing of fewer than [`SHOWN_FROM`].
     pub fn shown(&self) -> Option<&Outcome> {
-        self.outcome.as_ref().filter(|outcome| outcome.ballots >= SHOWN_FROM)
+        self.outcome.as_ref().filter(|outcome| outcome.ballots.is_some())
+    }
+
+    /// Whether the file of ballots and the votes for each thing are public.
+    pub fn published(&self) -> bool {
+        self.shown().is_some_and(|outcome| outcome.file.is_some())
     }
 }
 
@@ -539,11 +592,25 @@ impl Recorded for Poll {
         let line =
             |one: &PollOption| format!("{}, {}, {}", one.name, one.cost, one.note.as_deref().unwrap_or_default());
         sheet.text("options", &self.options.iter().map(line).collect::<Vec<_>>().join("\n"));
-        sheet.int("sheets", self.sheets);
+        if self.outcome.is_none() || self.shown().is_some() {
+            sheet.int("sheets", self.sheets);
+        }
         sheet.token("state", self.state);
         if let Some(outcome) = &self.outcome {
-            sheet.int("ballots", outcome.ballots);
-            sheet.word("file", &outcome.file);
+            if let Some(ballots) = outcome.ballots {
+                sheet.int("ballots", ballots);
+            }
+            if let Some(file) = &outcome.file {
+                sheet.word("file", file);
+            }
+            if let Some(paper) = outcome.paper {
+                sheet.int("paper_handed", paper.handed);
+                sheet.int_or_none("paper_out", paper.out);
+                sheet.int_or_none("paper_back", paper.back);
+                sheet.int("paper_differing", paper.differing);
+                sheet.int("paper_retyped", paper.retyped);
+                sheet.int("paper_denied", paper.denied);
+            }
             sheet.word("chosen", &written(&outcome.chosen));
             sheet.word_or_none("lot", outcome.lot.as_deref());
             sheet.day("closed_on", outcome.closed_on);
@@ -596,9 +663,18 @@ mod tests {
     fn poll() -> Poll {
         made(&form(), options(), 48).unwrap()
     }
+    fn pages(pages: i64) -> Turnout {
+        Turnout { pages, file: "ab".into(), ..Turnout::default() }
+    }
     fn at(state: PollState) -> Poll {
-        let outcome =
-            Outcome { ballots: 40, file: "ab".into(), chosen: vec![1, 2], lot: None, closed_on: day("2026-08-11") };
+        let outcome = Outcome {
+            ballots: Some(40),
+            file: Some("ab".into()),
+            paper: None,
+            chosen: vec![1, 2],
+            lot: None,
+            closed_on: day("2026-08-11"),
+        };
         Poll { state, outcome: (state != PollState::Open).then_some(outcome), ..poll() }
     }
 
@@ -654,20 +730,20 @@ mod tests {
     }
 
     #[test]
-    fn there_are_never_more_sheets_than_were_handed_out() {
-        let typed = |lines: &str, handed| poll().typed_in(lines, handed, day("2026-08-12"), &mut Counter(1));
-        let (changed, sheets) = typed("1 3\n２，１\n\n", 2).unwrap();
-        assert_eq!((changed.sheets, sheets[1].picks.as_slice()), (2, &[1, 2][..]));
+    fn sheets_are_read_as_people_type_them() {
+        let typed = |lines: &str| poll().typed_in(lines, day("2026-08-12"), &mut Counter(1));
+        let sheets = typed("0\n２，１\n\n").unwrap();
+        assert_eq!((sheets[0].picks.len(), sheets[1].picks.as_slice()), (0, &[1, 2][..]));
         assert_ne!(sheets[0].id, sheets[1].id);
-        assert_eq!(typed("1\n2", 1).unwrap_err(), PollRefusal::TooMany { handed: 1 });
+        assert_eq!(typed(&"1\n".repeat(SHEETS_MAX + 1)).unwrap_err(), PollRefusal::Batch);
         for (lines, line) in [("1\n4", 2), ("x", 1), ("", 1)] {
-            assert_eq!(typed(lines, 9).unwrap_err(), PollRefusal::Line { line }, "{lines}");
+            assert_eq!(typed(lines).unwrap_err(), PollRefusal::Line { line }, "{lines}");
         }
     }
 
     #[test]
     fn nobody_sees_how_it_stands_before_the_last_day_is_over_and_ten_have_voted() {
-        let count = |ballots, on: &str| poll().counted((ballots, "ab".into()), Ok(vec![2, 1]), day(on));
+        let count = |ballots, on: &str| poll().counted(pages(ballots), Ok(vec![2, 1]), day(on));
         assert_eq!(count(40, "2026-08-10").unwrap_err(), PollRefusal::Running { until: day("2026-08-10") });
         assert_eq!(count(10, "2026-08-11").unwrap().shown().unwrap().chosen, [2, 1]);
         let few = count(9, "2026-08-11").unwrap();
@@ -677,7 +753,7 @@ mod tests {
 
     #[test]
     fn equals_are_told_apart_by_a_number_that_everybody_saw() {
-        let tied = poll().counted((40, "ab".into()), Err(vec![1, 3]), day("2026-08-11")).unwrap();
+        let tied = poll().counted(pages(40), Err(vec![1, 3]), day("2026-08-11")).unwrap();
         assert_eq!(tied.state, PollState::Tied);
         assert_eq!(tied.lot(" ４１７ 2"), Ok("4172".into()));
         for typed in ["", "4-1", "七", &"1".repeat(41)] {
@@ -696,9 +772,9 @@ mod tests {
         let steps = states::steps(
             PollState::ALL,
             &[
-                &|from| at(from).counted((40, "ab".into()), Ok(vec![1]), late).map(|poll| poll.state),
-                &|from| at(from).counted((40, "ab".into()), Err(vec![1, 2]), late).map(|poll| poll.state),
-                &|from| at(from).typed_in("1", 9, late, &mut Counter(1)).map(|(poll, _)| poll.state),
+                &|from| at(from).counted(pages(40), Ok(vec![1]), late).map(|poll| poll.state),
+                &|from| at(from).counted(pages(40), Err(vec![1, 2]), late).map(|poll| poll.state),
+                &|from| at(from).typed_in("1", late, &mut Counter(1)).map(|_| from),
                 &|from| at(from).drawn("1".into(), vec![1]).map(|poll| poll.state),
             ],
         );

@@ -41,6 +41,12 @@ tokens! {
         PaymentConfirm = "payment_confirm",
         /// A final account waits for the supervision committee.
         AccountCheck = "account_check",
+        /// The paper ballots of a vote wait for the second person.
+        PollCheck = "poll_check",
+        /// The last day of a vote is over, and it is not counted.
+        PollCount = "poll_count",
+        /// Printed notes wait to be delivered to residents.
+        NotificationDeliver = "notification_deliver",
         /// An objection showed that a final account is wrong, and there is no further one.
         AccountAnew = "account_anew",
         /// An objection waits for its answer.
@@ -85,6 +91,9 @@ impl WorkKind {
             Self::ClaimApprove => Action::ApproveAward,
             Self::PaymentConfirm => Action::ConfirmAward,
             Self::AccountCheck => Action::CheckAccount,
+            Self::PollCheck => Action::CheckPoll,
+            Self::PollCount => Action::KeepPoll,
+            Self::NotificationDeliver => Action::DeliverNotifications,
             Self::AccountAnew => Action::KeepAccount,
             Self::QuestionAnswer => Action::Announce,
         }

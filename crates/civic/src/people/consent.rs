@@ -2,9 +2,11 @@
 //! (Personal Information Protection Law art. 14-16).
 
 use crate::id::{AccountId, ConsentId, MatterId, NeedId, ResidentId};
+use crate::people::errand::{ERRAND_SECONDS, Errand};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Kind, Refuse};
 use crate::time::Timestamp;
+use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -38,12 +40,16 @@ pub struct Consent {
     pub kind: ConsentKind,
     /// Who allows it, if on the roll.
     pub resident: Option<ResidentId>,
-    /// The one need that it is for; `None` when it is for everything that the helper does for the resident.
+    /// The one need that it is for; `None` when it is for an errand.
     pub need: Option<NeedId>,
     /// The helper's account, for [`ConsentKind::HelperActs`].
     pub helper: Option<AccountId>,
     /// How it was given.
     pub way: ConsentWay,
+    /// What the helper may do. A helper's consent that names neither a need nor an errand allows nothing.
+    pub errand: Option<Errand>,
+    /// Whether it stands until it is withdrawn. Otherwise it ends with its errand.
+    pub lasting: bool,
     /// When it was given.
     pub given: Timestamp,
     /// When it was withdrawn. From that instant it allows nothing; what was done before stays done.
@@ -65,13 +71,19 @@ pub enum ConsentRefusal {
     HelperMissing,
     /// The surname or the phone is kept for one need; which one is missing.
     NeedMissing,
+    /// This errand needs a new consent each time.
+    NotLasting,
+    /// The resident agreed to another errand.
+    OtherErrand,
+    /// The errand is done, or its time is over.
+    ErrandOver,
 }
 
 impl Refuse for ConsentRefusal {
     fn kind(&self) -> Kind {
         match self {
-            Self::Withdrawn => Kind::Conflict,
-            Self::NoConsent => Kind::Forbidden,
+            Self::Withdrawn | Self::ErrandOver => Kind::Conflict,
+            Self::NoConsent | Self::OtherErrand => Kind::Forbidden,
             _ => Kind::Invalid,
         }
     }
@@ -82,6 +94,9 @@ impl Refuse for ConsentRefusal {
             Self::NobodysConsent => "refusal-consent-nobodys",
             Self::HelperMissing => "refusal-consent-helper-missing",
             Self::NeedMissing => "refusal-consent-need-missing",
+            Self::NotLasting => "refusal-consent-not-lasting",
+            Self::OtherErrand => "refusal-consent-other-errand",
+            Self::ErrandOver => "refusal-consent-errand-over",
         }
     }
 }
@@ -114,22 +129,46 @@ pub fn give(id: ConsentId, given: Given, now: Timestamp) -> Result<Consent, Cons
             None
         }
     };
-    Ok(Consent { id, kind, resident, need, helper, way, given: now, withdrawn: None, version: 1 })
+    Ok(Consent {
+        id,
+        kind,
+        resident,
+        need,
+        helper,
+        way,
+        errand: None,
+        lasting: false,
+        given: now,
+        withdrawn: None,
+        version: 1,
+    })
 }
 
 impl Consent {
-    /// Whether it allows something at that instant.
-    pub fn holds_at(&self, at: Timestamp) -> bool {
-        self.given <= at && self.withdrawn.is_none_or(|withdrawn| at < withdrawn)
+    /// Names the errand that it is for.
+    pub fn for_errand(self, errand: Errand, lasting: bool) -> Result<Self, ConsentRefusal> {
+        if lasting && !errand.may_last() {
+            return Err(ConsentRefusal::NotLasting);
+        }
+        Ok(Self { errand: Some(errand), lasting, ..self })
     }
 
-    /// Whether `helper` may act for `resident`, or by it raise the one need that it is for.
+    /// Whether it allows something at that instant.
+    pub fn holds_at(&self, at: Timestamp) -> bool {
+        let in_time = match self.errand {
+            Some(_) => self.lasting || at < self.given.plus_seconds(ERRAND_SECONDS),
+            None => self.kind != ConsentKind::HelperActs || self.need.is_some(),
+        };
+        in_time && self.given <= at && self.withdrawn.is_none_or(|withdrawn| at < withdrawn)
+    }
+
+    /// Whether `helper` may raise a need by it: as the errand of `resident`, or the one need that it is for.
     pub fn lets(&self, helper: AccountId, resident: Option<ResidentId>, need: Option<NeedId>, at: Timestamp) -> bool {
         self.kind == ConsentKind::HelperActs
             && self.helper == Some(helper)
             && self.holds_at(at)
             && self.resident == resident
-            && (self.need.is_none() || self.need == need)
+            && (self.errand == Some(Errand::Speak) || (self.need.is_some() && self.need == need))
     }
 
     /// Withdraws it. The helper's power ends at this instant; the person needs nobody's leave and no reason.
@@ -141,7 +180,7 @@ impl Consent {
     }
 }
 
-/// May `helper` act for `resident` now? A standing consent of that resident is needed.
+/// The consent by which `helper` may write down a need for `resident` now.
 ///
 /// This is asked of helpers only. The resident's own sign-in, by phone or card, is never asked for a consent, so that no helper
 /// can stand in the way of the person.
@@ -169,6 +208,11 @@ impl Recorded for Consent {
         sheet.text_or_none("resident", self.resident.map(|id| id.to_string()).as_deref());
         sheet.text_or_none("helper", self.helper.map(|id| id.to_string()).as_deref());
         sheet.text_or_none("need", self.need.map(|id| id.to_string()).as_deref());
+        if let Some(errand) = self.errand {
+            // Salted, or the record would count the ballots that helpers cast.
+            sheet.text("errand", errand.as_str());
+            sheet.yes("lasting", self.lasting);
+        }
         sheet.at("given", self.given);
         sheet.at_or_none("withdrawn", self.withdrawn);
     }
@@ -200,7 +244,16 @@ mod tests {
         }
     }
     fn consent() -> Consent {
-        give(ConsentId::from(Uuid::from_u128(9)), given(), at(100)).unwrap()
+        give(ConsentId::from(Uuid::from_u128(9)), given(), at(100)).unwrap().for_errand(Errand::Speak, false).unwrap()
+    }
+
+    #[test]
+    fn a_consent_ends_after_an_hour_unless_its_words_say_otherwise() {
+        let end = at(100).plus_seconds(ERRAND_SECONDS);
+        assert!(consent().holds_at(end.plus_millis(-1)) && !consent().holds_at(end));
+        assert!(consent().for_errand(Errand::Turn, true).unwrap().holds_at(end));
+        assert_eq!(consent().for_errand(Errand::Ballot, true), Err(ConsentRefusal::NotLasting));
+        assert!(!Consent { errand: None, ..consent() }.holds_at(at(100)));
     }
 
     #[test]

@@ -89,6 +89,10 @@ tokens! {
         AnswerSurvey = "answer_survey",
         /// Make a priority vote, hand out its sheets of paper, type them in, count it.
         KeepPoll = "keep_poll",
+        /// Count and check the paper ballots of a priority vote as the second person.
+        CheckPoll = "check_poll",
+        /// Deliver printed notes about what staff did in a resident's name.
+        DeliverNotifications = "deliver_notifications",
         /// Vote on what comes first at one's place.
         CastBallot = "cast_ballot",
         /// Look for people for a panel, publish its lists, write down the number that was drawn.
@@ -401,6 +405,8 @@ pub const fn posts(action: Action) -> &'static [Post] {
         | Action::WriteCase
         | Action::Convene
         | Action::AnswerObjection => &[Post::Committee],
+        // These posts neither keep votes nor act for residents.
+        Action::CheckPoll | Action::DeliverNotifications => &[Post::Supervision, Post::Township],
         Action::Recheck => &[Post::Supervision, Post::Committee],
         // Who is held by a gate does not open it.
         Action::Waive => &[Post::Township, Post::County],

@@ -1,5 +1,6 @@
 //! Decide together.
 
+mod caster;
 pub mod conversation;
 pub mod matter;
 pub mod meeting;

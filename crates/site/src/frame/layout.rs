@@ -101,7 +101,7 @@ impl View {
         let post = visit.signed.as_ref().and_then(|s| s.standings.first()).map(|s| s.post);
         let nav = if post.is_some() { staff_nav(visit, &w) } else { Vec::new() };
         let signed = visit.signed.as_deref();
-        let resident = signed.and_then(|s| s.resident.as_ref());
+        let resident = signed.and_then(|s| s.resident.as_ref().or(s.helped.as_ref().map(|helped| &helped.resident)));
         Self {
             class: class.trim().to_owned(),
             place: visit.county.name.clone(),

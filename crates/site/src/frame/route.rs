@@ -37,7 +37,7 @@ pub struct Route {
 }
 
 /// A handler of its own. Behind a pointer, so that what leads to it is compiled once and not for each of them.
-type Own = Arc<dyn Fn(Request, App) -> Pin<Box<dyn Future<Output = Response> + Send>> + Send + Sync>;
+pub(super) type Own = Arc<dyn Fn(Request, App) -> Pin<Box<dyn Future<Output = Response> + Send>> + Send + Sync>;
 
 /// The paths of the routes whose pages may be kept.
 #[derive(Clone)]
@@ -69,7 +69,9 @@ impl Route {
         Self::known(method, filter, path, action, own)
     }
     fn known(method: Method, filter: MethodFilter, path: &'static str, action: Action, own: Own) -> Self {
-        let handler = on(filter, async move |State(app): State<App>, request: Request| own(request, app).await);
+        let handler = on(filter, async move |State(app): State<App>, request: Request| {
+            super::errand::guard((action, path), own, request, app).await
+        });
         let handler = handler.layer(axum::Extension(Declared(action)));
         Self { method, path, action, handler, keepable: false }
     }

@@ -91,6 +91,7 @@ pub struct Visit {
     pub(super) own_page: bool,
     cookies: Shared<HeaderMap>,
     sent: Arc<Mutex<Option<Sent>>>,
+    pub(super) errand_form: Arc<std::sync::OnceLock<super::errand::Form>>,
     token: Option<String>,
     action: Option<Action>,
     asked: Arc<AtomicBool>,
@@ -111,10 +112,16 @@ impl Visit {
     /// The resident as whom somebody is signed in for their own things; `None` for an account that is nobody on the roll. A helper sees and
     /// changes none of what is a person's own: that is done by the person, or on paper with the committee.
     pub fn own_resident(&self) -> Result<Option<ResidentId>> {
-        match &self.signed.as_ref().ok_or(Error::SignIn)?.resident {
-            Some(resident) if !resident.own => Err(Error::Forbidden),
-            resident => Ok(resident.as_ref().map(|resident| resident.id)),
+        let signed = self.signed.as_ref().ok_or(Error::SignIn)?;
+        if signed.helped.is_some() {
+            return Err(Error::Forbidden);
         }
+        Ok(signed.resident.as_ref().map(|resident| resident.id))
+    }
+
+    /// The same visit, asking the guard about another action.
+    pub(super) fn asking(&self, action: Action) -> Self {
+        Self { action: Some(action), ..self.clone() }
     }
 
     /// The resident who is signed in, or in whose name a helper acts.
@@ -188,8 +195,8 @@ impl Visit {
             None => Asker::default(),
             Some(signed) => Asker {
                 signed_in: true,
-                resident: signed.resident.is_some(),
-                home: signed.resident.as_ref().map(|r| r.home.clone()).unwrap_or_default(),
+                resident: !signed.home().is_empty() || signed.resident.is_some(),
+                home: signed.home().to_vec(),
                 standings: signed.standings.clone(),
             },
         }
@@ -257,6 +264,7 @@ impl Visit {
 
     /// Remembers what was sent, for the page of an error.
     pub(super) fn remember(&self, fields: &Fields, whole: bool) {
+        self.errand_form.get_or_init(|| super::errand::Form::of(fields));
         if let Ok(mut sent) = self.sent.lock() {
             *sent = Sent::of(self, fields, whole);
         }
@@ -413,6 +421,7 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
         cookies: Shared::new(headers.clone()),
         own_page: from == From::Here,
         sent: Arc::default(),
+        errand_form: Arc::default(),
         token: None,
         action: None,
         asked: Arc::new(AtomicBool::new(false)),

@@ -4,6 +4,7 @@ pub mod find;
 mod gone;
 mod helper;
 mod mine;
+pub(crate) mod notification;
 pub mod organisation;
 pub mod place;
 pub mod practice_base;
@@ -20,6 +21,7 @@ pub fn routes() -> Vec<Route> {
     let mut routes = place::routes();
     routes.extend(sign_in::routes());
     routes.extend(helper::routes());
+    routes.extend(notification::routes());
     routes.extend(mine::routes());
     routes.extend(roll::routes());
     routes.extend(standing::routes());

@@ -2,11 +2,13 @@
 
 use crate::evaluate::{About, about};
 use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, W, cut, once};
+use crate::people::notification::tell;
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{HonourId, ResidentId};
+use civic::people::notification::Deed;
 use civic::people::place::{PlaceCode, village_of};
 use civic::people::standing::{Action, Visibility};
 use civic::record::{Actor, Entry, Verb};
@@ -178,6 +180,9 @@ where
         let before = honour::get(tx, id)?;
         if before.matter != of {
             return Err(Error::Hidden);
+        }
+        if let Some(who) = before.resident.filter(|_| verb == Verb::Post) {
+            tell(tx, &own, who, Deed::Honour)?;
         }
         Ok(Once { entries: vec![moved(tx, &step(&before)?, verb, actor, &own)?], to: to.clone() })
     })

@@ -230,6 +230,7 @@ pub fn part(tx: &mut Tx<'_>, id: ConversationId, sums: &[(i64, [i64; 3])]) -> Re
         )?;
     }
     tx.run(sql!("UPDATE statement SET writer_id = NULL WHERE county_id = $1 AND conversation_id = $2"), args![id])?;
+    super::caster::part(tx, id.uuid())?;
     tx.run(sql!("DELETE FROM conversation_answer WHERE county_id = $1 AND conversation_id = $2"), args![id])?;
     Ok(())
 }

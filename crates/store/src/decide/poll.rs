@@ -1,7 +1,9 @@
 //! Priority votes: what can be ticked, the ballots until they are counted, and the file that they become (docs/states/poll.md).
 
 use crate::{FromRow, Reader, Result, Tx, args, sql};
-use civic::decide::poll::{Outcome, Paper, Part, Poll, PollOption, SHOWN_FROM, read, written};
+use civic::decide::poll::{Outcome, Part, Poll, PollOption, SHOWN_FROM, read, written};
+use civic::decide::poll_paper::PaperCount;
+use civic::few::{Figure, enough};
 use civic::id::{MatterId, PlaceId, PollId};
 use civic::money::Fen;
 use civic::time::Day;
@@ -33,9 +35,22 @@ impl FromRow for Poll {
         let (ballots, file, chosen) =
             (row.get::<Option<i64>>()?, row.get::<Option<String>>()?, row.get::<Option<String>>()?);
         let (lot, closed_on) = (row.get::<Option<String>>()?, row.get::<Option<Day>>()?);
-        if let (Some(ballots), Some(file), Some(chosen), Some(closed_on)) = (ballots, file, chosen, closed_on) {
+        let paper = match row.get::<Option<i64>>()? {
+            Some(handed) => Some(PaperCount {
+                handed,
+                out: row.get()?,
+                back: row.get()?,
+                differing: row.get()?,
+                retyped: row.get()?,
+                denied: row.get()?,
+            }),
+            None => None,
+        };
+        if let (Some(chosen), Some(closed_on)) = (chosen, closed_on) {
             let chosen = read(&chosen).ok_or_else(|| row.corrupt())?;
-            poll.outcome = Some(Outcome { ballots, file, chosen, lot, closed_on });
+            let ballots = ballots.filter(|ballots| enough(Figure::Answers, *ballots));
+            let file = ballots.and(file);
+            poll.outcome = Some(Outcome { ballots, file, paper, chosen, lot, closed_on });
         }
         Ok(poll)
     }
@@ -90,9 +105,11 @@ pub fn put(tx: &mut Tx<'_>, poll: &Poll) -> Result<()> {
 /// Writes a changed vote over the version that was read. What can be ticked never changes.
 pub fn change(tx: &mut Tx<'_>, poll: &Poll) -> Result<()> {
     let outcome = poll.outcome.as_ref();
+    let paper = outcome.and_then(|one| one.paper);
     tx.change(
         sql!(
             "UPDATE poll SET sheets = $3, state = $4, ballots = $5, file_digest = $6, chosen = $7, lot = $8, closed_on = $9,
+                 paper_handed = $11, paper_out = $12, paper_back = $13, paper_differing = $14, paper_retyped = $15, paper_denied = $16,
                  version = version + 1
              WHERE county_id = $1 AND id = $2 AND version = $10"
         ),
@@ -100,12 +117,18 @@ pub fn change(tx: &mut Tx<'_>, poll: &Poll) -> Result<()> {
             poll.id,
             poll.sheets,
             poll.state.as_str(),
-            outcome.map(|one| one.ballots),
-            outcome.map(|one| one.file.clone()),
+            outcome.and_then(|one| one.ballots),
+            outcome.and_then(|one| one.file.clone()),
             outcome.map(|one| written(&one.chosen)),
             outcome.and_then(|one| one.lot.clone()),
             outcome.map(|one| one.closed_on),
-            poll.version
+            poll.version,
+            paper.map(|one| one.handed),
+            paper.and_then(|one| one.out),
+            paper.and_then(|one| one.back),
+            paper.map(|one| one.differing),
+            paper.map(|one| one.retyped),
+            paper.map(|one| one.denied)
         ],
     )
 }
@@ -115,7 +138,8 @@ pub fn get(tx: &mut Tx<'_>, id: PollId) -> Result<Poll> {
     let poll: Poll = tx.one(
         sql!(
             "SELECT id, matter_id, place_id, title, budget_fen, frame, invited, decided_by, from_on, until_on, sheets, state, created_at,
-                 version, ballots, file_digest, chosen, lot, closed_on
+                 version, ballots, file_digest, chosen, lot, closed_on,
+                 paper_handed, paper_out, paper_back, paper_differing, paper_retyped, paper_denied
              FROM poll WHERE county_id = $1 AND id = $2"
         ),
         args![id],
@@ -135,7 +159,8 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Poll>> {
     tx.all(
         sql!(
             "SELECT v.id, v.matter_id, v.place_id, v.title, v.budget_fen, v.frame, v.invited, v.decided_by, v.from_on, v.until_on, v.sheets,
-                 v.state, v.created_at, v.version, v.ballots, v.file_digest, v.chosen, v.lot, v.closed_on
+                 v.state, v.created_at, v.version, v.ballots, v.file_digest, v.chosen, v.lot, v.closed_on,
+                 v.paper_handed, v.paper_out, v.paper_back, v.paper_differing, v.paper_retyped, v.paper_denied
              FROM poll v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
              WHERE v.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY v.id LIMIT 50"
         ),
@@ -210,45 +235,32 @@ pub fn put_ballot(tx: &mut Tx<'_>, poll: PollId, voter: Uuid, picks: Option<&[us
     Ok(())
 }
 
-/// How many sheets of paper were handed out.
-pub fn handed(tx: &mut Tx<'_>, poll: PollId) -> Result<i64> {
-    tx.number(
-        sql!("SELECT COUNT(*) FROM poll_ballot WHERE county_id = $1 AND poll_id = $2 AND picks IS NULL"),
-        args![poll],
-    )
+/// Deletes a voter's ballot.
+pub fn withdraw(tx: &mut Tx<'_>, poll: PollId, voter: Uuid) -> Result<()> {
+    tx.run(
+        sql!("DELETE FROM poll_ballot WHERE county_id = $1 AND poll_id = $2 AND voter_id = $3"),
+        args![poll, voter],
+    )?;
+    super::caster::remove(tx, poll.uuid(), voter)
 }
 
-/// Puts sheets of paper into the box.
-pub fn put_sheets(tx: &mut Tx<'_>, poll: PollId, sheets: &[Paper]) -> Result<()> {
-    for sheet in sheets {
-        tx.run(
-            sql!("INSERT INTO poll_sheet (county_id, id, poll_id, picks) VALUES ($1, $2, $3, $4)"),
-            args![sheet.id, poll, written(&sheet.picks)],
-        )?;
-    }
-    Ok(())
-}
-
-/// Every ballot, those of pages and those of paper, in the order of what they say: nothing of it tells whose one is.
+/// The ballots that came by a page, in the order of what they say: nothing of it tells whose one is.
 pub fn ballots(tx: &mut Tx<'_>, poll: PollId) -> Result<Vec<Vec<usize>>> {
-    let mut all: Vec<Ticked> = tx.all(
+    let all: Vec<Ticked> = tx.all(
         sql!(
             "SELECT picks FROM poll_ballot WHERE county_id = $1 AND poll_id = $2 AND picks IS NOT NULL ORDER BY picks LIMIT 1000000"
         ),
         args![poll],
     )?;
-    all.extend(tx.all::<Ticked>(
-        sql!("SELECT picks FROM poll_sheet WHERE county_id = $1 AND poll_id = $2 ORDER BY picks LIMIT 1000000"),
-        args![poll],
-    )?);
-    let mut all: Vec<Vec<usize>> = all.into_iter().map(|Ticked(picks)| picks).collect();
-    all.sort_unstable();
-    Ok(all)
+    Ok(all.into_iter().map(|Ticked(picks)| picks).collect())
 }
 
 /// Parts names and ballots for good: every row that led from one to the other goes.
 pub fn part(tx: &mut Tx<'_>, poll: PollId) -> Result<()> {
     tx.run(sql!("DELETE FROM poll_ballot WHERE county_id = $1 AND poll_id = $2"), args![poll])?;
+    super::caster::part(tx, poll.uuid())?;
+    tx.run(sql!("DELETE FROM poll_teller WHERE county_id = $1 AND poll_id = $2"), args![poll])?;
+    tx.run(sql!("DELETE FROM poll_paper WHERE county_id = $1 AND poll_id = $2"), args![poll])?;
     tx.run(sql!("DELETE FROM poll_sheet WHERE county_id = $1 AND poll_id = $2"), args![poll])?;
     Ok(())
 }
@@ -262,6 +274,12 @@ pub fn put_file(tx: &mut Tx<'_>, poll: PollId, ballots: &str, result: &str) -> R
         ),
         args![poll, ballots, result],
     )?;
+    Ok(())
+}
+
+/// Deletes a file that was kept only for a lot.
+pub fn forget_file(tx: &mut Tx<'_>, poll: PollId) -> Result<()> {
+    tx.run(sql!("DELETE FROM poll_file WHERE county_id = $1 AND poll_id = $2"), args![poll])?;
     Ok(())
 }
 

@@ -231,6 +231,19 @@ pub fn list(tx: &mut Tx<'_>, asked: &Asked) -> Result<(Counts, Vec<Line>)> {
                  FROM final_account f JOIN project p ON p.county_id = f.county_id AND p.id = f.project_id
                  WHERE f.county_id = $1 AND f.state = 'entered'
                  UNION ALL
+                 SELECT 'poll_check', v.id, v.id, CAST(NULL AS TEXT), v.from_on, v.matter_id, v.place_id, v.title
+                 FROM poll v WHERE v.county_id = $1 AND v.state = 'open'
+                     AND EXISTS (SELECT 1 FROM poll_ballot b WHERE b.county_id = $1 AND b.poll_id = v.id AND b.picks IS NULL)
+                     AND NOT EXISTS (SELECT 1 FROM poll_paper k WHERE k.county_id = $1 AND k.poll_id = v.id AND k.came_back =
+                         (SELECT COUNT(*) FROM poll_sheet s WHERE s.county_id = $1 AND s.poll_id = v.id AND s.by_checker))
+                 UNION ALL
+                 SELECT 'poll_count', v.id, v.id, CAST(NULL AS TEXT), v.until_on, v.matter_id, v.place_id, v.title
+                 FROM poll v WHERE v.county_id = $1 AND v.state = 'open' AND v.until_on < $6
+                 UNION ALL
+                 SELECT 'notification_deliver', t.print_place_id, t.print_place_id, CAST(NULL AS TEXT), MIN(t.done_on), NULL, t.print_place_id,
+                     CAST(NULL AS TEXT)
+                 FROM notification t WHERE t.county_id = $1 AND t.print_place_id IS NOT NULL GROUP BY t.print_place_id
+                 UNION ALL
                  SELECT 'account_anew', f.id, f.project_id, CAST(NULL AS TEXT), f.posted_on, f.matter_id, p.place_id, CAST(NULL AS TEXT)
                  FROM final_account f JOIN project p ON p.county_id = f.county_id AND p.id = f.project_id
                  WHERE f.county_id = $1 AND f.state = 'disputed' AND NOT EXISTS (SELECT 1 FROM final_account n

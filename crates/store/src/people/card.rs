@@ -82,7 +82,7 @@ pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<Card>> {
     tx.all(
         sql!(
             "SELECT id, resident_id, account_id, hash, state, issued_on, until_on, used_on, version FROM card
-             WHERE county_id = $1 AND resident_id = $2 ORDER BY issued_on DESC, id DESC LIMIT 200"
+             WHERE county_id = $1 AND resident_id = $2 ORDER BY issued_on DESC, state <> 'issued', state = 'replaced', id DESC LIMIT 200"
         ),
         args![resident],
     )

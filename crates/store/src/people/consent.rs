@@ -15,6 +15,8 @@ impl FromRow for Consent {
             need: row.get()?,
             helper: row.get()?,
             way: row.token()?,
+            errand: row.token_or_none()?,
+            lasting: row.get()?,
             given: row.get()?,
             withdrawn: row.get()?,
             version: row.get()?,
@@ -26,8 +28,9 @@ impl FromRow for Consent {
 pub fn put(tx: &mut Tx<'_>, consent: &Consent, wording: &str) -> Result<()> {
     tx.run(
         sql!(
-            "INSERT INTO consent (county_id, id, kind, resident_id, need_id, helper_id, way, given_at, withdrawn_at, wording, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
+            "INSERT INTO consent (county_id, id, kind, resident_id, need_id, helper_id, way, given_at, withdrawn_at, wording, version,
+                 errand, lasting)
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)"
         ),
         args![
             consent.id,
@@ -39,7 +42,7 @@ pub fn put(tx: &mut Tx<'_>, consent: &Consent, wording: &str) -> Result<()> {
             consent.given,
             consent.withdrawn,
             wording,
-            consent.version
+            consent.version, consent.errand.map(Token::as_str), consent.lasting
         ],
     )?;
     Ok(())
@@ -55,23 +58,33 @@ pub fn change(tx: &mut Tx<'_>, consent: &Consent) -> Result<()> {
     )
 }
 
+/// Removes the resident from a consent. Its helper and its time would lead from something unnamed to the person.
+pub fn unname(tx: &mut Tx<'_>, id: ConsentId) -> Result<Consent> {
+    tx.change(
+        sql!("UPDATE consent SET resident_id = NULL, version = version + 1 WHERE county_id = $1 AND id = $2"),
+        args![id],
+    )?;
+    crate::record::entry::erase_salts(tx, civic::record::Noun::Consent, id.uuid())?;
+    get(tx, id)
+}
+
 /// A consent by its id.
 pub fn get(tx: &mut Tx<'_>, id: ConsentId) -> Result<Consent> {
     tx.one(
         sql!(
-            "SELECT id, kind, resident_id, need_id, helper_id, way, given_at, withdrawn_at, version FROM consent
+            "SELECT id, kind, resident_id, need_id, helper_id, way, errand, lasting, given_at, withdrawn_at, version FROM consent
              WHERE county_id = $1 AND id = $2"
         ),
         args![id],
     )
 }
 
-/// The consents by which a helper acts for a resident in everything, those withdrawn too, newest first.
+/// The consents for errands that a resident gave a helper and did not withdraw, newest first.
 pub fn between(tx: &mut Tx<'_>, helper: AccountId, resident: ResidentId) -> Result<Vec<Consent>> {
     tx.all(
         sql!(
-            "SELECT id, kind, resident_id, need_id, helper_id, way, given_at, withdrawn_at, version FROM consent
-             WHERE county_id = $1 AND helper_id = $2 AND resident_id = $3 AND need_id IS NULL AND kind = $4
+            "SELECT id, kind, resident_id, need_id, helper_id, way, errand, lasting, given_at, withdrawn_at, version FROM consent
+             WHERE county_id = $1 AND helper_id = $2 AND resident_id = $3 AND errand IS NOT NULL AND withdrawn_at IS NULL AND kind = $4
              ORDER BY given_at DESC, id DESC LIMIT 50"
         ),
         args![helper, resident, ConsentKind::HelperActs.as_str()],
@@ -82,7 +95,7 @@ pub fn between(tx: &mut Tx<'_>, helper: AccountId, resident: ResidentId) -> Resu
 pub fn of_need(tx: &mut Tx<'_>, need: NeedId) -> Result<Vec<Consent>> {
     tx.all(
         sql!(
-            "SELECT id, kind, resident_id, need_id, helper_id, way, given_at, withdrawn_at, version FROM consent
+            "SELECT id, kind, resident_id, need_id, helper_id, way, errand, lasting, given_at, withdrawn_at, version FROM consent
              WHERE county_id = $1 AND need_id = $2 ORDER BY given_at, id LIMIT 50"
         ),
         args![need],
@@ -111,8 +124,8 @@ impl FromRow for Given {
 pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<Given>> {
     tx.all(
         sql!(
-            "SELECT c.id, c.kind, c.resident_id, c.need_id, c.helper_id, c.way, c.given_at, c.withdrawn_at, c.version, c.wording,
-                 a.name
+            "SELECT c.id, c.kind, c.resident_id, c.need_id, c.helper_id, c.way, c.errand, c.lasting, c.given_at, c.withdrawn_at,
+                 c.version, c.wording, a.name
              FROM consent c LEFT JOIN account a ON a.county_id = c.county_id AND a.id = c.helper_id
              WHERE c.county_id = $1 AND c.resident_id = $2 ORDER BY c.given_at DESC, c.id DESC LIMIT 200"
         ),

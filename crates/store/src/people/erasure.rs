@@ -109,6 +109,8 @@ fn off_the_roll(tx: &mut Tx<'_>, id: ResidentId, deed: &mut Deed<'_>) -> Result<
     roll_import::erase_salt(tx, Noun::Resident, id.uuid())?;
     entries.push(Entry::of(&gone, Verb::Erase, deed.actor, deed.now, deed.chance));
     name_request::end(tx, id)?;
+    super::notification::erase(tx, id)?;
+    crate::decide::caster::erase(tx, id)?;
     for household in households {
         entries.extend(label(tx, household, &person.name, yesterday, deed)?);
     }

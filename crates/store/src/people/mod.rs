@@ -9,6 +9,7 @@ pub mod erasure;
 pub mod household;
 pub mod membership;
 pub mod name_request;
+pub mod notification;
 pub mod opening;
 pub mod organisation;
 pub mod password_link;

@@ -4,7 +4,7 @@ use super::{account, consent, session, standing};
 use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{AccountId, PlaceId, ResidentId};
 use civic::people::account::{AccountKind, AccountState};
-use civic::people::consent::may_act_for;
+use civic::people::consent::Consent;
 use civic::people::sign_in::Session;
 use civic::people::standing::{Action, Asker, Permit, Standing, Visibility, permit};
 use civic::time::{Day, Timestamp};
@@ -22,10 +22,29 @@ pub struct Signed {
     pub account_state: AccountState,
     /// The name under which staff are shown, or that a registrant gave.
     pub shown_name: Option<String>,
-    /// The resident in whose name it acts, with name and places.
+    /// The resident in whose name it acts, with name and places. For a helper it is set only on the routes of the errand.
     pub resident: Option<Resident>,
+    /// The resident whom a helper is helping now.
+    pub helped: Option<Helped>,
     /// The standings that hold today.
     pub standings: Vec<Standing>,
+}
+
+impl Signed {
+    /// The places of the resident who is signed in or being helped, innermost first.
+    pub fn home(&self) -> &[PlaceId] {
+        let resident = self.resident.as_ref().or(self.helped.as_ref().map(|helped| &helped.resident));
+        resident.map(|resident| resident.home.as_slice()).unwrap_or_default()
+    }
+}
+
+/// A resident with the consents that a helper holds now.
+#[derive(Clone, Debug)]
+pub struct Helped {
+    /// The resident.
+    pub resident: Resident,
+    /// At least one.
+    pub consents: Vec<Consent>,
 }
 
 /// The resident in whose name an account acts.
@@ -50,35 +69,29 @@ impl FromRow for ResidentRow {
     }
 }
 
-/// The resident in whose name the session acts: one of the account's own, or, for a helper, somebody whose consent holds now at a
-/// place that the helper's post reaches. When either ends, the helper's power ends with the next request.
-fn acting(
+/// A resident whom the account serves today.
+fn own(tx: &mut Tx<'_>, account: AccountId, id: ResidentId, today: Day) -> Result<Option<Resident>> {
+    if !account::links(tx, account)?.iter().any(|link| link.resident == id && link.holds_on(today)) {
+        return Ok(None);
+    }
+    Ok(name_and_home(tx, id, today)?.map(|(name, home)| Resident { id, name, home, own: true }))
+}
+
+/// A resident whose consent holds now, at a place that the helper's post reaches. When either ends, so does the helper's power.
+fn helped(
     tx: &mut Tx<'_>,
-    session: &Session,
-    standings: &[Standing],
+    (helper, standings): (AccountId, &[Standing]),
+    id: ResidentId,
     today: Day,
     now: Timestamp,
-) -> Result<Option<Resident>> {
-    let (id, own) = match (session.helping, session.resident) {
-        (Some(id), _) => (id, false),
-        (None, Some(id)) => (id, true),
-        (None, None) => return Ok(None),
-    };
-    let allowed = if own {
-        account::links(tx, session.account)?.iter().any(|link| link.resident == id && link.holds_on(today))
-    } else {
-        let consents = consent::between(tx, session.account, id)?;
-        may_act_for(session.account, id, &consents, now).is_ok()
-    };
-    if !allowed {
-        return Ok(None);
-    }
+) -> Result<Option<Helped>> {
+    let mut consents = consent::between(tx, helper, id)?;
+    consents.retain(|one| one.holds_at(now));
     let Some((name, home)) = name_and_home(tx, id, today)? else { return Ok(None) };
     let helper = Asker { signed_in: true, standings: standings.to_vec(), ..Asker::default() };
-    if !own && !matches!(permit(&helper, Action::HelpRaise, &home, Visibility::Draft, today), Permit::Yes(_)) {
-        return Ok(None);
-    }
-    Ok(Some(Resident { id, name, home, own }))
+    let reaches = matches!(permit(&helper, Action::HelpRaise, &home, Visibility::Draft, today), Permit::Yes(_));
+    Ok((reaches && !consents.is_empty())
+        .then_some(Helped { resident: Resident { id, name, home, own: false }, consents }))
 }
 
 /// A resident's name, and the places where the person belongs on a day with those above, innermost first. `None` when there is no
@@ -123,7 +136,11 @@ pub fn load(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timestamp) -> Resu
         return Ok(None);
     }
     let standings = standing::of_account(tx, session.account, today)?;
-    let resident = acting(tx, &session, &standings, today, now)?;
+    let (resident, helped) = match (session.helping, session.resident) {
+        (Some(id), _) => (None, helped(tx, (session.account, &standings), id, today, now)?),
+        (None, Some(id)) => (own(tx, session.account, id, today)?, None),
+        (None, None) => (None, None),
+    };
     Ok(Some(Signed {
         account: session.account,
         session,
@@ -131,6 +148,7 @@ pub fn load(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timestamp) -> Resu
         account_state: account.state,
         shown_name: account.name,
         resident,
+        helped,
         standings,
     }))
 }

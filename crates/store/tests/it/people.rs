@@ -6,6 +6,7 @@ use civic::id::{ConsentId, Id, MembershipId, PlaceId, ResidentId};
 use civic::people::account::{self as rule, Account, AccountState};
 use civic::people::card::{self as card_rule, CardCode, CardState};
 use civic::people::consent::{ConsentKind, ConsentWay, Given, give};
+use civic::people::errand::Errand;
 use civic::people::household::Household;
 use civic::people::membership::{Basis, Membership, MembershipKind};
 use civic::people::organisation::{OrganisationForm, OrganisationKind, enter};
@@ -391,7 +392,7 @@ fn cards_codes_and_links_are_kept_by_their_hash() {
 
 fn acting(ground: &Ground, hash: [u8; 32], now: Timestamp) -> Option<(Option<String>, bool)> {
     let signed = read(ground, move |tx| signed::load(tx, hash, Zone::china().day(now), now));
-    signed.and_then(|s| s.resident).map(|r| (r.name, r.own))
+    signed.and_then(|s| s.helped).map(|helped| (helped.resident.name, helped.resident.own))
 }
 
 #[test]
@@ -417,7 +418,8 @@ fn a_helper_acts_while_consent_and_post_hold_and_not_an_instant_longer() {
             helper: Some(id(300)),
             way: ConsentWay::Spoken,
         };
-        let agreed = give(ConsentId::from(Uuid::from_u128(600)), given, NOW).unwrap();
+        let agreed =
+            give(ConsentId::from(Uuid::from_u128(600)), given, NOW).unwrap().for_errand(Errand::Speak, false).unwrap();
         let (_, begun) = begin_session(id(300), Lasting::Short, NOW, &mut chance(9));
         let hash = begun.hash;
         let (kept, row) = (post.clone(), agreed.clone());
@@ -442,7 +444,10 @@ fn a_helper_acts_while_consent_and_post_hold_and_not_an_instant_longer() {
         });
         assert_eq!(acting(&ground, hash, NOW.plus_seconds(60)), None);
         // Another consent, but the post has ended: helpers help where they stand.
-        let again = give(ConsentId::from(Uuid::from_u128(601)), given, NOW.plus_seconds(61)).unwrap();
+        let again = give(ConsentId::from(Uuid::from_u128(601)), given, NOW.plus_seconds(61))
+            .unwrap()
+            .for_errand(Errand::Speak, true)
+            .unwrap();
         write(&ground, move |tx| {
             consent::put(tx, &again, "当面问过，本人同意")?;
             tx.commit(&[entry(&again, Verb::Create)], ())

@@ -322,6 +322,10 @@ impl Book {
             ConsentKind::ShowSurname => "need-consent-surname",
             ConsentKind::KeepPhone => "need-consent-phone",
         });
+        let w = &self.words;
+        let wording = consent.errand.map_or(wording, |errand| {
+            w.t2("helper-wording-lasting", "errand", w.token(errand), "way", w.token(consent.way))
+        });
         let consent = consent.clone();
         self.step(move |tx| store::people::consent::put(tx, &consent, &wording));
     }

@@ -253,7 +253,7 @@ impl<'w> Course<'w> {
             let given = Given { kind, resident, need: Some(id), helper, way };
             consent::give(book.id(at), given, at).allowed("a consent")
         };
-        // Who lets a helper do everything is not asked again.
+        // A resident with a standing consent is not asked again.
         let standing = self.village.standing.as_ref().filter(|consent| helped && consent.resident == resident);
         let fresh = match (helped, standing) {
             (true, None) => Some(give(book, ConsentKind::HelperActs, resident, Some(helper.account))?),

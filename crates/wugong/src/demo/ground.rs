@@ -18,7 +18,9 @@ use civic::people::account::{self, Account};
 use civic::people::card::{self, Card, CardCode};
 use civic::people::consent::{self, ConsentKind, ConsentWay, Given};
 use civic::people::county;
+use civic::people::errand::Errand;
 use civic::people::membership::{self, Basis, Membership, MembershipKind};
+use civic::people::notification::{Deed, Notification};
 use civic::people::organisation::{self, Organisation, OrganisationForm, OrganisationKind, OrganisationState};
 use civic::people::place::{Abbreviation, Place, PlaceKind, parse_places};
 use civic::people::representative;
@@ -456,7 +458,17 @@ fn play(book: &mut Book, when: &When, village: &mut Village) -> Result<()> {
         way: ConsentWay::Spoken,
     };
     let consent = consent::give(book.id(at), given, at).allowed("a consent")?;
+    let consent = consent.for_errand(Errand::Speak, true).allowed("a standing consent")?;
     book.consent(&consent, village.facilitator.actor(), at);
+    let told = Notification {
+        id: book.id::<()>(at).uuid(),
+        resident: elder.resident.id,
+        deed: Deed::Speak,
+        staff: consent.helper,
+        done_on: when.today.plus(-1),
+        print_at: Some(village.place.id),
+    };
+    book.step(move |tx| store::people::notification::put(tx, &told).map(drop));
     cards(book, when, village, &by_card, &elder)?;
     village.elder = Some(elder);
     village.standing = Some(consent);

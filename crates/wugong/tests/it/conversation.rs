@@ -14,7 +14,7 @@ pub fn made(who: &Visitor, number: &str) -> String {
 }
 
 /// Says something to each statement of the page: `a`, `d`, `p`, or nothing.
-fn say(who: &Visitor, one: &str, said: &str) -> crate::page::Page {
+pub fn say(who: &Visitor, one: &str, said: &str) -> crate::page::Page {
     let mut form = who.get(&format!("{one}/answer")).ok().form_ending("/answer");
     for (position, letter) in (1..).zip(said.chars()) {
         let word = match letter {

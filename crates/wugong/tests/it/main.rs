@@ -28,6 +28,8 @@ mod demo;
 mod disclosure;
 mod dossier;
 mod frame;
+mod harm_ballot;
+mod harm_helper;
 mod harm_time;
 mod honour;
 mod kill;

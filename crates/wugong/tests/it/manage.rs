@@ -366,7 +366,7 @@ fn nobody_is_put_on_a_roster_by_others_and_a_helper_needs_the_persons_consent() 
         forged(&town.visitor()).is(401);
         // With consent, said or on paper, the keeper enters it as a helper, and the effect is the person's.
         let helper = who.get(&format!("/helper/{resident}")).ok().form_ending(&resident.to_string());
-        helper.set("agreed", "signed").send().is(303);
+        helper.set("agreed", "signed").set("errand", "turn").send().is(303);
         turn(&who.get(&page).ok(), "/take").send().is(303);
         own.get(&page).ok().says("您报了名");
         own.get("/mine/data").ok().says("轮值报名").says("西巷扫路");

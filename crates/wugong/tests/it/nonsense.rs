@@ -105,7 +105,7 @@ fn after_a_step(town: &Town, ways: &[Way]) -> Vec<Page> {
     pages.push(who("/roll/waiting").get("/roll/waiting?village=429990101201").ok());
     let helper = town.staff(Post::Facilitator, town.village);
     let agreed = helper.get(&format!("/helper/{}", family[1])).ok().form_ending(&family[1].to_string());
-    agreed.set("agreed", "spoken").send().is(303);
+    agreed.set("agreed", "spoken").tick("lasting", "1").send().is(303);
     pages.push(helper.get("/need").follow().ok());
     let import = who("/roll/import").get("/roll/import?village=429990101201").ok().form("/roll/import");
     let table = "塆\t户\t姓名\t成年\n柳塆\t北巷1号\t葛北一\t是";
@@ -157,6 +157,12 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     // Votes, panels, conversations: while people take part, and when a number decides.
     let poll = crate::poll::made(&keeper, &decided.number);
     pages.push(keeper.get(&format!("{poll}/keep?q=柳")).ok());
+    crate::poll::vote(&resident, &poll, &[1]).is(303);
+    crate::poll::hand_out(&keeper, &poll, "柳南一").is(303);
+    pages.push(resident.get(&format!("{poll}/ballot")).ok());
+    let no_phone = crate::harm_helper::person(town, "石秋生");
+    keeper.get(&format!("/roll/person/{no_phone}")).ok().form_ending("/card").send().ok();
+    pages.push(supervision.get("/notifications").ok());
     let tied = crate::poll::tied(town, &keeper, &decided.number);
     pages.push(keeper.get(&format!("{tied}/keep")).ok());
     let asks = crate::panel::made(&keeper, &decided.number);

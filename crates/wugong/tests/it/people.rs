@@ -114,10 +114,12 @@ impl Town {
         jobs.iter().filter(|j| j.kind == store::messages::SEND).map(|j| Message::parse(&j.payload).unwrap()).collect()
     }
 
-    /// The code in the last message.
+    /// The code in the last message that holds one.
     pub fn code(&self) -> String {
-        let text = self.messages().last().unwrap().text.clone();
-        text.split(|c: char| !c.is_ascii_digit()).find(|part| part.len() == 6).unwrap().to_owned()
+        let code = |one: &Message| {
+            one.text.split(|c: char| !c.is_ascii_digit()).find(|part| part.len() == 6).map(str::to_owned)
+        };
+        self.messages().iter().rev().find_map(code).unwrap()
     }
 
     /// The tables in which a text stands somewhere in a row.

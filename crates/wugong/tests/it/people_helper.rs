@@ -24,7 +24,7 @@ fn a_helper_finds_an_elder_asks_once_and_acts_under_a_strip() {
         let ask = found.click("葛长山").ok().says("行不行").says("不用经过您");
         let action = format!("/helper/{elder}");
         ask.form(&action).send().is(422).says("没有本人同意，不能替他办");
-        let form = ask.form(&action).set("agreed", "spoken");
+        let form = ask.form(&action).set("agreed", "spoken").tick("lasting", "1");
         let begun = form.send().is(303);
         assert_eq!(begun.location(), "/");
         helper.get("/").ok().says("您正在替葛长山办事");
@@ -138,7 +138,7 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         let account = town.staff_account(Post::Facilitator, town.village);
         let helper = town.signed_in(account);
         let ask = format!("/helper/{elder}");
-        helper.get(&ask).ok().form(&ask).set("agreed", "spoken").send().is(303);
+        helper.get(&ask).ok().form(&ask).set("agreed", "spoken").tick("lasting", "1").send().is(303);
 
         // Acting for somebody, the form asks for no second consent, and what is raised is the person's.
         let form = helper.get("/need?at=429990101201-H01").is(303).follow().ok().form("/need/help");
@@ -148,9 +148,9 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         let need = row(town, code);
         let given = town.read(move |tx| store::people::consent::of_resident(tx, elder));
         assert_eq!((need.resident, need.helper, need.consent), (Some(elder), Some(account), Some(given[0].consent.id)));
-        helper.get("/mine").ok().says("您正在替葛长山办事").says("一下雨巷子就淹");
+        helper.get("/mine").ok().says("您正在替葛长山办事").hides("一下雨巷子就淹");
 
-        // While the helper is still at it, the person signs in alone and sees the same.
+        // While the helper is still at it, the person signs in alone and sees it.
         let own = with_card(town, elder);
         own.get("/mine").ok().says("一下雨巷子就淹").hides("您正在替");
         let committee = town.staff(Post::Committee, town.village);
@@ -161,7 +161,7 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         // What the person raises alone is nothing of the helper's.
         let form = own.get("/need").ok().form("/need").set("what", "网格员总不来").set("where", "西巷");
         let alone = code_of(&form.send().is(303));
-        helper.get("/mine").ok().says("一下雨巷子就淹").hides("网格员总不来");
+        helper.get("/mine").ok().hides("网格员总不来");
 
         // Taken back, it ends on the helper's next page; what was raised stays the person's.
         let data = own.get("/mine/data").ok();

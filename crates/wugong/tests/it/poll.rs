@@ -6,7 +6,9 @@ use crate::resolution::committee;
 use crate::survey::{households, ids};
 use crate::town::{Town, on_both};
 use civic::decide::poll::{Paper, PollForm, make, typed};
+use civic::decide::poll_paper::{PaperCount, Teller};
 use civic::evaluate::survey::Frame;
+use civic::people::standing::Post;
 use civic::record::{Actor, Entry, Verb};
 use civic::time::Day;
 use count::command::Command;
@@ -21,7 +23,8 @@ pub fn made(who: &Visitor, number: &str) -> String {
     asked(who, number, OPTIONS, "60000")
 }
 
-fn asked(who: &Visitor, number: &str, options: &str, budget: &str) -> String {
+/// A vote with these options and this sum; its path.
+pub fn asked(who: &Visitor, number: &str, options: &str, budget: &str) -> String {
     let form = who.get(&format!("/m/{number}/poll")).ok().form_ending("/poll");
     let form = form.set("title", "今年6万元，先办哪几件").set("budget", budget).set("options", options);
     let form = form.set("decided_by", "塆会").set("frame", "household");
@@ -63,7 +66,14 @@ fn over(town: &Town, who: &Visitor, number: &str, options: &'static str) -> Stri
         let poll = make(&matter, &form, options, 40, (id, now, before)).unwrap();
         store::decide::poll::put(tx, &poll)?;
         let sheet = |at: usize| Paper { id: Uuid::new_v4(), picks: vec![1 + at % n] };
-        store::decide::poll::put_sheets(tx, id, &(0..12).map(sheet).collect::<Vec<_>>())?;
+        for teller in [Teller::Keeper, Teller::Checker] {
+            store::decide::poll_paper::put_sheets(tx, id, teller, &(0..12).map(sheet).collect::<Vec<_>>())?;
+        }
+        store::decide::poll_paper::put_count(
+            tx,
+            id,
+            &PaperCount { out: Some(12), back: Some(12), ..PaperCount::default() },
+        )?;
         let entry = Entry::of(&poll, Verb::Create, Actor::NOBODY, now, &mut chance.clone());
         tx.commit(&[entry], ())
     });
@@ -71,11 +81,34 @@ fn over(town: &Town, who: &Visitor, number: &str, options: &'static str) -> Stri
 }
 
 /// Ticks just these things, by their places.
-fn vote(who: &Visitor, poll: &str, picks: &[usize]) -> crate::page::Page {
+pub fn vote(who: &Visitor, poll: &str, picks: &[usize]) -> crate::page::Page {
     let form = who.get(&format!("{poll}/ballot")).ok().form_ending("/ballot");
     let boxes: Vec<String> = form.boxes().into_iter().map(|(_, value)| value.to_owned()).collect();
     let form = boxes.iter().fold(form, |form, value| form.untick("pick", value));
     picks.iter().fold(form, |form, pick| form.tick("pick", &pick.to_string())).send()
+}
+
+/// The keeper tries to hand a sheet to the first person of that name.
+pub fn hand_out(keeper: &Visitor, poll: &str, name: &str) -> crate::page::Page {
+    keeper.get(&format!("{poll}/keep?q={name}")).ok().form_ending("/paper").send()
+}
+
+/// The keeper types sheets.
+pub fn type_in(keeper: &Visitor, poll: &str, lines: &str) -> crate::page::Page {
+    keeper.get(&format!("{poll}/keep")).ok().form_ending("/sheets").set("sheets", lines).send()
+}
+
+/// A second person saw these sheets go out and come back, and types them.
+pub fn check(town: &Town, poll: &str, lines: &str) -> crate::page::Page {
+    let page = town.staff(Post::Supervision, town.village).get(&format!("{poll}/check")).ok();
+    let n = lines.lines().count().to_string();
+    page.form_ending("/witness").set("went_out", &n).set("came_back", &n).tick("present", "1").send().is(303);
+    page.form_ending("/check").set("sheets", lines).send().is(303)
+}
+
+/// The keeper presses "count".
+pub fn close(town: &Town, poll: &str) -> crate::page::Page {
+    committee(town).get(&format!("{poll}/keep")).ok().form_ending("/close").send()
 }
 
 /// What somebody gets who has nothing but the two files.
@@ -132,12 +165,14 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         town.visitor().get(&format!("{poll}/ballots.pb")).is(404);
 
         // A sheet of paper instead: from then on a page takes no ballot of that household.
-        let find = |name: &str| who.get(&format!("{poll}/keep?q={name}")).ok();
-        let sheet = |name: &str| find(name).form_ending("/paper").send();
+        let sheet = |name: &str| hand_out(&who, &poll, name);
+        let ballot = |at: usize| people[at].get(&format!("{poll}/ballot")).ok();
+        let open_form = ballot(11).form_ending("/ballot").tick("pick", "1");
+        ballot(10).form_ending("/withdraw").send().is(303).follow().says("撤回了");
         sheet("柳春11").is(303);
         sheet("柳春12").is(303);
         sheet("柳春12").is(422).says("已经拿了纸票");
-        vote(&people[11], &poll, &[1]).is(422).says("请填纸票");
+        open_form.send().is(422).says("请填纸票");
         crate::opening::write_down(town);
         people[10].get("/mine/openings").ok().says("其他有姓名的页面");
         town.visitor().get(&format!("{poll}/sheet")).ok().says("不写名字").says("塘边护栏");
@@ -145,6 +180,7 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         typed_in("1 2\n9").send().is(422).says("第2行看不懂");
         typed_in("1\n2\n3").send().is(422).says("只发了2张");
         typed_in("２，４\n4").send().is(303);
+        check(town, &poll, "4\n2 4");
 
         // Nobody counts before the last day is over.
         let hand = [("csrf", who.csrf()), ("form", town.id::<()>().to_string())];

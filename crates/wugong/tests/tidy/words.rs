@@ -11,6 +11,7 @@ use crate::{finds, none, tree};
 /// Enums whose values are never shown to anybody, so that they need no words.
 const NOT_SHOWN: &[(&str, &str)] = &[
     ("action", "what a route needs; pages say what they do in their own words"),
+    ("caster-way", "decides who may change a ballot"),
     ("file-kind", "decides who may open a file"),
     ("hash-kind", "stands in the record for programs"),
     ("job-state", "for the operator's tools"),

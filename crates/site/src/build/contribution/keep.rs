@@ -6,6 +6,7 @@ use crate::build::project::{Loaded, id_of, load};
 use crate::frame::{
     Error, Fields, ListFile, Once, OrRefuse, Page, Result, View, Visit, W, cut, list_file, once, rows_to_read,
 };
+use crate::people::notification::tell;
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
@@ -15,6 +16,7 @@ use civic::build::contribution::{
     GiftKind, Giver, GiverKind, Second, ThingKind, Written,
 };
 use civic::id::{AccountId, ContributionId, HouseholdId, ResidentId};
+use civic::people::notification::Deed;
 use civic::people::place::{Place, village_of};
 use civic::people::standing::{Action, Post};
 use civic::record::{Entry, Verb};
@@ -236,6 +238,9 @@ pub(super) async fn enter(visit: Visit, Path(id): Path<String>, mut f: Fields) -
             };
             let made = made.map_err(|r| Error::faults(&r))?;
             contribution::put(tx, &made)?;
+            if let Giver::Resident(who) = made.giver {
+                tell(tx, &own, who, Deed::Gift)?;
+            }
             matter::moved(tx, made.matter, own.now)?;
             let entry = Entry::of(&made, Verb::Create, actor, own.now, &mut chance);
             Ok(Once { entries: vec![entry], to: format!("/gifts/{}", made.id) })

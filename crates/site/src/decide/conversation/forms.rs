@@ -1,12 +1,13 @@
 //! Making a conversation, answering, adding a statement.
 
 use super::{Loaded, loaded};
+use crate::decide::caster::Casting;
 use crate::evaluate::{About, about, days};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once, see_other};
+use crate::frame::{ErrandGoesOn, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once, see_other};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use civic::decide::conversation::{self as law, Say, StatementState};
 use civic::evaluate::survey::Frame;
 use civic::id::ConversationId;
@@ -121,11 +122,16 @@ fn from(f: &Fields) -> usize {
     f.value("from").parse().unwrap_or(0)
 }
 
-/// Statements with what the reader said before.
+/// Statements with what the same sign-in said before.
 pub(super) async fn answer_form(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let (loaded, _) = loaded(&visit, &id).await?;
     let (who, own) = (visit.resident()?, loaded.one.id);
-    let said = visit.app.db().read(visit.county.id, move |tx| conversation::answer(tx, own, who)).await?;
+    let (reader, subject) = (visit.clone(), (own.uuid(), visit.zone.day(loaded.one.created_at)));
+    let read = move |tx: &mut Tx<'_>| {
+        let reads = Casting::of(tx, &reader, subject, who.uuid())?.reads();
+        Ok::<_, Error>(if reads { conversation::answer(tx, own, who)? } else { Vec::new() })
+    };
+    let said = visit.app.db().read(visit.county.id, read).await?;
     let f = said
         .iter()
         .fold(Fields::empty(&visit.app), |f, (position, say)| f.with(&format!("say-{position}"), say.as_str()));
@@ -143,7 +149,7 @@ pub(super) async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) 
         .iter()
         .filter_map(|position| Some((*position, Say::parse(f.value(&format!("say-{position}")))?)))
         .collect();
-    let many = shown.len();
+    let (many, sender) = (shown.len(), visit.clone());
     let written: Result<()> = visit
         .app
         .db()
@@ -151,13 +157,20 @@ pub(super) async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) 
             let one = conversation::get(tx, own)?;
             let asked = survey::taker(tx, (one.place, Frame::Person), who, today)?.is_some();
             let before = conversation::answer(tx, own, who)?;
-            let all = one.answer(&before, &said, (asked, &shown), today).refuse()?;
+            let casting = Casting::of(tx, &sender, (own.uuid(), sender.zone.day(one.created_at)), who.uuid())?;
+            // Another sign-in starts from nothing. Otherwise one answer would let it read all the others.
+            let kept = if casting.same() { before.as_slice() } else { &[] };
+            let all = one.answer(kept, &said, (asked, &shown), today).refuse()?;
+            casting.take(tx, &sender, !before.is_empty())?;
             conversation::put_answer(tx, own, who, &all)?;
             Ok::<_, Error>(tx.commit_quiet(Quiet::Secret, ()))
         })
         .await;
     match written {
-        Ok(()) if from + PAGE < many => Ok(see_other(&format!("{}/answer?from={}", loaded.here(), from + PAGE))),
+        Ok(()) if from + PAGE < many => {
+            let next = see_other(&format!("{}/answer?from={}", loaded.here(), from + PAGE));
+            Ok((axum::Extension(ErrandGoesOn), next).into_response())
+        }
         Ok(()) => Ok(see_other(&format!("{}?said=1", loaded.here()))),
         Err(error) => {
             let first = loaded.statements.iter().find(|one| one.state == StatementState::Shown);

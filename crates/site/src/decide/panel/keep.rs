@@ -4,6 +4,7 @@ use super::lottery::{self, Book};
 use super::{Loaded, loaded};
 use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, offload, once};
 use crate::people::find::{self, FoundView};
+use crate::people::notification::tell;
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
@@ -12,6 +13,7 @@ use civic::decide::panel::{Booked, Change, KEPT_DAYS, Panel, PanelRefusal, Panel
 use civic::evaluate::survey::Frame;
 use civic::hex::hex;
 use civic::id::{PanelId, PlaceId, ResidentId};
+use civic::people::notification::Deed;
 use civic::record::{Actor, Entry, Verb};
 use civic::time::Day;
 use sha2::{Digest, Sha256};
@@ -125,12 +127,14 @@ async fn answered(
 pub(super) async fn volunteer(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
     let (actor, now, today, app, own) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.panel.id);
+    let keeper = visit.clone();
     let who = ResidentId::parse(f.value("resident")).ok_or(Error::Malformed)?;
     let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
         let one = panel::get(tx, own)?;
         let asked = survey::taker(tx, (one.place, Frame::Person), who, today)?.is_some();
         one.join((asked, panel::volunteer(tx, own, who)?.is_some()), today).refuse()?;
         panel::join(tx, own, who)?;
+        tell(tx, &keeper, who, Deed::Panel)?;
         // The entry says that somebody was noted, and not whom.
         let entry = Entry::of(&one, Verb::Change, actor, now, &mut app.chance());
         Ok(Once { entries: vec![entry], to: format!("/panels/{own}/keep?done=1") })
@@ -246,9 +250,13 @@ pub(super) async fn gone(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
         return keep_page(&visit, &loaded, "", f).await?.again();
     }
     let (actor, now, today, app, own) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.panel.id);
+    let keeper = visit.clone();
     let number = f.value("gone").parse().unwrap_or(0);
     let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
         let changed = drop_out(tx, own, number, today)?;
+        if let Some((_, member, ..)) = panel::named(tx, own)?.iter().find(|(listed, ..)| *listed == number) {
+            tell(tx, &keeper, *member, Deed::Panel)?;
+        }
         let entry = Entry::of(&changed, Verb::Change, actor, now, &mut app.chance());
         Ok(Once { entries: vec![entry], to: format!("/panels/{own}/keep?done=1") })
     })

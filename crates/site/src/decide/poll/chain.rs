@@ -26,7 +26,7 @@ pub fn events(polls: &[Poll], w: &W, today: Day) -> Vec<Event> {
             id: format!("poll-result-{}", one.id),
             day: outcome.closed_on,
             when: w.day(&outcome.closed_on, &today),
-            figure: Figure { n: outcome.ballots.to_string(), unit: w.t("poll-ballots") },
+            figure: outcome.ballots.map(|n| Figure { n: n.to_string(), unit: w.t("poll-ballots") }).unwrap_or_default(),
             say: w.t1("poll-say-counted", "title", &one.title),
             turn: "",
             opt: false,

@@ -1,20 +1,25 @@
 //! What the keeper of a vote does: hands out sheets of paper, types them in, counts, and draws by lot between equals.
 
-use super::{Loaded, loaded, pages, tally};
-use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, offload, once};
+use super::sheets::{self, SheetsView};
+use super::{Loaded, loaded, tally};
+use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, offload, once, once_quiet};
 use crate::people::find::{self, FoundView};
+use crate::people::notification::{tell, tell_once};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::poll::{COUNTED_AFTER, Part, Poll, PollState};
+use civic::decide::poll::{COUNTED_AFTER, Part, Poll, PollRefusal, PollState, Turnout};
+use civic::decide::poll_paper::{Papers, Step, Teller};
 use civic::id::{Chance, ResidentId};
+use civic::people::notification::Deed;
 use civic::record::{Actor, Entry, Verb};
 use civic::time::{Day, Timestamp};
-use store::Tx;
-use store::decide::{matter, poll};
+use store::decide::{caster, matter, poll, poll_paper};
 use store::evaluate::survey;
+use store::people::account;
 use store::people::county::County;
+use store::{Quiet, Tx};
 
 #[derive(Template)]
 #[template(path = "decide/poll/keep.html")]
@@ -29,12 +34,10 @@ struct KeepPage {
     sheets: bool,
     close: bool,
     tied: bool,
-    handed: i64,
-    typed: i64,
+    paper: SheetsView,
     asked: String,
     searched: bool,
     people: Vec<FoundView>,
-    options: Vec<pages::OptionView>,
     done: bool,
 }
 
@@ -43,11 +46,11 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, asked: &str, f: Fields) -> Re
     let (id, place, today) = (one.id, one.place, visit.today);
     let text = find::typed(asked);
     let searched = !text.is_empty();
-    let (handed, found) = visit
+    let (papers, found) = visit
         .app
         .db()
         .read(visit.county.id, move |tx| {
-            Ok::<_, Error>((poll::handed(tx, id)?, find::people(tx, place, today, &text)?))
+            Ok::<_, Error>((poll_paper::get(tx, id)?, find::people(tx, place, today, &text)?))
         })
         .await?;
     visit.opened(found.iter().map(|one| one.id.uuid()));
@@ -60,12 +63,10 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, asked: &str, f: Fields) -> Re
         sheets: running && one.from <= today,
         close: one.countable(today).is_ok(),
         tied: one.state == PollState::Tied,
-        handed,
-        typed: one.sheets,
+        paper: SheetsView::new(&visit.w(), one, &papers),
         asked: asked.to_owned(),
         searched,
         people: found.into_iter().map(FoundView::from).collect(),
-        options: pages::options(one, &visit.w()),
         done: f.is("done", "1"),
         f,
         v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
@@ -79,25 +80,53 @@ pub(super) async fn form(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     keep_page(&visit, &loaded, asked.value("q"), f).await?.ok()
 }
 
-/// Notes that a household or a person has a sheet of paper, so that nobody votes twice. What was ticked by a page before goes.
-pub(super) async fn hand_out(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
-    let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, today, app, own) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.poll.id);
-    let who = ResidentId::parse(f.value("resident")).ok_or(Error::Malformed)?;
-    let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-        let one = poll::get(tx, own)?;
-        let voter = survey::taker(tx, (one.place, one.frame), who, today)?;
-        let part = match voter {
-            Some(voter) => poll::ballot(tx, own, voter)?.0,
-            None => Part::None,
-        };
-        one.hand_out((voter.is_some(), part), today).refuse()?;
-        if let Some(voter) = voter {
-            poll::put_ballot(tx, own, voter, None)?;
+/// Hands a sheet to a resident, or asks the voter first if a ballot stands. Every try is told, so a keeper cannot find out unseen who voted.
+fn hand_to(tx: &mut Tx<'_>, visit: &Visit, one: &Poll, who: ResidentId) -> Result<Step> {
+    let today = visit.today;
+    let voter = survey::taker(tx, (one.place, one.frame), who, today)?.ok_or(PollRefusal::NotAsked).refuse()?;
+    let (part, _) = poll::ballot(tx, one.id, voter)?;
+    one.hand_out((true, part), today).refuse()?;
+    let cast = caster::get(tx, one.id.uuid(), voter)?;
+    let (owner, phone) = cast.map_or((who, None), |cast| (cast.resident, cast.phone));
+    let reachable = account::of_resident(tx, owner, today)?.iter().any(|account| Some(account.id) == phone);
+    let step = match part {
+        Part::Page => poll_paper::request(tx, one.id, voter)?.step(reachable, today, one.until),
+        _ => Step::Hand,
+    };
+    match step {
+        Step::Hand => {
+            poll_paper::hand_out(tx, one.id, voter)?;
+            for resident in [who, owner] {
+                tell_once(tx, visit, resident, Deed::Paper, &visit.path)?;
+            }
         }
-        // The entry says that a sheet was handed out, and not to whom.
-        let entry = Entry::of(&one, Verb::Change, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/polls/{own}/keep?done=1") })
+        Step::Ask => {
+            let sent = tell(tx, visit, owner, Deed::PaperAsked)?;
+            if let Some((_, message)) = sent.into_iter().find(|(account, _)| Some(*account) == phone) {
+                poll_paper::ask(tx, one.id, voter, message, today)?;
+            }
+        }
+        Step::Stands => {
+            tell_once(tx, visit, owner, Deed::PaperRefused, &visit.path)?;
+        }
+        Step::Wait => {}
+    }
+    Ok(step)
+}
+
+/// Notes that a household or a person has a sheet of paper, so that nobody votes twice. It makes no entry: entries would count the sheets.
+pub(super) async fn hand_out(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
+    let (loaded, _) = loaded(&visit, &id).await?;
+    let (own, id) = (visit.clone(), loaded.poll.id);
+    let who = ResidentId::parse(f.value("resident")).ok_or(Error::Malformed)?;
+    let written = once_quiet(&visit, &f, Quiet::Secret, move |tx: &mut Tx<'_>| {
+        let one = sheets::enlisted(tx, &own, id, Teller::Keeper)?;
+        let done = match hand_to(tx, &own, &one, who)? {
+            Step::Hand => "1",
+            Step::Ask | Step::Wait => "wait",
+            Step::Stands => "stands",
+        };
+        Ok(format!("/polls/{id}/keep?done={done}"))
     })
     .await;
     answered(&visit, &loaded, f, (written, "resident")).await
@@ -122,18 +151,7 @@ async fn answered(
 /// Types in sheets of paper.
 pub(super) async fn typed_in(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, today, app, own) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.poll.id);
-    let typed = f.clone();
-    let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-        let mut chance = app.chance();
-        let (one, handed) = (poll::get(tx, own)?, poll::handed(tx, own)?);
-        let (changed, sheets) = one.typed_in(typed.value("sheets"), handed, today, &mut chance).refuse()?;
-        poll::change(tx, &changed)?;
-        poll::put_sheets(tx, own, &sheets)?;
-        let entry = Entry::of(&changed, Verb::Change, actor, now, &mut chance);
-        Ok(Once { entries: vec![entry], to: format!("/polls/{own}/keep?done=1") })
-    })
-    .await;
+    let written = sheets::type_in(&visit, post, loaded.poll.id, Teller::Keeper, &f).await;
     answered(&visit, &loaded, f, (written, "sheets")).await
 }
 
@@ -141,7 +159,7 @@ pub(super) async fn typed_in(visit: Visit, Path(id): Path<String>, f: Fields) ->
 #[derive(Clone)]
 struct Counted {
     one: Poll,
-    ballots: i64,
+    turnout: Turnout,
     file: String,
     result: String,
     found: std::result::Result<Vec<usize>, Vec<usize>>,
@@ -149,20 +167,26 @@ struct Counted {
 
 impl Counted {
     /// Counts the ballots of a vote. A county's take a while: never on the thread that writes.
-    fn of(one: Poll, ballots: &[Vec<usize>]) -> Result<Self> {
-        let file = tally::file(&one, ballots);
+    fn of(one: Poll, pages: &[Vec<usize>], papers: &Papers) -> Result<Self> {
+        let sheets = papers.agreed();
+        let mut ballots = [pages, &sheets].concat();
+        // In the order of what they say, so that nothing tells how a ballot came or whose it is.
+        ballots.sort_unstable();
+        let file = tally::file(&one, &ballots);
+        let [pages, sheets] = [pages.len(), sheets.len()].map(|n| i64::try_from(n).unwrap_or(i64::MAX));
+        let turnout = Turnout { pages, sheets, file: tally::digest(&file), paper: papers.count };
         let result = tally::count(&file, None)?;
         let answer = tally::told(&result)?;
         let found = match answer.undecided.as_slice() {
             [] => Ok(tally::places(&answer.selected)),
             equal => Err(tally::places(equal)),
         };
-        Ok(Self { one, ballots: i64::try_from(ballots.len()).unwrap_or(i64::MAX), file, result, found })
+        Ok(Self { one, turnout, file, result, found })
     }
 
     /// The vote with what came of it.
     fn closed(&self, today: Day) -> Result<Poll> {
-        self.one.counted((self.ballots, tally::digest(&self.file)), self.found.clone(), today).refuse()
+        self.one.counted(self.turnout.clone(), self.found.clone(), today).refuse()
     }
 
     /// Writes it down, and parts names and ballots for good. The version is the one read before counting: a sheet that came in meanwhile
@@ -177,7 +201,7 @@ impl Counted {
         let closed = self.closed(today)?;
         poll::change(tx, &closed)?;
         poll::part(tx, own)?;
-        if closed.shown().is_some() {
+        if closed.published() || closed.state == PollState::Tied {
             poll::put_file(tx, own, &self.file, &self.result)?;
         }
         let living = matter::living(tx, closed.matter)?.id;
@@ -188,7 +212,7 @@ impl Counted {
 
 /// What comes of ballots without a page: the vote with its result, the file of ballots, and what the count said.
 pub fn reckoned(one: &Poll, ballots: &[Vec<usize>], today: Day) -> Result<(Poll, String, String)> {
-    let counted = Counted::of(one.clone(), ballots)?;
+    let counted = Counted::of(one.clone(), ballots, &Papers::default())?;
     Ok((counted.closed(today)?, counted.file, counted.result))
 }
 
@@ -197,12 +221,13 @@ pub(super) async fn close(visit: Visit, Path(id): Path<String>, mut f: Fields) -
     let (loaded, post) = loaded(&visit, &id).await?;
     let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
     let (one, own) = (loaded.poll.clone(), loaded.poll.id);
-    if let Err(refusal) = one.countable(today) {
+    let papers = visit.app.db().read(visit.county.id, move |tx| poll_paper::get(tx, own)).await?;
+    if let Err(refusal) = one.countable(today).and_then(|()| papers.settled()) {
         f.refuse(&refusal, "sheets", &visit.w(), &today);
         return keep_page(&visit, &loaded, "", f).await?.again();
     }
     let ballots = visit.app.db().read(visit.county.id, move |tx| poll::ballots(tx, own).map_err(Error::from)).await?;
-    let counted = offload(move || Counted::of(one, &ballots)).await?;
+    let counted = offload(move || Counted::of(one, &ballots, &papers)).await?;
     let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
         let entries = counted.write(tx, (actor, now, today), &mut app.chance())?;
         Ok(Once { entries, to: format!("/polls/{own}") })
@@ -219,9 +244,11 @@ pub fn sweep(app: &App, county: &County) -> Result<usize> {
     let due = app.db().read_now(county.id, move |tx| poll::uncounted(tx, before).map_err(Error::from))?;
     let mut done = 0;
     for id in due {
-        let read = move |tx: &mut Tx<'_>| Ok::<_, Error>((poll::get(tx, id)?, poll::ballots(tx, id)?));
-        let (one, ballots) = app.db().read_now(county.id, read)?;
-        let (own, counted) = (app.clone(), Counted::of(one, &ballots)?);
+        let read = move |tx: &mut Tx<'_>| {
+            Ok::<_, Error>((poll::get(tx, id)?, poll::ballots(tx, id)?, poll_paper::get(tx, id)?))
+        };
+        let (one, ballots, papers) = app.db().read_now(county.id, read)?;
+        let (own, counted) = (app.clone(), Counted::of(one, &ballots, &papers)?);
         let step = move |tx: &mut Tx<'_>| counted.write(tx, (Actor::NOBODY, now, today), &mut own.chance());
         done += usize::from(app.step(county.id, step)?);
     }
@@ -248,7 +275,11 @@ pub(super) async fn lot(visit: Visit, Path(id): Path<String>, mut f: Fields) -> 
     let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
         let closed = one.drawn(drawn.clone(), chosen.clone()).refuse()?;
         poll::change(tx, &closed)?;
-        poll::put_file(tx, own, &file, &result)?;
+        if closed.published() {
+            poll::put_file(tx, own, &file, &result)?;
+        } else {
+            poll::forget_file(tx, own)?;
+        }
         let living = matter::living(tx, closed.matter)?.id;
         matter::moved(tx, living, now)?;
         let entry = Entry::of(&closed, Verb::Close, actor, now, &mut app.chance());

@@ -1,11 +1,13 @@
 //! Priority votes: what a sum of money goes to first (docs/states/poll.md). Made by the committee, voted on by everybody asked, counted after
 //! the last day, and then counted again by whoever wants to.
 
+mod ballot;
 pub mod chain;
 mod forms;
 mod keep;
 mod pages;
 mod recount;
+mod sheets;
 mod tally;
 
 use crate::evaluate::About;
@@ -29,8 +31,13 @@ pub fn routes() -> Vec<Route> {
         Route::get("/polls/{id}/ballots.pb", Action::ReadPublic, recount::ballots),
         Route::get("/polls/{id}/result.json", Action::ReadPublic, recount::result),
         Route::get("/polls/{id}/recount", Action::ReadPublic, recount::page),
-        Route::get("/polls/{id}/ballot", Action::CastBallot, forms::ballot_form),
-        Route::post("/polls/{id}/ballot", Action::CastBallot, forms::ballot),
+        Route::get("/polls/{id}/ballot", Action::CastBallot, ballot::form),
+        Route::post("/polls/{id}/ballot", Action::CastBallot, ballot::cast),
+        Route::post("/polls/{id}/withdraw", Action::CastBallot, ballot::withdraw),
+        Route::post("/polls/{id}/object", Action::CastBallot, ballot::object),
+        Route::get("/polls/{id}/check", Action::CheckPoll, sheets::form),
+        Route::post("/polls/{id}/witness", Action::CheckPoll, sheets::witness),
+        Route::post("/polls/{id}/check", Action::CheckPoll, sheets::check),
         Route::get("/polls/{id}/keep", Action::KeepPoll, keep::form),
         Route::post("/polls/{id}/paper", Action::KeepPoll, keep::hand_out),
         Route::post("/polls/{id}/sheets", Action::KeepPoll, keep::typed_in),

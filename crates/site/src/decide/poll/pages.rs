@@ -101,6 +101,12 @@ struct ShowPage {
     options: Vec<OptionView>,
     result: Option<ResultView>,
     tied: Vec<String>,
+    /// What gets the money, where nothing more of the result is published.
+    chosen: Vec<String>,
+    published: bool,
+    /// How the ballots came, in sentences.
+    ways: Vec<String>,
+    check: bool,
     here: String,
     vote: Option<String>,
     keep: Option<String>,
@@ -116,19 +122,31 @@ fn voters(w: &W, poll: &Poll, n: i64) -> String {
 
 /// What is said of a whole vote: until when, or how many took part.
 pub(super) fn said(poll: &Poll, w: &W, today: civic::time::Day) -> String {
-    match (&poll.outcome, poll.shown()) {
+    match (&poll.outcome, poll.shown().and_then(|outcome| outcome.ballots)) {
         (None, _) => w.t2("poll-until-is", "from", w.day(&poll.from, &today), "until", w.day(&poll.until, &today)),
-        (Some(_), Some(outcome)) => w.t3(
+        (Some(_), Some(ballots)) => w.t3(
             "poll-n-of",
             "until",
             w.day(&poll.until, &today),
             "all",
             voters(w, poll, poll.invited),
             "n",
-            voters(w, poll, outcome.ballots),
+            voters(w, poll, ballots),
         ),
         (Some(_), None) => w.t1("poll-too-few", "least", law::SHOWN_FROM),
     }
+}
+
+/// How the ballots of a result came.
+fn ways(poll: &Poll, w: &W) -> Vec<String> {
+    let Some(outcome) = poll.shown() else { return Vec::new() };
+    let mut said = vec![w.t2("poll-ways", "pages", outcome.ballots.unwrap_or(0) - poll.sheets, "sheets", poll.sheets)];
+    said.extend(outcome.paper.iter().flat_map(|paper| super::sheets::account(w, paper)));
+    if !poll.published() {
+        said.push(w.t1("poll-few-pages", "least", law::SHOWN_FROM));
+        said.extend(outcome.lot.iter().map(|lot| w.t1("poll-lot-was", "lot", lot)));
+    }
+    said
 }
 
 struct Telling<'a> {
@@ -213,7 +231,7 @@ fn result_view(w: &W, poll: &Poll, (file, result): &(String, String)) -> Result<
     let bought: Vec<BarView> = answer.rounds.iter().filter_map(|one| telling.bought(one)).collect();
     let lost: Vec<BarView> = answer.losers.iter().filter_map(|one| telling.lost(one)).collect();
     let spent = answer.total_cost.as_ref().map(tally::money).unwrap_or_default();
-    let ballots = poll.outcome.as_ref().map_or(0, |outcome| outcome.ballots);
+    let ballots = poll.outcome.as_ref().and_then(|outcome| outcome.ballots).unwrap_or(0);
     let each = Fen::new(poll.budget.fen() / 100 / ballots.max(1) * 100);
     let raised = answer.endowment.as_deref().and_then(tally::part).filter(|held| *held > each);
     // The one thing that people ask about such a result: more wanted this, and fewer got that.
@@ -245,7 +263,7 @@ fn result_view(w: &W, poll: &Poll, (file, result): &(String, String)) -> Result<
         }),
         lot: outcome.and_then(|one| one.lot.as_ref()).map(|lot| w.t1("poll-lot-was", "lot", lot)),
         left: (left > Fen::default()).then(|| w.t1("poll-left", "money", w.money(&left))),
-        digest: outcome.map(|one| one.file.clone()).unwrap_or_default(),
+        digest: outcome.and_then(|one| one.file.clone()).unwrap_or_default(),
         bought,
         lost,
     })
@@ -257,7 +275,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let (w, today, path) = (visit.w(), visit.today, loaded.path());
     let one = &loaded.poll;
     let id = one.id;
-    let files = match one.shown() {
+    let files = match one.shown().filter(|_| one.published()) {
         Some(_) => visit.app.db().read(visit.county.id, move |tx| poll::file(tx, id)).await?,
         None => None,
     };
@@ -266,6 +284,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         _ => None,
     };
     let equal = one.outcome.as_ref().filter(|_| one.state == PollState::Tied);
+    let bare = one.shown().filter(|_| one.state == PollState::Closed && !one.published());
     let named = |place: &usize| Some(one.options.get(place.checked_sub(1)?)?.name.clone());
     let brand = brand(&loaded.about.line);
     let open = one.takes(today).is_ok();
@@ -280,6 +299,10 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         options: options(one, &w),
         result,
         tied: equal.map(|outcome| outcome.chosen.iter().filter_map(named).collect()).unwrap_or_default(),
+        chosen: bare.map(|outcome| outcome.chosen.iter().filter_map(named).collect()).unwrap_or_default(),
+        published: one.published(),
+        ways: ways(one, &w),
+        check: one.takes_paper(today).is_ok() && visit.could(Action::CheckPoll, &path),
         vote: (open && visit.offers(Action::CastBallot, &path)).then(|| format!("{here}/ballot")),
         keep: visit.could(Action::KeepPoll, &path).then(|| format!("{here}/keep")),
         sheet: open.then(|| format!("{here}/sheet")),

@@ -12,6 +12,9 @@ use store::decide::poll;
 async fn files(visit: &Visit, loaded: &Loaded) -> Result<(String, String)> {
     loaded.poll.shown().ok_or(Error::Hidden)?;
     let id = loaded.poll.id;
+    if !loaded.poll.published() {
+        return Err(Error::Hidden);
+    }
     visit.app.db().read(visit.county.id, move |tx| poll::file(tx, id)).await?.ok_or(Error::Hidden)
 }
 

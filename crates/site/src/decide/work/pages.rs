@@ -208,6 +208,9 @@ fn href(line: &Line, mine: bool, visit: &Visit, path: &[PlaceId]) -> Option<Stri
         WorkKind::Certify => Some(format!("/r/{of}/certify")),
         WorkKind::Post => Some(format!("/r/{of}/post")),
         WorkKind::PostingCorrect => Some(format!("/postings/{of}/correct")),
+        WorkKind::PollCheck => Some(format!("/polls/{of}/check")),
+        WorkKind::PollCount => Some(format!("/polls/{of}/keep")),
+        WorkKind::NotificationDeliver => Some("/notifications".to_owned()),
         WorkKind::AccountAnew => Some(format!("/projects/{of}/account/new")),
         WorkKind::ObjectionAnswer => Some(format!("/objections/{of}")),
         WorkKind::FaultMend => Some(format!("/faults/{of}")),
@@ -241,6 +244,7 @@ fn line_view(line: &Line, visit: &Visit, w: &W) -> LineView {
         w.t(match line.kind {
             WorkKind::NeedSort => "work-title-new",
             WorkKind::PointSettle | WorkKind::MeetingKeep => "work-title-talk",
+            WorkKind::NotificationDeliver => "notification-title",
             WorkKind::DiscloseGeneral | WorkKind::DiscloseFinance => "work-title-disclosure",
             _ => "work-title-private",
         })
@@ -271,7 +275,9 @@ const fn who(kind: WorkKind) -> &'static str {
         WorkKind::ClaimDecide => "work-who-offices",
         WorkKind::ClaimReview => "work-who-township",
         WorkKind::ClaimApprove => "work-who-county",
-        WorkKind::PaymentConfirm | WorkKind::AccountCheck => "work-who-supervision",
+        WorkKind::PaymentConfirm | WorkKind::AccountCheck | WorkKind::PollCheck | WorkKind::NotificationDeliver => {
+            "work-who-supervision"
+        }
         _ => "work-who-committee",
     }
 }

@@ -1,16 +1,20 @@
-//! Helper mode: a helper acts for a resident who said yes. The effect is the resident's, the strip on every page says so, and the
+//! Helper mode: a helper does one errand for a resident. The effect is the resident's, the strip on every page says so, and the
 //! resident's own phone or card is never asked for a helper.
 
-use crate::frame::{Error, Fields, Once, Page, Result, Route, View, Visit, once, see_other};
+use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, end_errands, once, see_other};
 use crate::people::find::{FOUND_MAX, FoundView, typed, villages};
+use crate::people::notification::tell;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{ConsentId, PlaceId, ResidentId};
-use civic::people::consent::{ConsentKind, ConsentWay, Given, give, may_act_for};
+use civic::people::consent::{ConsentKind, ConsentWay, Given, give};
+use civic::people::errand::Errand;
+use civic::people::notification::Deed;
 use civic::people::standing::{Action, Visibility};
 use civic::record::{Entry, Verb};
 use civic::time::Day;
+use civic::token::Token;
 use store::Quiet;
 use store::people::{consent, place, resident, session, signed};
 
@@ -77,14 +81,16 @@ struct AskPage {
     f: Fields,
     action: String,
     name: String,
-    /// Since when the person has agreed, if so.
-    since: Option<Day>,
+    errands: Vec<(String, String)>,
+    /// The standing consents, in words.
+    standing: Vec<String>,
 }
 
 struct Person {
     name: String,
     home: Vec<PlaceId>,
-    since: Option<Day>,
+    /// The errands that a standing consent names, and since when.
+    standing: Vec<(Errand, Day)>,
 }
 
 async fn person(visit: &Visit, id: ResidentId) -> Result<Person> {
@@ -94,79 +100,97 @@ async fn person(visit: &Visit, id: ResidentId) -> Result<Person> {
         .db()
         .read(visit.county.id, move |tx| {
             let (name, home) = signed::name_and_home(tx, id, today)?.ok_or(Error::Hidden)?;
-            let consents = consent::between(tx, helper, id)?;
-            let since = may_act_for(helper, id, &consents, now).ok().map(|c| zone.day(c.given));
-            Ok(Person { name: name.unwrap_or_default(), home, since })
+            let lasting = consent::between(tx, helper, id)?.into_iter().filter(|one| one.lasting && one.holds_at(now));
+            let standing = lasting.filter_map(|one| Some((one.errand?, zone.day(one.given)))).collect();
+            Ok(Person { name: name.unwrap_or_default(), home, standing })
         })
         .await
+}
+
+fn ask_page(visit: &Visit, person: Person, f: Fields) -> Page<AskPage> {
+    let w = visit.w();
+    let since = |(errand, day): &(Errand, Day)| {
+        w.t2("helper-since", "errand", w.token(*errand), "day", w.day(day, &visit.today))
+    };
+    Page(AskPage {
+        v: View::new(visit),
+        f,
+        action: visit.path.clone(),
+        errands: Errand::ALL.iter().map(|errand| (errand.as_str().to_owned(), w.token(*errand))).collect(),
+        standing: person.standing.iter().map(since).collect(),
+        name: person.name,
+    })
 }
 
 async fn ask(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = ResidentId::parse(&id).ok_or(Error::Hidden)?;
     let person = person(&visit, id).await?;
     visit.may(&person.home, Visibility::Draft)?;
-    let f = Fields::empty(&visit.app);
-    let page =
-        AskPage { v: View::new(&visit), f, action: format!("/helper/{id}"), name: person.name, since: person.since };
-    Page(page).ok()
+    ask_page(&visit, person, Fields::empty(&visit.app).with("errand", Errand::Speak.as_str())).ok()
+}
+
+/// Ends the errand that the session was doing, and turns it to another resident or to nobody.
+fn turn_to(tx: &mut store::Tx<'_>, visit: &Visit, next: Option<ResidentId>) -> Result<Vec<Entry>> {
+    let own = &visit.signed.as_ref().ok_or(Error::SignIn)?.session;
+    session::choose(tx, own.hash, own.resident, next)?;
+    let mut entries = Vec::new();
+    for who in own.helping.into_iter().chain(next) {
+        entries.extend(end_errands(tx, visit, who)?);
+    }
+    Ok(entries)
+}
+
+/// As [`turn_to`], where no new consent is noted.
+async fn switch(visit: &Visit, next: Option<ResidentId>) -> Result<()> {
+    let own = visit.clone();
+    let write = move |tx: &mut store::Tx<'_>| {
+        let entries = turn_to(tx, &own, next)?;
+        Ok(if entries.is_empty() { tx.commit_quiet(Quiet::Session, ()) } else { tx.commit(&entries, ())? })
+    };
+    visit.app.db().write(visit.county.id, write).await
 }
 
 async fn act(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> Result<Response> {
     let id = ResidentId::parse(&id).ok_or(Error::Hidden)?;
     let person = person(&visit, id).await?;
     let post = visit.may(&person.home, Visibility::Draft)?;
-    let signed = visit.signed.clone().ok_or(Error::SignIn)?;
-    let (hash, own_resident) = (signed.session.hash, signed.session.resident);
-    if person.since.is_some() {
-        visit
-            .app
-            .db()
-            .write(visit.county.id, move |tx| {
-                session::choose(tx, hash, own_resident, Some(id))?;
-                Ok::<_, Error>(tx.commit_quiet(Quiet::Session, ()))
-            })
-            .await?;
+    let w = visit.w();
+    let errand = if fields.value("errand").is_empty() { Some(Errand::Speak) } else { fields.token("errand", &w) };
+    if person.standing.iter().any(|(named, _)| Some(*named) == errand) {
+        switch(&visit, Some(id)).await?;
         return Ok(see_other("/"));
     }
-    let w = visit.w();
-    let way = match fields.value("agreed") {
-        "spoken" => ConsentWay::Spoken,
-        "signed" => ConsentWay::Signed,
-        _ => {
-            fields.wrong("agreed", w.t("helper-agreed-missing"));
-            let v = View::new(&visit);
-            let page = AskPage { v, f: fields, action: format!("/helper/{id}"), name: person.name, since: None };
-            return Page(page).again();
-        }
-    };
-    let wording = w.t1("helper-wording", "way", w.token(way));
-    let own = visit.clone();
-    once(&visit, &fields, move |tx| {
+    let way = ConsentWay::parse(fields.value("agreed")).filter(|way| *way != ConsentWay::Site);
+    if way.is_none() {
+        fields.wrong("agreed", w.t("helper-agreed-missing"));
+    }
+    let (Some(errand), Some(way)) = (errand, way) else { return ask_page(&visit, person, fields).again() };
+    let (own, lasting) = (visit.clone(), fields.is("lasting", "1"));
+    let key = if lasting { "helper-wording-lasting" } else { "helper-wording" };
+    let wording = w.t2(key, "errand", w.token(errand), "way", w.token(way));
+    let written = once(&visit, &fields, move |tx| {
         let mut chance = own.app.chance();
         let given =
             Given { kind: ConsentKind::HelperActs, resident: Some(id), need: None, helper: Some(own.account()?), way };
         let consent = give(ConsentId::fresh(own.now, &mut chance), given, own.now);
-        let consent = consent.map_err(|refusal| Error::refused(&refusal))?;
+        let consent = consent.and_then(|one| one.for_errand(errand, lasting)).refuse()?;
+        let mut entries = turn_to(tx, &own, Some(id))?;
         consent::put(tx, &consent, &wording)?;
-        session::choose(tx, hash, own_resident, Some(id))?;
-        let entry = Entry::of(&consent, Verb::Create, own.actor(post), own.now, &mut chance);
-        Ok(Once { entries: vec![entry], to: "/".to_owned() })
+        if lasting {
+            tell(tx, &own, id, Deed::Consent)?;
+        }
+        entries.push(Entry::of(&consent, Verb::Create, own.actor(post), own.now, &mut chance));
+        Ok(Once { entries, to: "/".to_owned() })
     })
-    .await
+    .await;
+    let Err(error) = written else { return written };
+    fields.take(error, "lasting", &w, &visit.today)?;
+    ask_page(&visit, person, fields).again()
 }
 
 /// Ends helping. [`Fields`] is taken for the form's token alone.
 async fn leave(visit: Visit, _: Fields) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
-    let signed = visit.signed.clone().ok_or(Error::SignIn)?;
-    let (hash, own) = (signed.session.hash, signed.session.resident);
-    visit
-        .app
-        .db()
-        .write(visit.county.id, move |tx| {
-            session::choose(tx, hash, own, None)?;
-            Ok::<_, Error>(tx.commit_quiet(Quiet::Session, ()))
-        })
-        .await?;
-    Ok(see_other(if signed.standings.is_empty() { "/" } else { "/helper" }))
+    switch(&visit, None).await?;
+    Ok(see_other(if visit.asker().standings.is_empty() { "/" } else { "/helper" }))
 }

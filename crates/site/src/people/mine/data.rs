@@ -24,7 +24,7 @@ use store::manage::{inspection, roster};
 use store::people::consent::Given;
 use store::people::erasure::{self, Deed};
 use store::people::name_request::{self, NameRequest};
-use store::people::{account, card, consent, household, membership, place, resident, signed};
+use store::people::{account, card, consent, household, membership, notification, place, resident, signed};
 use store::{Beside, Quiet, Tx};
 
 /// Own words taken along.
@@ -37,6 +37,9 @@ struct Kept {
     memberships: Vec<MembershipView>,
     consents: Vec<Given>,
     cards: Vec<Card>,
+    told: Vec<notification::Told>,
+    /// Running votes and conversations in which the sign-in is noted.
+    cast: i64,
     asked: Option<NameRequest>,
     needs: Vec<civic::decide::need::Need>,
     /// Each with the title of its project.
@@ -74,6 +77,8 @@ async fn load(visit: &Visit) -> Result<Kept> {
                     memberships: Vec::new(),
                     consents: Vec::new(),
                     cards: Vec::new(),
+                    told: Vec::new(),
+                    cast: 0,
                     asked: None,
                     needs: Vec::new(),
                     gifts: Vec::new(),
@@ -98,6 +103,8 @@ async fn load(visit: &Visit) -> Result<Kept> {
                 memberships,
                 consents: consent::of_resident(tx, who)?,
                 cards: card::of_resident(tx, who)?,
+                told: notification::of_resident(tx, who, NEEDS_MAX)?,
+                cast: store::decide::caster::of_resident(tx, who)?,
                 asked: name_request::get(tx, who)?,
                 needs: need::of_resident(tx, who, None, NEEDS_MAX)?,
                 gifts: contribution::of_resident(tx, who, None, NEEDS_MAX)?,
@@ -172,6 +179,12 @@ fn rows(visit: &Visit, kept: &Kept) -> Vec<(String, String)> {
         let text = w.t2("data-card-text", "day", w.full_day(&one.issued), "state", w.token(one.state));
         row("data-card", text);
     }
+    for one in &kept.told {
+        row("notification-mine", crate::people::notification::sentence(&w, one));
+    }
+    if kept.cast > 0 {
+        row("data-cast", w.t1("data-cast-text", "n", kept.cast));
+    }
     for one in &kept.turns {
         row("data-turn", w.list(&[&w.full_day(&one.from), &one.title, &one.task]));
     }
@@ -189,6 +202,7 @@ fn consent_views(visit: &Visit, kept: &Kept) -> Vec<ConsentView> {
         .map(|given| {
             let day = w.full_day(&visit.zone.day(given.consent.given));
             let helper = given.helper_name.clone().unwrap_or_else(|| w.t("data-helper-gone"));
+            let open = given.consent.holds_at(visit.now.max(given.consent.given));
             ConsentView {
                 id: given.consent.id.to_string(),
                 what: match given.consent.helper {
@@ -197,10 +211,17 @@ fn consent_views(visit: &Visit, kept: &Kept) -> Vec<ConsentView> {
                 },
                 wording: given.wording.clone(),
                 when: match given.consent.withdrawn {
+                    _ if !open
+                        && !given.consent.lasting
+                        && given.consent.helper.is_some()
+                        && given.consent.need.is_none() =>
+                    {
+                        w.t1("data-consent-over", "day", day)
+                    }
                     None => w.t2("data-consent-given", "day", day, "way", w.token(given.consent.way)),
                     Some(at) => w.t2("data-consent-ended", "day", day, "until", w.full_day(&visit.zone.day(at))),
                 },
-                open: given.consent.withdrawn.is_none(),
+                open,
             }
         })
         .collect()
@@ -297,8 +318,13 @@ pub(super) async fn export(visit: Visit, fields: Fields) -> Result<Response> {
             "cards": kept.cards.iter().map(|c| serde_json::json!({
                 "issued": c.issued.to_string(), "state": c.state.as_str(), "used": c.used.map(|d| d.to_string()),
             })).collect::<Vec<_>>(),
+            "notifications": kept.told.iter().map(|t| serde_json::json!({
+                "kind": t.deed.as_str(), "done_on": t.done_on.to_string(), "by": t.staff,
+            })).collect::<Vec<_>>(),
+            "running_choices": kept.cast,
             "consents": kept.consents.iter().map(|c| serde_json::json!({
                 "kind": c.consent.kind.as_str(), "way": c.consent.way.as_str(), "wording": c.wording, "helper": c.helper_name,
+                "errand": c.consent.errand.map(Token::as_str), "lasting": c.consent.lasting,
                 "given_at": c.consent.given.millis(), "withdrawn_at": c.consent.withdrawn.map(|t| t.millis()),
             })).collect::<Vec<_>>(),
             "gifts": kept.gifts.iter().map(|Beside(g, project)| {

@@ -10,11 +10,13 @@ use axum::response::Response;
 use civic::decide::need::NeedState;
 use civic::people::account::{AccountKind, AccountState};
 use civic::people::standing::{Action, Visibility};
-use store::decide::need;
-use store::people::{account, place};
+use store::decide::{need, poll_paper};
+use store::people::{account, notification, place};
 
 /// Needs on the page.
 const NEEDS_MAX: u32 = 20;
+/// Notifications on the page; all of them stand under "my data".
+const TOLD_MAX: u32 = 20;
 
 /// The routes of one's own things.
 pub fn routes() -> Vec<Route> {
@@ -59,6 +61,9 @@ struct MinePage {
     posts: Vec<PostView>,
     needs: Vec<NeedView>,
     more: bool,
+    told: Vec<String>,
+    /// Votes in which a keeper asks to replace the ballot by paper.
+    asking: Vec<(civic::id::PollId, String)>,
 }
 
 /// What is said after a change.
@@ -71,7 +76,7 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let signed = visit.signed.clone().ok_or(Error::SignIn)?;
     let (own, today) = (signed.clone(), visit.today);
-    let (account, serves, home, posts, needs) = visit
+    let (account, serves, home, posts, needs, told, asking) = visit
         .app
         .db()
         .read(visit.county.id, move |tx| {
@@ -85,15 +90,17 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
             for standing in &own.standings {
                 posts.push((standing.clone(), place::get(tx, standing.place)?.name));
             }
-            let mut needs = match &own.resident {
+            let needs = match &own.resident {
                 Some(resident) => need::of_resident(tx, resident.id, None, NEEDS_MAX + 1)?,
                 None => Vec::new(),
             };
-            // A helper sees what was written together, and nothing that the person raised alone: it may be about the helper.
-            if own.resident.as_ref().is_some_and(|r| !r.own) {
-                needs.retain(|n| n.helper == Some(own.account));
-            }
-            Ok::<_, Error>((account, serves, home, posts, needs))
+            let (told, asking) = match &own.resident {
+                Some(resident) => {
+                    (notification::of_resident(tx, resident.id, TOLD_MAX)?, poll_paper::asking(tx, resident.id, today)?)
+                }
+                None => (Vec::new(), Vec::new()),
+            };
+            Ok::<_, Error>((account, serves, home, posts, needs, told, asking))
         })
         .await?;
     let w = visit.w();
@@ -118,7 +125,7 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
             }
         })
         .collect();
-    let helping = signed.resident.as_ref().is_some_and(|r| !r.own);
+    let helping = signed.helped.is_some();
     let page = MinePage {
         done: done(&visit, &fields),
         name: signed
@@ -145,6 +152,8 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
             .collect(),
         needs,
         more,
+        told: told.iter().map(|one| super::notification::sentence(&w, one)).collect(),
+        asking,
         v: View::new(&visit),
     };
     Page(page).ok()

@@ -224,7 +224,7 @@ struct ElderPage {
 /// The first page: one's own hamlet, the place looked at last, or the county.
 async fn home(visit: Visit) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
-    if let Some(own) = visit.signed.as_ref().and_then(|s| s.resident.as_ref()).and_then(|r| r.home.first()) {
+    if let Some(own) = visit.signed.as_ref().and_then(|s| s.home().first()) {
         return page(&visit, *own).await;
     }
     if let Some(code) = visit.cookie("place").and_then(PlaceCode::parse) {

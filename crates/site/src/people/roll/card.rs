@@ -2,11 +2,13 @@
 
 use super::person::person;
 use crate::frame::{Error, Fields, Page, Result, View, Visit, address, form_digest, form_key_at, see_other};
+use crate::people::notification::tell;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::CardId;
 use civic::people::card::{CardCode, issue};
+use civic::people::notification::Deed;
 use civic::record::{Entry, Verb};
 use store::people::card;
 use store::{Quiet, form_key};
@@ -55,6 +57,7 @@ pub(super) async fn issue_card(visit: Visit, Path(id): Path<String>, fields: Fie
                 entries.push(Entry::of(old, Verb::End, own.actor(post), own.now, &mut chance));
             }
             card::put(tx, &new)?;
+            tell(tx, &own, id, Deed::Card)?;
             entries.push(Entry::of(&new, Verb::Create, own.actor(post), own.now, &mut chance));
             Ok::<_, Error>(tx.commit(&entries, Some(new.until))?)
         })

@@ -2,6 +2,7 @@
 
 use super::adult_from;
 use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, W, once};
+use crate::people::notification::tell;
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
@@ -11,6 +12,7 @@ use civic::people::account::{Account, AccountKind, AccountState, with_phone};
 use civic::people::card::{Card, CardState};
 use civic::people::household::LABEL_MAX;
 use civic::people::membership::{Membership, MembershipKind, begin};
+use civic::people::notification;
 use civic::people::place::{Place, village_of, whole_name};
 use civic::people::resident::{Resident, long_adult, old_enough};
 use civic::people::standing::{Action, Post, Visibility};
@@ -327,6 +329,8 @@ pub(super) async fn phone(visit: Visit, Path(id): Path<String>, fields: Fields) 
                 (new, Verb::Create)
             }
         };
+        // Told first, so that the message goes to the old number.
+        tell(tx, &own, id, notification::Deed::Phone)?;
         // The old number of the same person opens nothing more, unless it serves others.
         for old in account::of_resident(tx, id, own.today)? {
             if old.kind == AccountKind::Phone && old.id != account.id {
@@ -356,6 +360,7 @@ pub(super) async fn erase(visit: Visit, Path(id): Path<String>, mut fields: Fiel
     once(&visit, &fields, move |tx| {
         let mut chance = own.app.chance();
         let mut deed = Deed { today: own.today, now: own.now, actor: own.actor(post), chance: &mut chance };
+        tell(tx, &own, id, notification::Deed::Erased)?;
         let entries = erasure::resident(tx, id, &mut deed)?;
         if entries.is_empty() {
             return Err(Error::Store(store::Error::Clash));

@@ -2,11 +2,13 @@
 
 use super::{Village, village};
 use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, once, see_other};
+use crate::people::notification::tell;
 use askama::Template;
 use axum::response::Response;
 use civic::id::{AccountId, ResidentId};
 use civic::people::account::{Account, AccountState};
 use civic::people::household::LABEL_MAX;
+use civic::people::notification;
 use civic::record::{Entry, Verb};
 use store::people::erasure::{self, Deed};
 use store::people::name_request::{self, Asked};
@@ -152,6 +154,7 @@ pub(super) async fn decide_account(visit: Visit, mut fields: Fields) -> Result<R
             let confirmed = before.confirmed().map_err(|refusal| Error::refused(&refusal))?;
             let link = confirmed.serve(who, &[], own.today).map_err(|refusal| Error::refused(&refusal))?;
             account::change(tx, &confirmed)?;
+            tell(tx, &own, who, notification::Deed::Phone)?;
             account::link(tx, &link)?;
             // Whoever waited is signed in already, as nobody yet.
             session::know(tx, confirmed.id, who)?;

@@ -1,0 +1,153 @@
+//! The one place where a helper gets a resident's name. Every route passes here. A handler sees the resident only if its action belongs to
+//! an errand that the resident agreed to. Afterwards the resident is told and the consent ends (docs/decisions/0135-errands.md).
+
+use super::route::Own;
+use super::{App, Error, Fields, Result, Signed, Visit, once};
+use crate::people::notification::tell_once;
+use axum::extract::{FromRequest, Request};
+use axum::http::{Method, StatusCode};
+use axum::response::{IntoResponse, Response};
+use civic::id::ResidentId;
+use civic::people::consent::{Consent, ConsentRefusal};
+use civic::people::errand::Errand;
+use civic::people::notification::Deed;
+use civic::people::standing::{Action, Visibility};
+use civic::record::{Entry, Verb};
+use std::sync::Arc;
+use store::people::{consent, session};
+use store::{Quiet, Tx};
+
+/// Marks an answer that leads to a further page of the same errand.
+#[derive(Clone, Copy)]
+pub(crate) struct ErrandGoesOn;
+
+/// Public pages that carry the buttons of an errand.
+const PAGES: [(&str, Errand); 2] = [("/rosters/{id}", Errand::Turn), ("/panels/{id}", Errand::Panel)];
+/// Routes that act in nobody's name, whatever their action: the helper's own pages, and what the code of a slip opens.
+const NOBODYS: [&str; 3] = ["/helper", "/s/", "/q/"];
+
+/// Runs the handler of a route.
+pub(super) async fn guard(route: (Action, &'static str), handler: Own, request: Request, app: App) -> Response {
+    let helper = request.extensions().get::<Visit>().and_then(|visit| {
+        let signed = visit.signed.as_ref().filter(|signed| signed.session.helping.is_some())?;
+        Some((visit.clone(), signed.clone()))
+    });
+    let Some((visit, signed)) = helper else { return handler(request, app).await };
+    Box::pin(helping(route, handler, request, visit, signed)).await.into_response()
+}
+
+async fn helping(
+    (action, path): (Action, &'static str),
+    handler: Own,
+    mut request: Request,
+    mut visit: Visit,
+    signed: Arc<Signed>,
+) -> Result<Response> {
+    let (app, writes) = (visit.app.clone(), request.method() == Method::POST);
+    let needed = Errand::of(action).filter(|_| !NOBODYS.iter().any(|start| path.starts_with(start)));
+    let Some(helped) = &signed.helped else {
+        if !writes {
+            let (hash, own) = (signed.session.hash, signed.session.resident);
+            let leave = move |tx: &mut Tx<'_>| {
+                session::choose(tx, hash, own, None).map(|()| tx.commit_quiet(Quiet::Session, ()))
+            };
+            app.db().write(visit.county.id, leave).await?;
+        } else if needed.is_some() {
+            return refuse(&visit, request, ConsentRefusal::ErrandOver).await;
+        }
+        return Ok(handler(request, app).await);
+    };
+    let errand = needed.or_else(|| PAGES.iter().find(|(page, _)| *page == path).map(|(_, errand)| *errand));
+    let Some((errand, given)) = errand.zip(helped.consents.iter().find(|one| one.errand == errand).cloned()) else {
+        return match needed {
+            Some(_) => refuse(&visit, request, ConsentRefusal::OtherErrand).await,
+            None => Ok(handler(request, app).await),
+        };
+    };
+    visit.signed = Some(Arc::new(Signed { resident: Some(helped.resident.clone()), ..Signed::clone(&signed) }));
+    request.extensions_mut().insert(visit.clone());
+    if !writes {
+        return Ok(handler(request, app).await);
+    }
+    // A task of its own: closing the connection after the write must not keep the resident from being told.
+    let task = tokio::spawn(async move {
+        let response = handler(request, app).await;
+        let status = response.status();
+        if status.is_success() || status.is_redirection() {
+            let ends = response.extensions().get::<ErrandGoesOn>().is_none();
+            let deed = (!unnamed(&visit, action)).then_some(errand.deed());
+            finish(&visit, given, deed, ends).await?;
+        } else if errand.confidential() && status == StatusCode::UNPROCESSABLE_ENTITY {
+            finish(&visit, given, Some(Deed::Tried), false).await?;
+        }
+        Ok(response)
+    });
+    task.await.map_err(|error| Error::Broken(error.to_string()))?
+}
+
+/// Refuses a request. A form that was taken before, as after a double tap, gets its first answer again.
+async fn refuse(visit: &Visit, request: Request, why: ConsentRefusal) -> Result<Response> {
+    if request.method() == Method::POST {
+        let fields = Fields::from_request(request, &visit.app).await?;
+        for sender in [visit.clone(), visit.nobody()] {
+            if let Ok(first) = once(&sender, &fields, |_| Err(Error::Forbidden)).await {
+                visit.asking(Action::OwnThings).may(&[], Visibility::Public)?;
+                return Ok(first);
+            }
+        }
+    }
+    Err(Error::refused(&why))
+}
+
+/// What the guard needs to know of the form that the handler read.
+pub(super) struct Form {
+    key: String,
+    who: String,
+}
+
+impl Form {
+    pub(super) fn of(fields: &Fields) -> Self {
+        Self { key: fields.value("form").to_owned(), who: fields.value("who").to_owned() }
+    }
+}
+
+/// Whether the form was saved without the resident's name.
+fn unnamed(visit: &Visit, action: Action) -> bool {
+    let who = visit.errand_form.get().map_or("", |form| &form.who);
+    match action {
+        Action::RaiseNeed | Action::HelpRaise => who == "anonymous",
+        Action::Object => who == "unnamed",
+        action => action == Action::AskQuestion,
+    }
+}
+
+/// Tells the resident, and ends a consent for one errand. `deed` is `None` for something unnamed: nothing may lead from it to the person.
+async fn finish(visit: &Visit, given: Consent, deed: Option<Deed>, ends: bool) -> Result<()> {
+    let (own, who) = (visit.clone(), visit.resident()?);
+    let form = visit.errand_form.get().filter(|_| given.lasting).map_or("", |form| &form.key);
+    let occasion = format!("{} {} {form}", given.id, visit.path);
+    let write = move |tx: &mut Tx<'_>| {
+        if let Some(deed) = deed {
+            tell_once(tx, &own, who, deed, &occasion)?;
+        }
+        let mut entries = if ends && !given.lasting { end_errands(tx, &own, who)? } else { Vec::new() };
+        if deed.is_none() && !given.lasting {
+            let bare = consent::unname(tx, given.id)?;
+            entries.retain(|entry| entry.noun_id != given.id.uuid());
+            entries.push(Entry::of(&bare, Verb::Erase, own.actor(None), own.now, &mut own.app.chance()));
+        }
+        Ok(if entries.is_empty() { tx.commit_quiet(Quiet::Notification, ()) } else { tx.commit(&entries, ())? })
+    };
+    visit.app.db().write(visit.county.id, write).await
+}
+
+/// Ends the consents for single errands that a resident gave the helper who is signed in.
+pub(crate) fn end_errands(tx: &mut Tx<'_>, visit: &Visit, who: ResidentId) -> Result<Vec<Entry>> {
+    let mut entries = Vec::new();
+    for one in consent::between(tx, visit.account()?, who)?.iter().filter(|one| !one.lasting) {
+        let Ok(ended) = one.withdraw(visit.now) else { continue };
+        consent::change(tx, &ended)?;
+        entries.push(Entry::of(&ended, Verb::End, visit.actor(None), visit.now, &mut visit.app.chance()));
+    }
+    Ok(entries)
+}

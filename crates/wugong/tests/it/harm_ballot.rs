@@ -1,0 +1,229 @@
+//! A voter against the people who run the vote: they cannot read, delete or replace the ballot, and two of them count the paper.
+
+use crate::harm_helper::{person, send, ticked, told};
+use crate::page::Visitor;
+use crate::poll::{check, close, hand_out, made, type_in, vote};
+use crate::resolution::committee;
+use crate::survey::{households, ids, settle};
+use crate::town::{Town, on_both};
+use civic::people::standing::Post;
+use civic::record::Verb;
+
+fn days_later(town: &Town, days: i32) {
+    town.at(&format!("{} 9:00", town.today().plus(days)));
+}
+
+/// A vote that begins on the next day.
+fn poll(town: &Town) -> String {
+    settle(town, 10);
+    days_later(town, 1);
+    made(&committee(town), &town.public_matter(town.hamlet, "先办哪几件"))
+}
+
+/// Hands sheets to so many new households.
+fn sheets(town: &Town, poll: &str, n: usize) {
+    let keeper = committee(town);
+    for at in 0..n {
+        let who = person(town, &format!("石秋{at}"));
+        send(town, &keeper, &format!("{poll}/paper"), ("resident", &who.to_string())).is(303);
+    }
+}
+
+/// The gateway takes every waiting message.
+fn deliver(town: &Town) {
+    let now = town.now();
+    town.write(move |tx| {
+        for job in store::jobs::due(tx, now, 100)? {
+            store::jobs::done(tx, job.id)?;
+        }
+        Ok(tx.commit_quiet(store::Quiet::Job, ()))
+    });
+}
+
+#[test]
+fn paper_replaces_my_phone_ballot_only_if_i_was_asked_and_did_not_object() {
+    on_both(|town| {
+        let people = households(town, 3);
+        let poll = poll(town);
+        let list = || committee(town).get(&format!("{poll}/keep?q=柳春")).ok().text();
+        let before = list();
+        for one in &people {
+            vote(one, &poll, &[2]).is(303);
+        }
+        assert_eq!(list(), before, "the keeper's page does not say who voted");
+        let paper = |name: &str| hand_out(&committee(town), &poll, name).is(303).follow();
+        for name in ["柳春1", "柳春2", "柳春2"] {
+            paper(name).says("先不要发");
+        }
+        assert_eq!(told(town, "换成纸票"), 2);
+        deliver(town);
+        paper("柳春3").says("先不要发");
+        people[0].get("/mine").click("要不要换成纸票").form_ending("/object").send().is(303).follow().says("照样算");
+        days_later(town, 2);
+        paper("柳春2").says("先不要发");
+        days_later(town, 1);
+        paper("柳春1").says("不能发");
+        paper("柳春2").says("发出1张");
+        // The third message never left.
+        paper("柳春3").says("先不要发");
+        assert_eq!(people.iter().map(|one| ticked(one, &poll).is_some()).collect::<Vec<_>>(), [true, false, true]);
+        people[1].get("/mine").says("领了一张纸票");
+        people[1].get(&format!("{poll}/ballot")).form_ending("/object").send().is(303);
+        town.staff(Post::Supervision, town.village).get(&poll).click("核对纸票").says("本人说没领到").hides("柳春");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_new_card_a_new_phone_and_my_own_household_neither_see_nor_change_my_ballot() {
+    on_both(|town| {
+        let home = town.household(town.hamlet, "西巷3号");
+        let [me, son] = ["葛长山", "葛小山"].map(|name| town.villager(town.hamlet, home, name));
+        let (own, son) = (town.session(town.phone("13900001111", &[me]), Some(me)), town.resident(son));
+        let poll = poll(town);
+        let by_card = || {
+            let visitor = town.visitor();
+            visitor.get("/sign-in?by=card").form("/sign-in/card").set("card", &town.card(me)).send().is(303);
+            visitor
+        };
+        let kept_from = |other: &Visitor| {
+            assert_eq!(ticked(other, &poll), None);
+            for path in ["ballot", "withdraw"] {
+                send(town, other, &format!("{poll}/{path}"), ("pick", "5")).is(422).says("也不能改");
+            }
+        };
+        // A second card does not open the ballot of the first. A card that votes first does not lock my phone out.
+        let card = by_card();
+        vote(&card, &poll, &[5]).is(303);
+        kept_from(&by_card());
+        vote(&own, &poll, &[2]).is(303);
+        kept_from(&card);
+        kept_from(&son);
+
+        let keeper = committee(town);
+        let page = keeper.get(&format!("/roll/person/{me}")).ok();
+        page.form_ending("/card").send().ok();
+        page.form_ending("/phone").set("phone", "13900002222").send().is(303);
+        for words in ["登录卡", "新手机号"] {
+            assert!(town.messages().iter().any(|one| one.to == "13900001111" && one.text.contains(words)), "{words}");
+        }
+        let other_phone = town.visitor();
+        crate::people_sign_in::sign_in(town, &other_phone, "13900002222").is(303);
+        kept_from(&other_phone);
+        hand_out(&keeper, &poll, "葛小山").follow().says("不能发");
+        town.staff(Post::Supervision, town.village).get("/notifications/print").says("葛长山").says("原来的票照样算");
+        assert_eq!(ids(town, "SELECT voter_id FROM poll_ballot WHERE county_id = $1 AND picks = '2'").len(), 1);
+    });
+}
+
+#[test]
+fn my_sheet_counts_as_two_people_read_it() {
+    on_both(|town| {
+        let people = households(town, 10);
+        let poll = poll(town);
+        for one in &people {
+            vote(one, &poll, &[1]).is(303);
+        }
+        sheets(town, &poll, 3);
+        days_later(town, 11);
+        close(town, &poll).is(422).says("纸票还没对上");
+
+        // Holding both posts does not make two people.
+        let account = town.staff_account(Post::Committee, town.village);
+        let first = town.read(move |tx| store::people::standing::all_of_account(tx, account)).remove(0);
+        let second = civic::people::standing::Standing { id: town.id(), post: Post::Supervision, ..first };
+        let entry = town.entry(&second, Verb::Create);
+        town.write(move |tx| {
+            store::people::standing::put(tx, &second)?;
+            tx.commit(std::slice::from_ref(&entry), ())
+        });
+        let keeper = town.signed_in(account);
+        type_in(&keeper, &poll, "5\n2 3\n0").is(303);
+        assert!(keeper.get("/work").html().contains(&format!("{poll}/check")));
+        let form =
+            keeper.get(&format!("{poll}/check")).ok().hides("录得不一样").form_ending("/witness").set("went_out", "3");
+        form.send().is(422).says("都在场点数");
+        form.tick("present", "1").send().is(422).says("不能是同一个人");
+
+        check(town, &poll, "3 2\n0\n4").follow().says("有1张两个人录得不一样").says("请对着纸票再看");
+        close(town, &poll).is(422).says("请对着纸票再看");
+        keeper
+            .get(&format!("{poll}/keep"))
+            .form_ending("/sheets")
+            .set("sheets", "4\n2 3\n0")
+            .tick("anew", "1")
+            .send()
+            .is(303);
+        close(town, &poll).is(303);
+        town.visitor()
+            .get(&poll)
+            .ok()
+            .says("手机上交的10张")
+            .says("纸票2张")
+            .says("发出3张")
+            .says("收回3张")
+            .says("重录过1次");
+        let left = "SELECT voter_id FROM caster WHERE county_id = $1 UNION SELECT account_id FROM poll_teller WHERE county_id = $1";
+        assert!(ids(town, left).is_empty());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn sheets_that_only_the_keeper_typed_do_not_count_when_time_runs_out() {
+    on_both(|town| {
+        let people = households(town, 10);
+        let poll = poll(town);
+        for one in &people {
+            vote(one, &poll, &[1]).is(303);
+        }
+        sheets(town, &poll, 2);
+        type_in(&committee(town), &poll, "5\n5").is(303);
+        days_later(town, 25);
+        wugong::work::Worker::new(town.app.clone()).disclose().unwrap();
+        town.visitor().get(&poll).ok().says("纸票0张").says("有2张两个人录得不一样").says("没有第二个人点过");
+    });
+}
+
+#[test]
+fn the_typists_cannot_subtract_the_paper_and_read_my_ballot() {
+    // Too few in all, enough with one thing ahead, and enough with a tie.
+    for (east, west) in [(1, 2), (7, 2), (4, 5)] {
+        on_both(|town| {
+            let people = households(town, 10);
+            let number = town.public_matter(town.hamlet, "先办哪几件");
+            let poll = crate::poll::asked(&committee(town), &number, "东头路灯，10000\n西头路灯，10000", "10000");
+            vote(&people[0], &poll, &[1]).is(303);
+            sheets(town, &poll, east + west);
+            days_later(town, 11);
+            let lines = "1\n".repeat(east) + &"2\n".repeat(west);
+            type_in(&committee(town), &poll, &lines).is(303);
+            check(town, &poll, &lines);
+            close(town, &poll).is(303);
+            for file in ["ballots.pb", "result.json", "recount"] {
+                town.visitor().get(&format!("{poll}/{file}")).is(404);
+            }
+            if west == 5 {
+                send(town, &committee(town), &format!("{poll}/lot"), ("lot", "417")).is(303);
+            }
+            let facts: Vec<(String,)> =
+                town.read(|tx| tx.all("SELECT facts FROM entry WHERE county_id = $1 AND noun = 'poll'", &[]));
+            let recorded = |words: &str| facts.iter().any(|(facts,)| facts.contains(words));
+            let page = town.visitor().get(&poll).ok().hides("选它");
+            if east == 1 {
+                page.says("交票的不到10份").hides("手机上交的");
+                town.visitor().get(&format!("/m/{number}")).ok().hides("张票");
+                assert!(!recorded("ballots") && !recorded("paper") && !recorded("\"sheets\":3"));
+                assert_eq!(
+                    ids(town, "SELECT id FROM poll WHERE county_id = $1 AND ballots IS NULL AND sheets = 0").len(),
+                    1
+                );
+            } else {
+                page.says("要办的").says("手机上交的1张").says("只公布办哪几件");
+            }
+            let kept = "SELECT poll_id FROM poll_file WHERE county_id = $1 UNION SELECT id FROM poll WHERE file_digest IS NOT NULL";
+            assert!(!recorded("\"file\"") && ids(town, kept).is_empty());
+            assert_eq!(town.verify().problems, []);
+        });
+    }
+}
