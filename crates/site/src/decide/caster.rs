@@ -32,7 +32,9 @@ impl Casting {
             (signed.account.to_string(), since(link.ok_or(Error::Forbidden)?.from), Some(signed.account))
         } else {
             // Every card of a resident opens the same account, so only the session tells a new card from the old one.
-            (visit.session_token().ok_or(Error::SignIn)?.to_owned(), since(visit.zone.day(signed.session.began)), None)
+            // Its beginning is rounded down by up to a day, which must not make it look older.
+            let began = visit.zone.day(signed.session.began.plus_seconds(24 * 3_600 - 1));
+            (visit.session_token().ok_or(Error::SignIn)?.to_owned(), since(began), None)
         };
         let text = format!("{subject} {resident} {key}");
         let mark = keyed(&visit.app.code_secret(visit.county.id), "wugong.caster.1", &[text.as_bytes()]);
