@@ -383,10 +383,10 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
     await field(p, "convention-agreed-by").fill("塆会");
     await button(p, "convention-keep").click();
     await refused(p);
-    assert.equal(await field(p, "convention-area").inputValue(), "晒场边的路和边沟", "nothing typed is lost");
+    assert.equal(await p.locator('[name="area"]').inputValue(), "晒场边的路和边沟", "nothing typed is lost");
     await look(p);
-    await field(p, "convention-trouble").fill("先找理事会说，说不好再找村委会");
-    await button(p, "convention-keep").click();
+    await field(p, "wording-typed").fill("先找理事会说，说不好再找村委会");
+    await button(p, "wording-rewrite-go").click();
     await button(p, "convention-force").waitFor();
     await look(p);
     await button(p, "convention-force").click();

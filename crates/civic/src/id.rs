@@ -222,6 +222,9 @@ ids! {
     AnnouncementTag AnnouncementId "an announcement";
     AnnouncementCorrectionTag AnnouncementCorrectionId "a correction of an announcement";
     QuestionTag QuestionId "a question about an announcement";
+    HeldTextTag HeldTextId "a text that the check stopped";
+    ClearanceTag ClearanceId "the clearance of an alarm about a text";
+    RemovalTag RemovalId "a request to take words down";
     DisclosureTag DisclosureId "a disclosure of a village's affairs";
     ActivationTag ActivationId "an activation of a rule pack";
     DossierTag DossierId "a dossier of a matter";

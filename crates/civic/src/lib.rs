@@ -33,3 +33,4 @@ mod states;
 pub mod text;
 pub mod time;
 pub mod token;
+pub mod wording;

@@ -54,7 +54,7 @@ const LINE: char = '\u{2028}';
 const PARAGRAPH: char = '\u{2029}';
 
 /// Whether nothing is seen of a character that stands alone: joiners, blanks that are no spaces, selectors of a variant.
-fn unseen(c: char) -> bool {
+pub(crate) fn unseen(c: char) -> bool {
     c.is_whitespace()
         || matches!(
             c,

@@ -23,6 +23,7 @@ pub mod record;
 pub mod search;
 pub mod share;
 pub mod stage;
+pub mod wording;
 
 pub use frame::{App, Route, Setup, router};
 
@@ -37,6 +38,7 @@ pub fn routes() -> Vec<Route> {
     routes.extend(share::routes());
     routes.extend(stage::routes());
     routes.extend(programme::routes());
+    routes.extend(wording::routes());
     routes.extend(record::routes());
     routes.extend(open::routes());
     routes.extend(search::routes());

@@ -37,6 +37,7 @@ mod sizes;
 pub mod stage;
 mod tx;
 mod value;
+pub mod wording;
 
 pub use db::{Db, Engine, Options, Stamp, about, copy};
 pub use error::Error;

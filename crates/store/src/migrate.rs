@@ -70,6 +70,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     124 "0124_panel_change"
     135 "0135_errand"
     136 "0136_poll_paper"
+    145 "0145_wording"
     155 "0155_rounded_times"
 };
 

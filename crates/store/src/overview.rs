@@ -135,6 +135,7 @@ fn happened(tx: &mut Tx<'_>, root: PlaceId, from: &str, sums: &mut Sums) -> Resu
 /// What waits for committees and offices, as their own lists say it.
 fn work(tx: &mut Tx<'_>, root: PlaceId, today: Day, now: &str, sums: &mut Sums) -> Result<()> {
     let mut asked = Asked {
+        reader: None,
         place: root,
         today,
         kind: None,

@@ -4,7 +4,7 @@
 use crate::Failure;
 use crate::installation::{self, Unforeseen};
 use anyhow::{Context, anyhow};
-use civic::id::{AccountId, CountyId, NeedId, QuestionId, ResidentId};
+use civic::id::{AccountId, CountyId, NeedId, PlaceId, QuestionId, RemovalId, ResidentId};
 use civic::record::{Actor, Entry};
 use civic::time::{Day, Timestamp, Zone};
 use std::path::Path;
@@ -24,12 +24,14 @@ pub struct Done {
 }
 
 /// Whom or what one line names.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 enum Whom {
     Resident(ResidentId),
     Account(AccountId),
     Need(NeedId),
     Question(QuestionId),
+    /// Sentences that were taken down at a place, by their marks.
+    Sentences(PlaceId, RemovalId, Vec<String>),
 }
 
 /// Reads the lines of a file and erases each again. May be run as often as one likes.
@@ -59,7 +61,8 @@ pub fn run(db: &Db, path: &Path) -> Result<Done, Failure> {
     Ok(done)
 }
 
-/// `COUNTY {"accounts":[id..],"at":milliseconds,"need":id,"question":id,"resident":id or null}`.
+/// `COUNTY {"accounts":[id..],"at":milliseconds,"need":id,"question":id,"resident":id or null}`. A removal has `place`, `removal`
+/// and `sentences`.
 fn parse(line: &str) -> Option<(CountyId, Vec<Whom>)> {
     let (county, payload) = line.split_once(' ')?;
     let payload: serde_json::Value = serde_json::from_str(payload).ok()?;
@@ -72,13 +75,17 @@ fn parse(line: &str) -> Option<(CountyId, Vec<Whom>)> {
     }
     named.extend(id("need").and_then(NeedId::parse).map(Whom::Need));
     named.extend(id("question").and_then(QuestionId::parse).map(Whom::Question));
+    if let Some(removal) = id("removal").and_then(RemovalId::parse) {
+        let marks = serde_json::from_value(payload.get("sentences")?.clone()).ok()?;
+        named.push(Whom::Sentences(PlaceId::parse(id("place")?)?, removal, marks));
+    }
     (!named.is_empty()).then_some((CountyId::parse(county)?, named))
 }
 
 /// Whether there was something to erase.
 fn erase(db: &Db, county: CountyId, whom: Whom, today: Day, now: Timestamp) -> Result<bool, Failure> {
     let erased = db.write_now(county, move |tx| {
-        let entries = again(tx, whom, today, now)?;
+        let entries = again(tx, whom.clone(), today, now)?;
         let some = !entries.is_empty();
         if some { tx.commit(&entries, true) } else { Ok(tx.commit_quiet(Quiet::Nothing, false)) }
     });
@@ -96,6 +103,7 @@ fn again(tx: &mut Tx<'_>, whom: Whom, today: Day, now: Timestamp) -> store::Resu
     match whom {
         Whom::Resident(id) => erasure::resident(tx, id, &mut deed),
         Whom::Account(id) => erasure::account(tx, id, &mut deed),
+        Whom::Sentences(place, id, marks) => site::wording::remove(tx, place, id, &marks, &mut deed),
         Whom::Question(id) => {
             let question = store::programme::question::get(tx, id)?;
             erasure::question(tx, &question, &mut deed)

@@ -53,6 +53,12 @@ tokens! {
         ObjectionAnswer = "objection_answer",
         /// A question about an announcement waits for its answer.
         QuestionAnswer = "question_answer",
+        /// An alarm about a text waits for a second person.
+        TextClear = "text_clear",
+        /// The reader's own held text is cleared or turned down.
+        TextSend = "text_send",
+        /// A request to take words down waits for its answer.
+        RemovalDecide = "removal_decide",
         /// The affairs of a village are to be disclosed.
         DiscloseGeneral = "disclose_general",
         /// The money of a village is to be disclosed.
@@ -94,6 +100,9 @@ impl WorkKind {
             Self::PollCheck => Action::CheckPoll,
             Self::PollCount => Action::KeepPoll,
             Self::NotificationDeliver => Action::DeliverNotifications,
+            Self::TextClear => Action::ClearText,
+            Self::TextSend => Action::OwnThings,
+            Self::RemovalDecide => Action::DecideRemoval,
             Self::AccountAnew => Action::KeepAccount,
             Self::QuestionAnswer => Action::Announce,
         }

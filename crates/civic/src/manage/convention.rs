@@ -1,12 +1,11 @@
 //! Upkeep conventions: what the users of a facility agreed to do for it, how often and with what money (domain: §2.3, F22).
 //!
 //! A convention is an agreement and punishes nobody: texts that threaten with fines, loss of welfare or shame are refused, with the words
-//! and the law ([`super::ban`]). What is in force is never rewritten: a correction is a new one that takes the place of the old, with its
+//! and the law ([`crate::wording`]). What is in force is never rewritten: a correction is a new one that takes the place of the old, with its
 //! reason, and both stay readable.
 //!
 //! States and what is left out: `docs/states/convention.md`.
 
-use super::ban;
 use super::facility::{Facility, FacilityState};
 use crate::decide::meeting::{Meeting, MeetingState, Sort};
 use crate::id::{ConventionId, FacilityId, MatterId, MeetingId, PlaceId};
@@ -101,13 +100,6 @@ pub struct Convention {
 pub enum ConventionRefusal {
     /// A text is not taken.
     Text(TextFault),
-    /// A text threatens with what no convention may threaten with.
-    Banned {
-        /// The field.
-        field: &'static str,
-        /// What was found.
-        found: ban::Found,
-    },
     /// The first day is missing.
     DayMissing,
     /// It would end before it begins.
@@ -152,7 +144,6 @@ impl Refuse for ConventionRefusal {
     fn key(&self) -> &'static str {
         match self {
             Self::Text(fault) => fault.key(),
-            Self::Banned { .. } => "refusal-convention-banned",
             Self::DayMissing => "field-day-empty",
             Self::Ends { .. } => "refusal-convention-ends",
             Self::NobodyAgreed => "refusal-convention-nobody-agreed",
@@ -168,11 +159,6 @@ impl Refuse for ConventionRefusal {
     fn values(&self) -> Vec<(&'static str, Value)> {
         match self {
             Self::Text(fault) => fault.values(),
-            Self::Banned { found, .. } => vec![
-                ("word", Value::Text(found.word.to_owned())),
-                ("why", Value::Word(format!("convention-ban-{}", found.kind))),
-                ("law", Value::Text(found.law.to_owned())),
-            ],
             Self::Ends { from } => vec![("from", Value::Day(*from))],
             Self::State { state } => vec![("state", Value::Word(state.key()))],
             _ => Vec::new(),
@@ -181,7 +167,6 @@ impl Refuse for ConventionRefusal {
     fn field(&self) -> Option<&'static str> {
         match self {
             Self::Text(fault) => fault.field(),
-            Self::Banned { field, .. } => Some(field),
             Self::DayMissing => Some("from"),
             Self::Ends { .. } => Some("until"),
             Self::NobodyAgreed | Self::Meeting | Self::RulesAssembly => Some("meeting"),
@@ -224,11 +209,7 @@ pub struct ConventionForm<'a> {
 pub fn read(form: &ConventionForm<'_>, matter: Option<MatterId>) -> Result<Terms, Vec<ConventionRefusal>> {
     let mut faults = Faults::<ConventionRefusal>::default();
     let mut taken = |field: &'static str, text: Result<String, text::TextError>| -> Option<String> {
-        let text = faults.take(text.map_err(TextFault::at(field)))?;
-        if let Some(found) = ban::find(&text) {
-            faults.add(ConventionRefusal::Banned { field, found });
-        }
-        Some(text)
+        faults.take(text.map_err(TextFault::at(field)))
     };
     let parties = taken("parties", text::block(form.parties, TEXT_MAX));
     let area = taken("area", text::line(form.area, LINE_MAX));
@@ -461,19 +442,6 @@ mod tests {
     }
     fn at(state: ConventionState) -> Convention {
         Convention { state, ..written() }
-    }
-
-    #[test]
-    fn a_convention_that_punishes_is_refused_beside_its_field_with_the_words_and_the_law() {
-        let bad = ConventionForm { what: "轮到不来的没收扫把", trouble: "三次不来的示众", ..form() };
-        let refused = read(&bad, None).unwrap_err();
-        let fields: Vec<_> = refused.iter().filter_map(Refuse::field).collect();
-        assert_eq!(fields, ["what", "trouble"]);
-        let values = refused[0].values();
-        assert_eq!(values[0], ("word", Value::Text("没收".to_owned())));
-        assert_eq!(values[1], ("why", Value::Word("convention-ban-fine".to_owned())));
-        assert!(matches!(&values[2].1, Value::Text(law) if law.contains("行政处罚法")));
-        assert!(read(&ConventionForm { trouble: "不来的不罚款，换人就行", ..form() }, None).is_ok());
     }
 
     #[test]

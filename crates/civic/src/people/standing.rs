@@ -137,6 +137,10 @@ tokens! {
         KeepProgramme = "keep_programme",
         /// Announce something to a place, correct it, answer questions about it.
         Announce = "announce",
+        /// Settle an alarm about a public text as the second person.
+        ClearText = "clear_text",
+        /// Decide a request to take published words down.
+        DecideRemoval = "decide_removal",
         /// Ask about an announcement.
         AskQuestion = "ask_question",
         /// Write down a question that came by telephone, on paper or by word of mouth.
@@ -437,6 +441,8 @@ pub const fn posts(action: Action) -> &'static [Post] {
         // Whoever is highest there, for each reaches further down than the next.
         Action::ArrangePlaces => &[Post::County, Post::Township, Post::Committee],
         Action::KeepProgramme => &[Post::County, Post::Township],
+        Action::ClearText => &[Post::County, Post::Township, Post::Supervision],
+        Action::DecideRemoval => &[Post::County, Post::Township],
         Action::Announce => &[Post::Committee, Post::Township, Post::County],
         Action::RecordQuestion => {
             &[Post::Facilitator, Post::Committee, Post::Supervision, Post::Township, Post::County]

@@ -133,6 +133,10 @@ tokens! {
         Question = "question",
         /// The affairs of a village in one period, for everybody.
         Disclosure = "disclosure",
+        /// An alarm about a public text, and how it was settled.
+        Clearance = "clearance",
+        /// A request to take published words down.
+        Removal = "removal",
         /// A file.
         File = "file",
         /// A rule pack taken into force by a county.

@@ -8,6 +8,6 @@ mod entry;
 mod facts;
 mod seal;
 
-pub use entry::{Actor, Entry, Noun, Recorded, Salt, Shown, Verb, not_before};
+pub use entry::{Actor, Entry, Noun, Recorded, Salt, Shown, Verb, actor_commitment, not_before};
 pub use facts::{Fact, Facts, Sheet, TEXT_TAG, text_digest};
 pub use seal::{Hash, HashKind, Line, seal};

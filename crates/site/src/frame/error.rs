@@ -44,6 +44,8 @@ pub enum Error {
     Refused(Box<Answer>),
     /// Several fields of a form do not do; each answer stands beside its field.
     Faults(Vec<Answer>),
+    /// The check of public texts stopped a write; [`super::once`] answers with a page of its own.
+    Stopped(Box<crate::wording::Stopped>),
     /// It is not there, or the reader may not know that it is (404).
     Hidden,
     /// The reader may see it but not do this (403).
@@ -95,7 +97,7 @@ impl Error {
                 Kind::Conflict => StatusCode::CONFLICT,
                 Kind::Invalid => StatusCode::UNPROCESSABLE_ENTITY,
             },
-            Self::Faults(_) => StatusCode::UNPROCESSABLE_ENTITY,
+            Self::Faults(_) | Self::Stopped(_) => StatusCode::UNPROCESSABLE_ENTITY,
             Self::Forbidden | Self::Stale => StatusCode::FORBIDDEN,
             Self::SignIn => StatusCode::UNAUTHORIZED,
             Self::TooMany => StatusCode::TOO_MANY_REQUESTS,
@@ -116,7 +118,7 @@ impl Error {
             Self::Store(store::Error::Busy) => "error-busy",
             Self::Store(store::Error::Full) => "error-full",
             Self::Store(_) | Self::Broken(_) => "error-broken",
-            Self::Refused(_) | Self::Faults(_) => "error-refused",
+            Self::Refused(_) | Self::Faults(_) | Self::Stopped(_) => "error-refused",
             Self::Forbidden => "error-forbidden",
             Self::SignIn => "error-sign-in",
             Self::Stale => "error-stale",

@@ -76,6 +76,10 @@ impl View {
     pub fn search(&self) -> String {
         self.home.strip_prefix("/p/").map_or_else(|| "/search".to_owned(), |code| format!("/search?at={code}"))
     }
+    /// Where one asks for words of this page's place to come down.
+    pub fn removal(&self) -> String {
+        self.home.strip_prefix("/p/").map_or_else(|| "/removal".to_owned(), |code| format!("/removal?at={code}"))
+    }
     /// Where the list of an address is as a file of that kind.
     pub fn file(&self, here: impl AsRef<str>, kind: &str) -> String {
         let here = here.as_ref();

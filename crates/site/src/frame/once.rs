@@ -1,8 +1,9 @@
-//! One effect per form, however often it is sent.
+//! One effect per form, however often it is sent. Every such write passes the gate for public text ([`crate::wording`]).
 
 use super::error::{Error, Result};
 use super::fields::Fields;
 use super::visit::Visit;
+use crate::wording::Gate;
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use civic::hex::{hex, unhex};
@@ -203,7 +204,8 @@ async fn run(
     let digest = cover.mark(form_digest(&visit.path, fields));
     let owner = visit.form_owner();
     let now = visit.now;
-    let (to, other) = visit
+    let gate = Gate::of(visit, fields);
+    let written = visit
         .app
         .db()
         .write(visit.county.id, move |tx| -> Result<Done<(String, bool)>> {
@@ -225,6 +227,9 @@ async fn run(
                         }
                     }
                     let Once { entries, to } = f(tx)?;
+                    if let Some(gate) = &gate {
+                        gate.pass(tx, &entries)?;
+                    }
                     form_key::keep(tx, &owner, key, digest, &cover.over(&to), now)?;
                     if let Some((told, _)) = &told {
                         form_key::keep_told(tx, told.mark, told.digest, &told.cover.over(&to), now)?;
@@ -236,7 +241,11 @@ async fn run(
                 }
             }
         })
-        .await?;
+        .await;
+    let (to, other) = match written {
+        Err(Error::Stopped(stopped)) => return stopped.answer(visit, fields).await,
+        written => written?,
+    };
     if other {
         return Err(Error::Reused { saved: to });
     }

@@ -79,6 +79,8 @@ pub struct Visit {
     pub theme: Theme,
     /// The path asked for.
     pub path: String,
+    /// The route that it matched, with `{name}` for what varies.
+    pub(crate) route: String,
     /// Path and query, to come back to.
     pub here: String,
     /// Who is signed in.
@@ -187,6 +189,11 @@ impl Visit {
             let place = path.first().copied();
             *let_in = LetIn { action: Some(action), post: Some(post), place, subjects: Some(subjects) };
         }
+    }
+
+    /// The place at which the guard let a post in; `None` for a resident or a visitor.
+    pub(crate) fn place_of_post(&self) -> Option<PlaceId> {
+        self.let_in.lock().ok()?.place
     }
 
     /// Who asks, for `civic`.
@@ -415,6 +422,7 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
         theme,
         here,
         path: path.clone(),
+        route: route.clone(),
         signed: None,
         client: origin::group(&app.setup().secret, &client),
         request_id: request_id.clone(),

@@ -270,7 +270,7 @@ pub fn put_file(tx: &mut Tx<'_>, poll: PollId, ballots: &str, result: &str) -> R
     tx.run(
         sql!(
             "INSERT INTO poll_file (county_id, poll_id, ballots, result) VALUES ($1, $2, $3, $4)
-             ON CONFLICT (county_id, poll_id) DO UPDATE SET result = EXCLUDED.result"
+             ON CONFLICT (county_id, poll_id) DO UPDATE SET ballots = EXCLUDED.ballots, result = EXCLUDED.result"
         ),
         args![poll, ballots, result],
     )?;

@@ -3,7 +3,7 @@
 
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::work::WorkKind;
-use civic::id::PlaceId;
+use civic::id::{AccountId, PlaceId};
 use civic::time::Day;
 use civic::token::Token;
 use civic::tokens;
@@ -40,6 +40,8 @@ pub const SOON_DAYS: i32 = 15;
 pub struct Asked {
     /// At this place and below.
     pub place: PlaceId,
+    /// The account that reads: some lines are for certain officers only.
+    pub reader: Option<AccountId>,
     /// Today.
     pub today: Day,
     /// Only this kind.
@@ -262,6 +264,26 @@ pub fn list(tx: &mut Tx<'_>, asked: &Asked) -> Result<(Counts, Vec<Line>)> {
                  SELECT CASE d.kind WHEN 'finance' THEN 'disclose_finance' ELSE 'disclose_general' END, d.id, d.id, d.due_on, d.until_on, NULL,
                      d.village_id, CAST(NULL AS TEXT)
                  FROM disclosure d WHERE d.county_id = $1 AND d.state = 'owed'
+                 UNION ALL
+                 SELECT 'text_clear', c.id, c.id, CAST(NULL AS TEXT), h.asked_on, NULL, c.place_id, CAST(NULL AS TEXT)
+                 FROM clearance c JOIN held_text h ON h.county_id = c.county_id AND h.id = c.held_id
+                     JOIN place p ON p.county_id = c.county_id AND p.id = c.place_id
+                 WHERE c.county_id = $1 AND c.state = 'waiting' AND h.form IS NOT NULL AND h.author_id <> $19
+                     AND EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $19
+                         AND s.from_day <= $6 AND COALESCE(s.until_day, $6) >= $6 AND s.place_id IN (p.id, p.township_id, p.root_id)
+                         AND (s.post IN ('township', 'county')
+                             OR (s.post = 'supervision' AND c.harm NOT IN ('fine', 'cut', 'shame', 'score', 'kin', 'force'))))
+                 UNION ALL
+                 SELECT 'text_send', h.id, h.id, CAST(NULL AS TEXT), h.asked_on, NULL, h.place_id, CAST(NULL AS TEXT)
+                 FROM held_text h WHERE h.county_id = $1 AND h.author_id = $19 AND h.form IS NOT NULL
+                     AND NOT EXISTS (SELECT 1 FROM clearance c WHERE c.county_id = $1 AND c.held_id = h.id AND c.state IN ('waiting', 'declined'))
+                 UNION ALL
+                 SELECT 'removal_decide', r.id, r.id, r.due_on, CAST(NULL AS TEXT), NULL, r.place_id, CAST(NULL AS TEXT)
+                 FROM removal r WHERE r.county_id = $1 AND r.state = 'waiting'
+                     AND NOT EXISTS (SELECT 1 FROM removal_recusal x WHERE x.county_id = $1 AND x.removal_id = r.id AND x.account_id = $19)
+                     AND EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $19
+                         AND s.from_day <= $6 AND COALESCE(s.until_day, $6) >= $6 AND s.post IN ('township', 'county')
+                         AND (s.place_id = r.office_id OR (s.post = 'county' AND r.due_on < $6)))
              ), line AS (
                  SELECT w.kind AS kind, w.id AS id, w.of_id AS of_id, w.due_on AS due_on, w.since_on AS since_on,
                      COALESCE(v.title, m.title, w.title) AS title, COALESCE(v.number, m.number) AS number, l.id AS place_id, l.name AS place_name,
@@ -307,7 +329,8 @@ pub fn list(tx: &mut Tx<'_>, asked: &Asked) -> Result<(Counts, Vec<Line>)> {
             asked.rows_max,
             asked.tab == Tab::Soon,
             asked.said.as_str(),
-            civic::text::plain_digits(&asked.said).to_uppercase()
+            civic::text::plain_digits(&asked.said).to_uppercase(),
+            asked.reader
         ],
     )?;
     let counts = rows.first().map(|row| row.0).unwrap_or_default();

@@ -111,6 +111,7 @@ fn off_the_roll(tx: &mut Tx<'_>, id: ResidentId, deed: &mut Deed<'_>) -> Result<
     name_request::end(tx, id)?;
     super::notification::erase(tx, id)?;
     crate::decide::caster::erase(tx, id)?;
+    entries.extend(crate::wording::clearance::erase_resident(tx, id, deed)?);
     for household in households {
         entries.extend(label(tx, household, &person.name, yesterday, deed)?);
     }

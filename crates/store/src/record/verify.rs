@@ -156,6 +156,7 @@ pub(super) fn checks() -> Vec<Check> {
         crate::share::checks(),
         crate::people::checks(),
         crate::programme::checks(),
+        crate::wording::checks(),
         crate::rules::checks(),
         super::dossier::checks(),
     ];

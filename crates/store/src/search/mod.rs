@@ -18,4 +18,6 @@ pub use alike::{alike, index, pieces};
 pub use find::{After, Asked, COUNTED_MAX, Hit, Hits, find};
 pub use rebuild::{JOB, clear, fill};
 pub use texts::{Item, Kind, gone, put};
-pub(crate) use texts::{announcement, case, matter_changed, need_changed, posting, resolution, topic_changed};
+pub(crate) use texts::{
+    announcement, case, matter_changed, need_changed, posting, resolution, topic_changed, whole_matter,
+};

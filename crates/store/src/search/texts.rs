@@ -332,7 +332,7 @@ fn after(tx: &mut Tx<'_>, matter: &Matter) -> Result<()> {
 }
 
 /// A matter with everything that followed from it, as it stands now.
-pub(super) fn whole_matter(tx: &mut Tx<'_>, matter: &Matter) -> Result<()> {
+pub(crate) fn whole_matter(tx: &mut Tx<'_>, matter: &Matter) -> Result<()> {
     matter_itself(tx, matter)?;
     after(tx, matter)
 }

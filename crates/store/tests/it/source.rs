@@ -155,6 +155,8 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let runs = called(&literal.before).is_some_and(|name| METHODS.contains(&name));
         // `check!` puts its statement together from pieces; `store::record::verify::statements` hands it to the tests.
         let checked = literal.file == "record/verify.rs" && literal.before.ends_with("unrecorded:concat!(");
+        // The list of public columns does the same, with `store::wording::statements`.
+        let checked = checked || literal.file == "wording/tables.rs";
         // The driver asks its own server what it is and in which line it stands, outside of any unit of work.
         let driver = matches!(literal.file.as_str(), "db/postgres.rs" | "db/postgres/stamps.rs")
             && [".query_one(", "client.execute(", "client.prepare("].iter().any(|call| literal.before.ends_with(call));

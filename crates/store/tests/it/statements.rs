@@ -41,6 +41,11 @@ fn all() -> Vec<Statement> {
         text: text.to_owned(),
         method: "all".to_owned(),
     }));
+    statements.extend(store::wording::statements().into_iter().map(|text| Statement {
+        place: "wording/tables.rs".to_owned(),
+        text: text.to_owned(),
+        method: "all".to_owned(),
+    }));
     assert!(statements.len() > 30, "only {} statements were found", statements.len());
     statements
 }
@@ -86,6 +91,9 @@ const WALKS: &[(&str, &str)] = &[
         "SELECT a.id, a.pack, a.pack_version, a.place_id, a.from_day, a.until_day, a.reason, p.name",
         "a county puts a few dozen packs into force in ten years",
     ),
+    ("SELECT DISTINCT t.", "a removal reads every text of a place; it is rare, and requests are limited"),
+    ("SELECT DISTINCT r.id, r.name FROM resident r", "places are some thousand rows; their people are found by key"),
+    ("WITH RECURSIVE letter ", "it walks through a text, and finds names by an index"),
     ("WITH waiting AS ", "an index holds the accounts that wait alone"),
     ("SELECT CAST(1 AS BIGINT) FROM entry WHERE county_id = $1 AND seq IS NULL", "the same"),
     ("SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash FROM entry", "the same"),

@@ -313,6 +313,29 @@ fn the_demo_says_nothing_that_nobody_may_be_asked_and_shows_nobodys_words() {
     assert_eq!(number(town, county, said), 0);
 }
 
+#[test]
+fn the_demos_public_texts_pass_the_check() {
+    use civic::wording::{Harm, check};
+    let (town, county) = shared();
+    let signed = ["kept_by", "recorder", "mover", "seconder", "teller", "scrutineer", "safety", "name"];
+    let sql = "SELECT id FROM place WHERE county_id = $1 AND (village_id IS NULL OR village_id = id)";
+    let mut stopped = BTreeSet::new();
+    for (place,) in town.db.read_now(county, move |tx| tx.all::<(civic::id::PlaceId,)>(sql, &[])).unwrap() {
+        let texts = town.db.write_now(county, move |tx| {
+            let (at, mut texts) =
+                (store::people::place::get(tx, place)?, store::wording::published::all(tx, place, None)?);
+            let known =
+                store::wording::known::at(tx, &at, &texts.iter().map(|one| one.text.as_str()).collect::<String>())?;
+            texts.retain(|one| {
+                check(&one.text, &known).iter().any(|alarm| alarm.harm != Harm::Name || !signed.contains(&one.column))
+            });
+            Ok::<_, store::Error>(tx.commit_quiet(store::Quiet::Nothing, texts))
+        });
+        stopped.extend(texts.unwrap().into_iter().map(|one| (one.column, one.text)));
+    }
+    assert_eq!(stopped, BTreeSet::new());
+}
+
 /// The addresses of this site to which a page leads, without what stands behind `#`.
 fn leads_to(page: &crate::page::Page) -> Vec<String> {
     let html = page.html();

@@ -27,7 +27,7 @@ pub fn laid(town: &Town, number: &str) -> String {
 }
 
 /// Takes the dossier of a matter and saves it beside the town's data, where no database is opened.
-fn taken(town: &Town, who: &Visitor, number: &str) -> PathBuf {
+pub fn taken(town: &Town, who: &Visitor, number: &str) -> PathBuf {
     let page = who.get(&format!("/m/{number}/dossier")).ok();
     let saved = page.form_ending("/dossier").send().is(303).follow().ok().click("保存文件").ok();
     assert_eq!(saved.header("content-type"), Some("application/zip"));
@@ -43,7 +43,7 @@ fn keep(town: &Town, bytes: &[u8]) -> PathBuf {
 }
 
 /// The parts of an archive.
-fn parts(path: &Path) -> BTreeMap<String, Vec<u8>> {
+pub fn parts(path: &Path) -> BTreeMap<String, Vec<u8>> {
     let mut zip = ZipArchive::new(Cursor::new(std::fs::read(path).unwrap())).unwrap();
     let names: Vec<String> = zip.file_names().map(|name| name.unwrap().into_owned()).collect();
     let mut read = |name: &String| {
@@ -64,7 +64,7 @@ fn packed(town: &Town, parts: &BTreeMap<String, Vec<u8>>) -> PathBuf {
     keep(town, &zip.finish().unwrap().into_inner())
 }
 
-fn check(path: &Path) -> Found {
+pub fn check(path: &Path) -> Found {
     dossier::read(path).unwrap()
 }
 

@@ -30,6 +30,7 @@ mod dossier;
 mod frame;
 mod harm_ballot;
 mod harm_helper;
+mod harm_pillory;
 mod harm_time;
 mod honour;
 mod kill;

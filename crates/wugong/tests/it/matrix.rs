@@ -518,6 +518,17 @@ const TABLE: &[Row] = &[
     get("/tasks/{id}", Who::Root(&[Post::Township, Post::County])),
     post("/tasks/{id}/show", Who::Root(&[Post::Township, Post::County])),
     post("/tasks/{id}/drop", Who::Root(&[Post::Township, Post::County])),
+    // The wording of public texts
+    get("/mine/texts", Who::SignedIn),
+    post("/mine/texts/answer", Who::SignedIn),
+    post("/mine/texts/drop", Who::SignedIn),
+    private(get("/clearances/{id}", Who::Here(&[Post::Supervision, Post::Township, Post::County]))),
+    private(post("/clearances/{id}", Who::Here(&[Post::Supervision, Post::Township, Post::County]))),
+    get("/removal", Who::Anybody),
+    post("/removal", Who::Anybody),
+    get("/removal/{code}", Who::Anybody),
+    private(get("/removals/{id}", Who::Here(&[Post::Township, Post::County]))),
+    private(post("/removals/{id}", Who::Here(&[Post::Township, Post::County]))),
     // Announcements and questions
     get("/announcements", Who::Anybody),
     get("/announcements/new", Who::Anywhere(&OFFICES)),
@@ -680,6 +691,8 @@ pub struct Scene {
     pub announcement: String,
     question: String,
     question_slip: String,
+    /// `/clearances/..`, `/removals/..`, `/removal/..`.
+    wording: [String; 3],
     /// `/disclosures/../hang-out`.
     disclosure: String,
     /// `/organisations/..`, `/activities/..`, `/bases/..`, `/programmes/..`, `/tasks/..`.
@@ -787,6 +800,7 @@ impl Scene {
             announcement,
             question,
             question_slip,
+            wording: crate::harm_pillory::scene(town),
             disclosure: crate::disclosure::owed(town, town.village),
             room,
             attendance,
@@ -956,6 +970,9 @@ impl Scene {
             (path, false) if path.starts_with("/rectifications/{id}") => {
                 path.replace("/rectifications/{id}", &self.rectification)
             }
+            ("/clearances/{id}", true) => self.wording[0].clone(),
+            ("/removals/{id}", true) => self.wording[1].clone(),
+            ("/removal/{code}", false) => self.wording[2].clone(),
             ("/cases/{id}", false) => self.case.clone(),
             (path, false) if path.starts_with("/m/{number}/honour/{id}") => {
                 path.replace("/m/{number}/honour/{id}", &self.honour)

@@ -419,6 +419,7 @@ impl Village {
     /// The list of work shows as late what is owed an answer since yesterday or longer, and nothing else.
     fn what_is_late_shows(&self, today: usize) {
         let asked = Asked {
+            reader: None,
             place: self.town.root,
             today: self.town.today(),
             kind: None,

@@ -71,6 +71,7 @@ const ALONE: &[(&str, &[&str])] = &[
         ],
     ),
     ("what somebody finds with the code of a slip", &["/s/{code}", "/s/{code}/slip", "/q/{code}", "/reports/{code}"]),
+    ("a request to take words down, and its slip", &["/removal", "/removal/{code}"]),
     (
         "a sheet for paper, or words to be read aloud, of something that has its answer",
         &[

@@ -112,7 +112,7 @@ pub fn close(town: &Town, poll: &str) -> crate::page::Page {
 }
 
 /// What somebody gets who has nothing but the two files.
-fn recount(town: &Town, poll: &str) -> (u8, String) {
+pub fn recount(town: &Town, poll: &str) -> (u8, String) {
     let load = |name: &str| town.visitor().get(&format!("{poll}/{name}")).ok().html().into_bytes();
     let files = [("ballots.pb", load("ballots.pb")), ("result.json", load("result.json"))];
     let read = |path: &str| {

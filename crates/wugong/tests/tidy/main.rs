@@ -18,6 +18,7 @@ mod rooms;
 mod sql;
 mod text;
 mod tree;
+mod wording;
 mod words;
 
 /// Fails with every breach on a line of its own.

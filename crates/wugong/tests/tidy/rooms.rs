@@ -40,7 +40,17 @@ const ROOMS: &[Room] = &[
     Room {
         name: "civic",
         below: &["count"],
-        crates: Some(&["jiff", "serde", "serde_json", "sha2", "thiserror", "toml", "unicode-normalization", "uuid"]),
+        crates: Some(&[
+            "jiff",
+            "regex",
+            "serde",
+            "serde_json",
+            "sha2",
+            "thiserror",
+            "toml",
+            "unicode-normalization",
+            "uuid",
+        ]),
         never: &[
             ("f64", "money, votes and shares are integers and exact fractions"),
             ("f32", "money, votes and shares are integers and exact fractions"),

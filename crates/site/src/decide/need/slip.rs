@@ -52,6 +52,7 @@ pub(crate) enum Whose {
     Need,
     Question,
     Note,
+    Removal,
 }
 
 /// What is behind a code; `None` when there is nothing, which is counted against the address. Looked up and counted in one unit: many
@@ -75,6 +76,9 @@ pub(crate) async fn whose(visit: &Visit, code: SlipCode) -> Result<Option<Whose>
                 Ok(_) => return Ok(tx.commit_quiet(Quiet::Nothing, Some(Whose::Question))),
                 Err(store::Error::Missing) => {}
                 Err(error) => return Err(error.into()),
+            }
+            if store::wording::removal::by_code(tx, code)?.is_some() {
+                return Ok(tx.commit_quiet(Quiet::Nothing, Some(Whose::Removal)));
             }
             match inspection::by_code(tx, code) {
                 Ok(_) => Ok(tx.commit_quiet(Quiet::Nothing, Some(Whose::Note))),
@@ -412,6 +416,7 @@ pub(super) async fn look(visit: Visit, fields: Fields) -> Result<Response> {
                 Some(Whose::Question) => return Ok(see_other(&format!("/q/{}", code.digits()))),
                 Some(Whose::Need) => return Ok(see_other(&format!("/s/{}", code.digits()))),
                 Some(Whose::Note) => return Ok(see_other(&format!("/reports/{}", code.digits()))),
+                Some(Whose::Removal) => return Ok(see_other(&format!("/removal/{}", code.digits()))),
                 None => w.t("need-code-unknown"),
             },
             Err(CodeRefusal::Length { typed: 0 }) => w.t("field-empty"),

@@ -7,6 +7,7 @@ mod forms;
 mod keep;
 mod pages;
 mod recount;
+mod reword;
 mod sheets;
 mod tally;
 
@@ -20,6 +21,7 @@ use store::decide::{matter, poll};
 use store::people::place;
 
 pub use keep::{reckoned, sweep};
+pub(crate) use reword::reworded;
 
 /// The routes of priority votes.
 pub fn routes() -> Vec<Route> {

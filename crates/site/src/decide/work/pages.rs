@@ -114,6 +114,7 @@ async fn load(visit: &Visit, wanted: &Wanted, rows_max: u32) -> Result<Loaded> {
                 tx,
                 &Asked {
                     place: chosen,
+                    reader: reader.account().ok(),
                     today,
                     kind: asked.kind,
                     said: asked.said.clone(),
@@ -198,6 +199,9 @@ fn href(line: &Line, mine: bool, visit: &Visit, path: &[PlaceId]) -> Option<Stri
         }
         WorkKind::PointSettle | WorkKind::MeetingKeep => Some(format!("/meetings/{of}")),
         WorkKind::PostingEnd => Some(format!("/postings/{of}")),
+        WorkKind::TextClear => Some(format!("/clearances/{of}")),
+        WorkKind::TextSend => Some("/mine/texts".to_owned()),
+        WorkKind::RemovalDecide => Some(format!("/removals/{of}")),
         WorkKind::ConventionEnd => Some(format!("/conventions/{of}")),
         WorkKind::ClaimDecide | WorkKind::ClaimReview | WorkKind::ClaimApprove | WorkKind::PaymentConfirm => {
             Some(format!("/claims/{of}"))
@@ -246,6 +250,8 @@ fn line_view(line: &Line, visit: &Visit, w: &W) -> LineView {
             WorkKind::PointSettle | WorkKind::MeetingKeep => "work-title-talk",
             WorkKind::NotificationDeliver => "notification-title",
             WorkKind::DiscloseGeneral | WorkKind::DiscloseFinance => "work-title-disclosure",
+            WorkKind::TextClear | WorkKind::TextSend => "wording-mine",
+            WorkKind::RemovalDecide => "noun-removal",
             _ => "work-title-private",
         })
     });

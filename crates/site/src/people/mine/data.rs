@@ -44,6 +44,7 @@ struct Kept {
     needs: Vec<civic::decide::need::Need>,
     /// Each with the title of its project.
     gifts: Vec<Beside<Contribution, String>>,
+    named: Vec<crate::wording::Named>,
     turns: Vec<OwnTurn>,
     notes: Vec<Inspection>,
 }
@@ -82,6 +83,7 @@ async fn load(visit: &Visit) -> Result<Kept> {
                     asked: None,
                     needs: Vec::new(),
                     gifts: Vec::new(),
+                    named: Vec::new(),
                     turns: Vec::new(),
                     notes: Vec::new(),
                 });
@@ -108,6 +110,7 @@ async fn load(visit: &Visit) -> Result<Kept> {
                 asked: name_request::get(tx, who)?,
                 needs: need::of_resident(tx, who, None, NEEDS_MAX)?,
                 gifts: contribution::of_resident(tx, who, None, NEEDS_MAX)?,
+                named: crate::wording::named(tx, who)?,
                 turns: roster::of_resident(tx, who)?,
                 notes: inspection::of_resident(tx, who)?,
             })
@@ -184,6 +187,9 @@ fn rows(visit: &Visit, kept: &Kept) -> Vec<(String, String)> {
     }
     if kept.cast > 0 {
         row("data-cast", w.t1("data-cast-text", "n", kept.cast));
+    }
+    for one in &kept.named {
+        row("wording-named", w.list(&[&one.sentence, &w.token(one.state)]));
     }
     for one in &kept.turns {
         row("data-turn", w.list(&[&w.full_day(&one.from), &one.title, &one.task]));
@@ -339,6 +345,9 @@ pub(super) async fn export(visit: Visit, fields: Fields) -> Result<Response> {
                     "given_on": g.given_on.map(|d| d.to_string()), "receipt": g.receipt,
                 })
             }).collect::<Vec<_>>(),
+            "named_in": kept.named.iter().map(|n| serde_json::json!({
+                "sentence": n.sentence, "state": n.state.as_str(),
+            })).collect::<Vec<_>>(),
             "turns": kept.turns.iter().map(|t| serde_json::json!({
                 "from": t.from.to_string(), "until": t.until.to_string(), "roster": t.title, "task": t.task,
             })).collect::<Vec<_>>(),

@@ -56,6 +56,8 @@ struct MinePage {
     helping: bool,
     resident: bool,
     family: bool,
+    /// Sentences that would name the reader and wait for an answer.
+    texts_n: i64,
     staff: bool,
     login: Option<String>,
     posts: Vec<PostView>,
@@ -126,6 +128,7 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
         })
         .collect();
     let helping = signed.helped.is_some();
+    let texts_n = crate::wording::waiting(&visit).await?;
     let page = MinePage {
         done: done(&visit, &fields),
         name: signed
@@ -139,6 +142,7 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
         waiting: account.state == AccountState::Waiting,
         helping,
         resident: signed.resident.is_some(),
+        texts_n,
         family: serves.len() > 1 && !helping,
         staff: account.kind == AccountKind::Staff,
         login: account.login.clone().filter(|_| account.kind == AccountKind::Staff),

@@ -1,0 +1,277 @@
+//! Which text of which form becomes public. A test fails while a route or a text field is not declared here.
+//!
+//! Lists are words between white space. In the name of a field, `#` stands for the number of a row.
+
+use civic::record::Noun;
+
+/// Who reads a field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reach {
+    /// Everybody: it is checked.
+    Public,
+    /// Everybody, and it is there to name a person: a chair, a teller, a giver who agreed. It is checked for everything but names.
+    Signed,
+    /// Its handlers only, or it holds no free text.
+    Private,
+}
+
+/// What the gate reads beside the fields.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Stored {
+    Nothing,
+    /// The fields are public only if the need is.
+    Need,
+    /// The form publishes texts that were saved earlier.
+    Draft(Noun),
+    /// The form shows a resident's statement to everybody.
+    Statement,
+}
+
+/// Forms that share their fields.
+pub struct Form {
+    /// Their routes.
+    pub routes: &'static str,
+    /// The beginnings of the paths of their templates.
+    pub pages: &'static str,
+    public: &'static str,
+    signed: &'static str,
+    private: &'static str,
+    pub(super) stored: Stored,
+}
+
+impl Form {
+    /// Who reads a field; `None` when it is not declared.
+    pub fn reach(&self, field: &str) -> Option<Reach> {
+        let field = field.replace(|c: char| c.is_ascii_digit(), "");
+        let lists = [(self.public, Reach::Public), (self.signed, Reach::Signed), (self.private, Reach::Private)];
+        lists
+            .into_iter()
+            .find(|(list, _)| list.split_whitespace().any(|name| name.replace('#', "") == field))
+            .map(|(_, reach)| reach)
+    }
+}
+
+/// The form of a route that publishes text.
+pub(super) fn of(route: &str) -> Option<&'static Form> {
+    PUBLIC.iter().find(|form| form.routes.split_whitespace().any(|own| own == route))
+}
+
+const FORM: Form = Form { routes: "", pages: "", public: "", signed: "", private: "", stored: Stored::Nothing };
+
+/// The forms that publish text.
+pub const PUBLIC: &[Form] = &[
+    Form {
+        routes: "/announcements/new /announcements/{id}/correct /announcements/{id}/end /disclosures/{id}/hang-out",
+        pages: "programme/announcement/new programme/announcement/correct programme/announcement/end
+            programme/disclosure/",
+        public: "title plain document original reason",
+        ..FORM
+    },
+    Form { routes: "/questions/{id}", pages: "programme/announcement/answer", public: "public_text answer", ..FORM },
+    Form {
+        routes: "/programmes/new /programmes/{id}/join /programmes/{id}/close /programmes/{id}/task /tasks/{id}/drop",
+        pages: "programme/programme/",
+        public: "name brand goals plan text outcome goal document funding reason",
+        private: "evidence",
+        ..FORM
+    },
+    Form {
+        routes: "/organisations/new /organisations/{id}/change /organisations/{id}/activity /activities/{id}/strike
+            /coverage/judge",
+        pages: "people/organisation/",
+        public: "name contact purpose reason",
+        private: "matter",
+        ..FORM
+    },
+    Form {
+        routes: "/bases/new /bases/{id}/change",
+        pages: "people/practice_base/",
+        public: "name services results",
+        private: "links",
+        ..FORM
+    },
+    Form {
+        routes: "/places /places/{place}/name",
+        pages: "people/place/arrange",
+        public: "name",
+        private: "code letters",
+        ..FORM
+    },
+    Form { routes: "/rules/{pack}/end", pages: "record/pack", public: "reason", ..FORM },
+    Form {
+        routes: "/needs/{id}/sort /needs/{id}/answer",
+        pages: "decide/need/need",
+        public: "title public_text referred_to reply reason",
+        private: "number",
+        stored: Stored::Need,
+        ..FORM
+    },
+    Form {
+        routes: "/m/{number}/topic /m/{number}/option /m/{number}/step",
+        pages: "decide/topic/",
+        public: "title background affected option_title benefits pays upkeep feasibility document",
+        ..FORM
+    },
+    Form {
+        routes: "/talks/new /talks/{id}/point /talks/{id}/point/{point}",
+        pages: "decide/talk/",
+        public: "venue point point_# taken_by taken_by_# reason",
+        signed: "kept_by",
+        ..FORM
+    },
+    Form {
+        routes: "/meetings/new /meetings/{id}/call /meetings/{id}/off /meetings/{id}/reconvene /meetings/{id}/open
+            /meetings/{id}/motions /meetings/{id}/motion/{motion}/count",
+        pages: "decide/meeting/",
+        public: "title venue agenda ad_hoc_reason reason text dissent",
+        signed: "chair recorder mover seconder teller scrutineer",
+        ..FORM
+    },
+    Form {
+        routes: "/m/{number}/resolve /r/{id}/post /postings/{id}/correct",
+        pages: "decide/resolution/ decide/posting/",
+        public: "text who_acts hangs_at reason",
+        ..FORM
+    },
+    Form { routes: "/objections/{id}", pages: "decide/objection/answer", public: "answer", ..FORM },
+    Form { routes: "/m/{number}/poll", pages: "decide/poll/new", public: "title options decided_by", ..FORM },
+    Form { routes: "/m/{number}/panel", pages: "decide/panel/new", public: "title task draw_by", ..FORM },
+    Form { routes: "/m/{number}/conversation", pages: "decide/conversation/new", public: "title statements", ..FORM },
+    Form { routes: "/conversations/{id}/look", stored: Stored::Statement, ..FORM },
+    Form { routes: "/m/{number}/stages/{stage}/waive", pages: "stage/gate", public: "reason", signed: "name", ..FORM },
+    Form {
+        routes: "/m/{number}/project /projects/{id}/edit /projects/{id}/change /projects/{id}/stop",
+        pages: "build/project/",
+        public: "title what spot lead partners scale upkeep result reason approved_by line-#-name line-#-quantity
+            source-#-whose source-#-document",
+        signed: "safety",
+        ..FORM
+    },
+    Form { routes: "/projects/{id}/publish", signed: "safety", stored: Stored::Draft(Noun::Project), ..FORM },
+    Form {
+        routes: "/projects/{id}/gifts/new",
+        pages: "build/contribution/",
+        public: "task item quantity",
+        signed: "giver",
+        private: "days paper conditions receipt account_name reason",
+        ..FORM
+    },
+    Form { routes: "/gifts/{id}/confirm", signed: "giver_name", stored: Stored::Draft(Noun::Contribution), ..FORM },
+    Form {
+        routes: "/projects/{id}/works/new",
+        pages: "build/works/",
+        public: "progress quality safety material seen",
+        ..FORM
+    },
+    Form {
+        routes: "/projects/{id}/acceptance/new /acceptances/{id}/refuse",
+        pages: "build/acceptance/",
+        public: "quality members reason quantity-# defect-#-what defect-#-owner",
+        ..FORM
+    },
+    Form {
+        routes: "/projects/{id}/award/claim /claims/{id}/review /claims/{id}/approve /claims/{id}/refuse
+            /claims/{id}/pay /claims/{id}/dispute",
+        pages: "build/award/",
+        public: "account_name note reason because office voucher",
+        ..FORM
+    },
+    Form {
+        routes: "/projects/{id}/account/new /final-accounts/{id}/check /final-accounts/{id}/refuse",
+        pages: "build/final_account/",
+        public: "rest_use note opinion quantity-# voucher-#",
+        ..FORM
+    },
+    Form {
+        routes: "/m/{number}/facility /p/{code}/facility /f/{number}/edit /f/{number}/close /f/{number}/remove",
+        pages: "manage/facility/",
+        public: "without name spot owner user manager contact standard cost_source reason",
+        private: "at",
+        ..FORM
+    },
+    Form {
+        routes: "/f/{number}/convention /conventions/{id}/edit /conventions/{id}/end",
+        pages: "manage/convention/",
+        public: "parties area what how_often money trouble agreed_by filing reason",
+        ..FORM
+    },
+    Form { routes: "/conventions/{id}/force", stored: Stored::Draft(Noun::Convention), ..FORM },
+    Form {
+        routes: "/f/{number}/roster /rosters/{id}/slots",
+        pages: "manage/roster/",
+        public: "title care task",
+        ..FORM
+    },
+    Form {
+        routes: "/faults/{id}/answer /faults/{id}/mend /faults/{id}/dismiss",
+        pages: "manage/inspection/handle",
+        public: "answer",
+        ..FORM
+    },
+    Form {
+        routes: "/m/{number}/survey /m/{number}/rectify /rectifications/{id}/done /rectifications/{id}/recheck",
+        pages: "evaluate/new evaluate/rectif",
+        public: "own agreed_by issue owner evidence finding",
+        ..FORM
+    },
+    Form {
+        routes: "/m/{number}/benefit /m/{number}/case",
+        pages: "share/benefit share/case-form",
+        public: "basis title problem process money result failed contact reason",
+        ..FORM
+    },
+    Form { routes: "/m/{number}/case/publish", stored: Stored::Draft(Noun::Case), ..FORM },
+    Form { routes: "/m/{number}/honour", pages: "share/honour-form", public: "words", signed: "name", ..FORM },
+];
+
+/// The routes that publish no text. A resident's statement or pledge is checked when an officer shows or confirms it.
+pub const PRIVATE_ROUTES: &str = "
+    /notifications /polls/{id}/check /polls/{id}/object /polls/{id}/withdraw /polls/{id}/witness
+    /acceptances/{id}/confirm /activities/{id}/held /announcements/{id}/ask /announcements/{id}/ask-for
+    /bases/{id}/move /claims/{id}/confirm /clearances/{id} /conversations/{id}/answer
+    /conversations/{id}/statement /defects/{id}/again /defects/{id}/mended /defects/{id}/rechecked /demo
+    /demo/days /f/{number}/photos /f/{number}/reopen /f/{number}/report /final-accounts/{id}/object
+    /final-accounts/{id}/object-for /gifts/{id}/receive /gifts/{id}/return /gifts/{id}/strike
+    /gifts/{id}/unname /helper/leave /helper/{resident} /look-up /m/{number}/dossier
+    /m/{number}/honour/{id}/agreed /m/{number}/honour/{id}/remove /m/{number}/option/{id}/withdraw
+    /m/{number}/stages/{stage}/open /meetings/{id}/attend /meetings/{id}/attendance/{attendance}
+    /meetings/{id}/close /meetings/{id}/freeze /meetings/{id}/motion/{motion}/recuse
+    /meetings/{id}/motion/{motion}/withdraw /mine/consent /mine/erase /mine/gifts/{id}/name
+    /mine/gifts/{id}/take-back /mine/honours/{id}/agree /mine/honours/{id}/remove /mine/name
+    /mine/texts/answer /mine/texts/drop /need /need/help /needs/alike /needs/answers /needs/{id}/arrived
+    /needs/{id}/merge /operator/again /organisations/{id}/move /panels/{id}/draw /panels/{id}/gone
+    /panels/{id}/join /panels/{id}/leave /panels/{id}/lists /panels/{id}/put-off /panels/{id}/volunteer
+    /password /places/{place}/end /polls/{id}/ballot /polls/{id}/close /polls/{id}/lot /polls/{id}/paper
+    /polls/{id}/sheets /postings/{id}/object /postings/{id}/object-for /postings/{id}/take-down
+    /projects/{id}/begin /projects/{id}/built /projects/{id}/pledge /q/{code}/withdraw
+    /questions/{id}/told /r/{id}/certify /removal /removals/{id} /roll/household
+    /roll/household/{household}/end /roll/household/{household}/label /roll/household/{household}/person
+    /roll/import /roll/import/take /roll/members /roll/members/{membership}/end
+    /roll/person/{resident}/card /roll/person/{resident}/correct /roll/person/{resident}/erase
+    /roll/person/{resident}/leave /roll/person/{resident}/move /roll/person/{resident}/phone
+    /roll/waiting/account /roll/waiting/name /rosters/{id}/close /rosters/{id}/slots/{slot}/leave
+    /rosters/{id}/slots/{slot}/off /rosters/{id}/slots/{slot}/offer /rosters/{id}/slots/{slot}/over
+    /rosters/{id}/slots/{slot}/take /rules/{pack} /s/{code}/same /s/{code}/withdraw /sign-in
+    /sign-in/card /sign-in/code /sign-in/phone /sign-in/register /sign-in/staff /sign-in/who /sign-out
+    /staff-link/{token} /standings /standings/account/{account}/close /standings/account/{account}/link
+    /standings/change /standings/{standing}/end /surveys/{id}/answer /surveys/{id}/close
+    /surveys/{id}/paper /tasks/{id}/show";
+
+/// The text fields of those routes, by the beginning of the path of their templates.
+pub const PRIVATE_FIELDS: &[(&str, &str)] = &[
+    ("decide/conversation/answer", "text"),
+    ("decide/need/form", "what where name phone"),
+    ("decide/need/look-up", "code"),
+    ("decide/objection/object", "text"),
+    ("decide/objection/record", "text"),
+    ("decide/poll/", "sheets"),
+    ("evaluate/answer", "words"),
+    ("evaluate/keep", "sheets words"),
+    ("manage/inspection/report", "words"),
+    ("people/mine/data", "name"),
+    ("people/roll/", "name label table people phone to"),
+    ("people/sign_in/", "name phone card login"),
+    ("people/standing/", "name login document people"),
+    ("programme/announcement/ask", "text phone"),
+    ("wording/", "reason words note answer"),
+];

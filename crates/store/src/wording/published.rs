@@ -1,0 +1,146 @@
+//! Finds published texts by their words, and removes sentences from them and from every copy.
+
+use super::clearance;
+use super::tables::{TABLES, Table};
+use crate::decide::{matter, need};
+use crate::people::erasure::Deed;
+use crate::programme::announcement;
+use crate::record::entry::erase_salts;
+use crate::{Result, Tx, args, search, sql};
+use civic::id::{AccountId, MatterId, PlaceId, RemovalId};
+use civic::people::standing::Post;
+use civic::record::{Entry, Noun, Shown, actor_commitment};
+use civic::token::Token;
+use civic::wording::removal::{holds, mark, without};
+use civic::wording::{letters, sentences};
+use std::collections::BTreeSet;
+use uuid::Uuid;
+
+/// Joins the columns of a row. No typed text holds a control character.
+const JOINT: &str = "\u{1}";
+/// The most texts that one search answers.
+pub const FOUND_MAX: usize = 60;
+
+/// One text of one row.
+pub struct Text {
+    /// What it belongs to.
+    pub noun: Noun,
+    /// The id of that.
+    pub id: Uuid,
+    /// Its column.
+    pub column: &'static str,
+    /// What it says.
+    pub text: String,
+    table: &'static Table,
+    write: &'static str,
+}
+
+/// The texts of a place and its hamlets, drafts too: of one kind of noun, or of all.
+pub fn all(tx: &mut Tx<'_>, place: PlaceId, noun: Option<Noun>) -> Result<Vec<Text>> {
+    let mut texts = Vec::new();
+    for table in TABLES.iter().filter(|table| noun.is_none_or(|noun| noun == table.noun)) {
+        let mut rows: Vec<(Uuid, String)> = tx.all(table.read, args![place, JOINT])?;
+        rows.sort();
+        for (id, joined) in rows {
+            for (&(column, write), text) in table.columns.iter().zip(joined.split(JOINT)) {
+                if !text.is_empty() {
+                    texts.push(Text { noun: table.noun, id, column, text: text.to_owned(), table, write });
+                }
+            }
+        }
+    }
+    Ok(texts)
+}
+
+/// The published texts of a place that hold some words. Drafts and private answers are left out: the reader may not know them.
+pub fn find(tx: &mut Tx<'_>, place: PlaceId, sought: &[String]) -> Result<Vec<Text>> {
+    let mut found = Vec::new();
+    for one in all(tx, place, None)? {
+        if found.len() < FOUND_MAX && holds(&one.text, sought) {
+            match (one.table.shown)(tx, one.id)? {
+                Shown::Draft => {}
+                Shown::Nothing if matches!(one.noun, Noun::Need | Noun::Contribution) => {}
+                Shown::Nothing | Shown::Texts(_) => found.push(one),
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// The posts in which a text was written, each with the account if that is one of `among`.
+pub fn writers(tx: &mut Tx<'_>, text: &Text, among: &[AccountId]) -> Result<Vec<(Option<Post>, Option<AccountId>)>> {
+    let rows: Vec<(String, Vec<u8>, Vec<u8>)> = tx.all(
+        sql!(
+            "SELECT e.post, e.actor, s.salt FROM entry e JOIN entry_salt s ON s.county_id = e.county_id AND s.entry_id = e.id
+             WHERE e.county_id = $1 AND e.noun = $2 AND e.noun_id = $3 AND e.verb <> 'erase' AND e.post IS NOT NULL AND s.field = 'actor'
+             ORDER BY e.turn LIMIT 200"
+        ),
+        args![text.noun.as_str(), text.id],
+    )?;
+    let writer = |(post, actor, salt): (String, Vec<u8>, Vec<u8>)| {
+        let salt = <[u8; 16]>::try_from(salt).unwrap_or_default();
+        (Post::parse(&post), among.iter().copied().find(|account| actor == actor_commitment(&salt, *account)))
+    };
+    Ok(rows.into_iter().map(writer).collect())
+}
+
+/// Removes the marked sentences from every text of a place. Each changed noun gets an entry and loses the salts of its old digests.
+/// Answers no entry when none of the sentences is there, so that a replay may run twice.
+pub fn remove(
+    tx: &mut Tx<'_>,
+    place: PlaceId,
+    removal: RemovalId,
+    marks: &[String],
+    deed: &mut Deed<'_>,
+) -> Result<Vec<Entry>> {
+    let texts = all(tx, place, None)?;
+    let marked = texts.iter().flat_map(|one| sentences(&one.text)).filter(|one| marks.contains(&mark(removal, one)));
+    let gone: Vec<String> = marked.map(letters).collect::<BTreeSet<_>>().into_iter().collect();
+    let mut changed = BTreeSet::new();
+    for one in &texts {
+        let Some(left) = without(&one.text, &gone) else { continue };
+        tx.run(one.write, args![one.id, &one.text, left])?;
+        if changed.insert((one.noun, one.id)) && one.noun == Noun::Project {
+            // The facts of a change order quote the lines of its project.
+            let orders: Vec<(Uuid,)> = tx.all(
+                sql!(
+                    "SELECT id FROM change_order WHERE county_id = $1 AND project_id = $2 ORDER BY edition LIMIT 1000"
+                ),
+                args![one.id],
+            )?;
+            changed.extend(orders.into_iter().map(|(id,)| (Noun::ChangeOrder, id)));
+        }
+    }
+    let mut entries = Vec::new();
+    for (noun, id) in changed {
+        let Some(table) = TABLES.iter().find(|table| table.noun == noun) else { continue };
+        erase_salts(tx, noun, id)?;
+        entries.push((table.entry)(tx, id, deed)?);
+        if noun == Noun::Announcement {
+            let one = announcement::get(tx, id.into())?;
+            search::announcement(tx, &one)?;
+        }
+    }
+    for id in entries.iter().flat_map(|entry| &entry.matters).collect::<BTreeSet<_>>() {
+        index_again(tx, *id)?;
+    }
+    for (id, text) in clearance::held_at(tx, place)? {
+        if without(&text, &gone).is_some() {
+            entries.extend(clearance::erase(tx, id, deed)?);
+        }
+    }
+    Ok(entries)
+}
+
+/// Brings the search and the look-alikes of a matter up to date.
+fn index_again(tx: &mut Tx<'_>, id: MatterId) -> Result<()> {
+    let living = matter::living(tx, id)?;
+    if !living.is_public() {
+        return Ok(());
+    }
+    search::whole_matter(tx, &living)?;
+    let raised = need::of_matter(tx, living.id)?.into_iter().filter_map(|one| one.public_text);
+    let words: Vec<String> = living.title.clone().into_iter().chain(raised).collect();
+    search::index(tx, id, living.place, "")?;
+    search::index(tx, living.id, living.place, &words.join("\n"))
+}

@@ -1,0 +1,114 @@
+//! Every form says which of its text becomes public, so that none goes round the check of public texts.
+
+use crate::{finds, none, tree};
+use site::wording::forms::{PRIVATE_FIELDS, PRIVATE_ROUTES, PUBLIC};
+
+const WHERE: &str = "is declared neither public nor private in crates/site/src/wording/forms.rs";
+
+/// Fields whose name a template computes: the template, the expression, and the names that it stands for.
+const COMPUTED: &[(&str, &str, &str)] = &[
+    ("build/acceptance/new", "row.quantity", "quantity-1"),
+    ("build/acceptance/new", "row.what", "defect-1-what"),
+    ("build/acceptance/new", "row.owner", "defect-1-owner"),
+    ("build/final_account/new", "row.quantity", "quantity-1"),
+    ("build/final_account/new", "row.voucher", "voucher-1"),
+    ("build/project/rows", "row.name", "line-1-name"),
+    ("build/project/rows", "row.quantity", "line-1-quantity"),
+    ("build/project/rows", "row.whose", "source-1-whose"),
+    ("build/project/rows", "row.document", "source-1-document"),
+    ("decide/talk/new", "row[0].as_str()", "point_0"),
+    ("decide/talk/new", "row[1].as_str()", "taken_by_0"),
+];
+
+/// The names of the fields of a template into which one types words. `q` is a search and is not kept.
+fn text_fields(source: &str) -> Vec<&str> {
+    let after = |start: &'static str| source.split(start).skip(1);
+    let calls = ["field::text(", "field::area(", "field::input("].into_iter().flat_map(after);
+    let inputs = after("<input").chain(after("<textarea")).filter_map(|rest| rest.split('>').next());
+    let typed = inputs.filter(|tag| {
+        !tag.contains("type=") || ["\"text\"", "\"tel\""].iter().any(|kind| tag.contains(&format!("type={kind}")))
+    });
+    let raw = typed.filter_map(|tag| tag.split(" name=\"").nth(1)?.split('"').next());
+    let names = calls.filter_map(|rest| rest.split(',').nth(1)).map(|name| name.trim().trim_matches('"'));
+    names.chain(raw).filter(|name| *name != "q").collect()
+}
+
+fn undeclared(page: &str, source: &str) -> Vec<String> {
+    let declared = |field: &str| {
+        let field =
+            COMPUTED.iter().find(|(at, name, _)| page.starts_with(at) && *name == field).map_or(field, |one| one.2);
+        let here = |pages: &str| pages.split_whitespace().any(|at| page.starts_with(at));
+        PUBLIC.iter().any(|form| here(form.pages) && form.reach(field).is_some())
+            || PRIVATE_FIELDS.iter().any(|(at, names)| here(at) && names.split_whitespace().any(|name| name == field))
+    };
+    text_fields(source)
+        .into_iter()
+        .filter(|field| !declared(field))
+        .map(|field| format!("{page}: {field} {WHERE}"))
+        .collect()
+}
+
+#[test]
+fn every_route_that_takes_a_form_is_declared_public_or_private_once() {
+    let declared: Vec<&str> =
+        PUBLIC.iter().map(|form| form.routes).chain([PRIVATE_ROUTES]).flat_map(str::split_whitespace).collect();
+    let routes: Vec<&str> =
+        site::routes().iter().filter(|route| route.method == "POST").map(|route| route.path).collect();
+    let lacking = routes.iter().filter(|route| !declared.contains(route)).map(|route| format!("{route} {WHERE}"));
+    let stale = declared.iter().filter(|route| !routes.contains(route)).map(|route| format!("{route} is no route"));
+    none(&lacking.chain(stale).collect::<Vec<_>>());
+    assert_eq!(declared.len(), routes.len(), "a route is declared twice");
+}
+
+#[test]
+fn every_text_field_is_declared_public_or_private() {
+    let pages = tree::texts(&["html"])
+        .filter_map(|(file, text)| Some((file.path.strip_prefix("crates/site/templates/")?, text)));
+    // These draw the fields of other forms.
+    let own = pages.filter(|(page, _)| !page.starts_with("parts/") && *page != "wording/stopped.html");
+    none(&own.flat_map(|(page, text)| undeclared(page, text)).collect::<Vec<_>>());
+}
+
+/// The columns of free text that a removal does not reach, each list with its reason. A table alone stands for all its columns.
+/// `*on` stands for every column whose name ends in that word.
+const NOT_REMOVED: &[(&str, &str)] = &[
+    ("the program writes it: a token, a day, a code, a list of ids",
+     "*on *day *until *from *since *state *kind *rule *post *code *digest *ids *mode *channel *channels *number *cover *frame
+      *stage *pack activity.open_to acceptance.level acceptance.verdict attendance claim.scheme claim.there contribution.sort
+      contribution.tenure convocation.convener convocation.petition_by entry entry_salt file honour.consent inspection.finding
+      matter.categories matter.plan matter.build matter.manage matter.evaluate matter.share matter_count meeting.body meeting.form
+      motion.item motion.outcome motion_count.base_of motion_count.measure motion_count.outcome need.via need.who need.affected
+      need.sorting need.pressing need.adoption objection.outcome overview panel.changes panel_file conversation_file point.outcome
+      poll.chosen poll.lot practice_base.theme practice_base.links prior_step.body project.nature project.purpose
+      project_source.things final_account_income.things rectification.cause schema_version statement.fault survey.steps
+      survey.root task.evidence waiver.condition"),
+    ("it is never public",
+     "account caster clearance consent contribution.paper contribution.conditions contribution.receipt contribution.account_name
+      contribution.reason conversation_answer form_key held_text household inspection.words job membership name_request need.what
+      need.spot need.name need.phone objection.text phone_code poll_ballot poll_sheet question.text question.phone rate_limit
+      removal resident roll_import roll_import_row session standing survey_choice survey_remark"),
+    ("a removal makes it anew from the texts", "matter_piece poll_file search_text"),
+    ("a place is renamed instead", "county place number_series"),
+];
+
+#[test]
+fn a_removal_reaches_every_column_of_text_that_is_not_private() {
+    let (reached, mut found) = (store::wording::columns(), Vec::new());
+    for table in tree::texts(&["sql"]).flat_map(|(_, sql)| crate::sql::with_added(sql)) {
+        for (name, _) in table.columns.iter().filter(|(_, definition)| definition.starts_with("TEXT")) {
+            let (column, end) =
+                (format!("{}.{name}", table.name), format!("*{}", name.rsplit('_').next().unwrap_or(name)));
+            let mut excused = NOT_REMOVED.iter().flat_map(|(_, list)| list.split_whitespace());
+            if !reached.contains(&column) && !excused.any(|one| one == column || one == table.name || one == end) {
+                found.push(format!("{column} stands neither in crates/store/src/wording/tables.rs nor in NOT_REMOVED"));
+            }
+        }
+    }
+    none(&found);
+}
+
+#[test]
+fn an_undeclared_text_field_is_found() {
+    let source = r#"{{ field::text(f, "reason", x) }}{{ field::area(f, "more", x) }}<input type="text" name="raw"><input type="hidden" name="id">"#;
+    finds(&undeclared("stage/gate.html", source), &["stage/gate.html: more ", "stage/gate.html: raw "]);
+}
