@@ -28,6 +28,26 @@ pub const fn enough(figure: Figure, people: i64) -> bool {
     people >= figure.least()
 }
 
+/// A number of answers as it is stored: zero stands for "too few".
+pub const fn kept(answers: i64) -> i64 {
+    if enough(Figure::Answers, answers) { answers } else { 0 }
+}
+
+/// "So many of so many are content", if it may be shown. Where it may not, `(0, 0)` is stored.
+pub fn share<N: Copy + Into<i64>>((content, asked): (N, N)) -> Option<(N, N)> {
+    enough(Figure::Answers, asked.into()).then_some((content, asked))
+}
+
+/// How many gave each answer to one question, if it may be shown.
+pub fn sums<const N: usize>(sums: [i64; N]) -> Option<[i64; N]> {
+    enough(Figure::Answers, sums.iter().sum()).then_some(sums)
+}
+
+/// The size of a group, if it may be shown. An empty group points at nobody.
+pub fn group(people: i64) -> Option<i64> {
+    (people == 0 || enough(Figure::Group, people)).then_some(people)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

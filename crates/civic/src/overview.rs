@@ -5,9 +5,6 @@
 use crate::time::Day;
 use crate::tokens;
 
-/// From how many needs that are not public on their number is said (design: §4.6).
-pub const NEEDS_FROM: i64 = 5;
-
 tokens! {
     /// What is counted of a place and everything below.
     pub enum Counted = "counted" {
@@ -27,7 +24,7 @@ tokens! {
         Waiting = "waiting",
         /// Of these, what is over its day.
         Late = "late",
-        /// Needs that are not public and wait for a committee; said from [`NEEDS_FROM`] on.
+        /// Needs that are not public and wait for a committee; not said of [`crate::few`].
         Unsorted = "unsorted",
         /// Of these, those over their day.
         UnsortedLate = "unsorted_late",

@@ -12,6 +12,7 @@
 pub mod build;
 pub mod decide;
 pub mod evaluate;
+mod few;
 pub mod frame;
 pub mod manage;
 pub mod open;

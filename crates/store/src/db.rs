@@ -231,6 +231,14 @@ impl Db {
         }
     }
 
+    /// Writes SQLite's file anew, so that its free pages keep nothing that was removed. On PostgreSQL this is the operator's task.
+    pub(crate) fn compact(&self) -> Result<()> {
+        match self.0.engine {
+            Engine::Sqlite => sqlite::compact(Path::new(self.0.url.strip_prefix("sqlite:").unwrap_or(&self.0.url))),
+            Engine::Postgres => Ok(()),
+        }
+    }
+
     /// Runs a read of one county: every statement sees the same moment.
     pub fn read<T, E, F>(&self, county: CountyId, f: F) -> Answer<T, E>
     where

@@ -70,6 +70,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     124 "0124_panel_change"
     135 "0135_errand"
     136 "0136_poll_paper"
+    140 "0140_withheld"
     145 "0145_wording"
     155 "0155_rounded_times"
 };
@@ -97,6 +98,7 @@ pub fn migrate(db: &Db, now: Timestamp) -> Result<usize> {
         applied += usize::from(patiently(|| step(db, number, now))?);
     }
     waiting(db)?;
+    patiently(|| crate::record::upgrade::run(db, now))?;
     Ok(applied)
 }
 
@@ -198,5 +200,10 @@ pub fn waiting(db: &Db) -> Result<Vec<&'static str>> {
         }
     }
     let new = MIGRATIONS.iter().filter(|(number, ..)| !known.iter().any(|(seen, ..)| seen == number));
-    Ok(new.map(|(_, name, _)| *name).collect())
+    let new: Vec<&'static str> = new.map(|(_, name, _)| *name).collect();
+    // A run that was stopped after the last migration has not upgraded the record yet.
+    if new.is_empty() && !crate::record::upgrade::waiting(db)?.is_empty() {
+        return Ok(vec!["0140_withheld"]);
+    }
+    Ok(new)
 }

@@ -6,7 +6,7 @@ use crate::people::place;
 use crate::{Db, FromRow, Quiet, Reader, Result, Tx, args, sql};
 use civic::decide::matter::TALKING;
 use civic::decide::work::WorkKind;
-use civic::evaluate::survey::SHOWN_FROM;
+use civic::few::Figure;
 use civic::id::{CountyId, PlaceId};
 use civic::overview::{Counted, month};
 use civic::people::place::{Level, Place};
@@ -100,7 +100,7 @@ fn happened(tx: &mut Tx<'_>, root: PlaceId, from: &str, sums: &mut Sums) -> Resu
                  WHERE s.county_id = $1 AND s.closed_on >= $2 AND s.answered >= $4
                  GROUP BY m.village_id, m.township_id, SUBSTR(s.closed_on, 1, 7) LIMIT $3"
             ),
-            args![from, SUMS_MAX, SHOWN_FROM],
+            args![from, SUMS_MAX, Figure::Answers.least()],
         )?,
         &[Surveys, Answered, Invited],
     );

@@ -203,17 +203,22 @@ fn fill(
     if rows != promised {
         return Err(Failure::unfit(anyhow!("the backup holds {rows} rows, its manifest speaks of {promised}")));
     }
+    // Before the migrations, which may add entries. `verify` then checks that the chain leads over this head.
+    let mut whole = true;
+    for county in db.shared_now(false, store::people::county::ids)? {
+        let head = db.read_now(county, store::record::export::head);
+        whole &= head.is_ok_and(|head| as_promised(&reader.manifest, &county.to_string(), head));
+    }
     store::migrate::migrate(&db, installation::now()).context("bringing the database up to date")?;
 
     let mut said = format!("{rows} rows and {} files are back.\n", files.len());
     if !reader.manifest.missing.is_empty() {
         let _ = writeln!(said, "{} files were not to be had when the backup was made.", reader.manifest.missing.len());
     }
-    let mut whole = true;
     for county in installation::counties(&db)? {
         let report = store::record::verify::county(&db, county.id)?;
         said.push_str(&verify::words(&county.name, &report, w));
-        whole &= report.problems.is_empty() && as_promised(&reader.manifest, &county.id.to_string(), &report);
+        whole &= report.problems.is_empty();
     }
     if !whole && !options.keep_altered {
         return Err(Failure::altered_in(&said));
@@ -245,11 +250,9 @@ fn fill(
 }
 
 /// Whether the record ends where the manifest says; whoever takes entries off the end of both makes a whole chain.
-fn as_promised(manifest: &Manifest, county: &str, report: &store::record::verify::Report) -> bool {
-    manifest
-        .counties
-        .iter()
-        .any(|of| of.id == county && of.sealed == report.sealed && of.head == report.head.clone().unwrap_or_default())
+fn as_promised(manifest: &Manifest, county: &str, head: Option<(i64, civic::record::Hash)>) -> bool {
+    let (sealed, head) = head.map(|(seq, hash)| (seq, hash.hex())).unwrap_or_default();
+    manifest.counties.iter().any(|of| of.id == county && of.sealed == sealed && of.head == head)
 }
 
 /// Brings the database file to the disk. Its last connection moves the write-ahead log into it, and is waited for.

@@ -3,11 +3,14 @@
 pub mod dossier;
 
 use anyhow::{Context, Result, bail};
-use civic::record::{Hash, Line};
+use civic::record::anchor::Anchor;
+use civic::record::{Hash, HashKind, Line, Noun, matter_mark};
+use civic::token::Token;
 use serde_json::Value as Json;
 use site::frame::W;
+use std::collections::BTreeSet;
 use std::io::BufRead;
-use store::record::export::FORMAT;
+use store::record::export::{FORMAT, FORMATS};
 use store::record::verify::{Problem, Report};
 
 /// What a file of the record was found to be.
@@ -15,6 +18,12 @@ use store::record::verify::{Problem, Report};
 pub struct FileReport {
     /// Entries whose seal follows from the one before.
     pub sealed: i64,
+    /// Entries that are given as digests only.
+    pub withheld: i64,
+    /// Of these, the counts of votes. An export of a whole county has none.
+    pub counts_withheld: usize,
+    /// Numbers of withheld counts whose matter the file shows. The program never writes such a file.
+    pub hidden: Vec<i64>,
     /// The last seal.
     pub head: Option<String>,
     /// Numbers of entries whose seal does not follow, or that are missing before them.
@@ -26,7 +35,7 @@ pub struct FileReport {
 impl FileReport {
     /// Whether nothing is wrong.
     pub fn whole(&self) -> bool {
-        self.broken.is_empty() && !self.cut
+        self.broken.is_empty() && self.hidden.is_empty() && !self.cut
     }
 }
 
@@ -43,11 +52,12 @@ fn walk(reader: impl BufRead, mut seen: impl FnMut(&Line)) -> Result<FileReport>
     let mut lines = reader.lines();
     let first = lines.next().context("the file is empty")??;
     let first: Json = serde_json::from_str(&first).context("line 1 is no JSON: this is no file of the record")?;
-    if first.get("format").and_then(Json::as_str) != Some(FORMAT) {
+    if !first.get("format").and_then(Json::as_str).is_some_and(|format| FORMATS.contains(&format)) {
         bail!("line 1 does not say `{FORMAT}`: this is no file of the record, or one of another program");
     }
     let mut report = FileReport::default();
     let (mut before, mut seq) = (Hash::START, 0);
+    let mut withheld = Withheld::default();
     for (at, line) in lines.enumerate() {
         let place = at.saturating_add(2);
         let line: Json = serde_json::from_str(&line?).with_context(|| format!("line {place} is no JSON"))?;
@@ -57,7 +67,8 @@ fn walk(reader: impl BufRead, mut seen: impl FnMut(&Line)) -> Result<FileReport>
         }
         seq = line.seq;
         let expected = line.follows(before);
-        if expected.is_some() && expected == line.hash {
+        report.withheld += i64::from(line.withheld());
+        if withheld.allows(&line) && expected.is_some() && expected == line.hash {
             report.sealed += 1;
         } else {
             report.broken.push(seq);
@@ -66,11 +77,52 @@ fn walk(reader: impl BufRead, mut seen: impl FnMut(&Line)) -> Result<FileReport>
         before = line.hash.or(expected).unwrap_or(before);
         seen(&line);
     }
+    withheld.finish(&mut report);
     report.head = (seq > 0).then(|| before.hex());
     let promised = first.get("head").and_then(Json::as_str).unwrap_or_default();
     report.cut = first.get("count").and_then(Json::as_i64) != Some(seq)
         || promised != report.head.as_deref().unwrap_or_default();
     Ok(report)
+}
+
+/// Checks that withheld entries hide neither a cut in the chain nor a count.
+#[derive(Default)]
+struct Withheld {
+    anchor: Anchor,
+    /// The first withheld old entry for which no anchor has vouched yet.
+    loose: Option<i64>,
+    /// The marks of the matters that the file shows.
+    matters: BTreeSet<[u8; 32]>,
+    /// Number and mark of each withheld count.
+    counts: Vec<(i64, Hash)>,
+}
+
+impl Withheld {
+    /// Takes the next line; `false` for an anchor that does not fit the old seals before it.
+    fn allows(&mut self, line: &Line) -> bool {
+        if line.withheld() {
+            self.counts.extend(line.mark.map(|mark| (line.seq, mark)));
+        } else if let Some([Json::String(matter)]) =
+            line.entry.get("matters").and_then(Json::as_array).map(Vec::as_slice)
+        {
+            self.matters.insert(matter_mark(matter).0);
+        }
+        if line.kind != Some(HashKind::OfDigest) {
+            self.anchor.add(line.hash, line.mark);
+            self.loose = self.loose.or(line.withheld().then_some(line.seq));
+        } else if line.entry.get("noun").and_then(Json::as_str) == Some(Noun::Anchor.as_str()) {
+            self.loose = None;
+            return self.anchor.stands_in(&line.entry);
+        }
+        true
+    }
+
+    fn finish(self, report: &mut FileReport) {
+        report.broken.extend(self.loose);
+        report.counts_withheld = self.counts.len();
+        report.hidden =
+            self.counts.iter().filter(|(_, mark)| self.matters.contains(&mark.0)).map(|(seq, _)| *seq).collect();
+    }
 }
 
 /// What was found in a file, in words.
@@ -79,6 +131,13 @@ pub fn file_words(report: &FileReport, w: &W) -> String {
     if let Some(head) = &report.head {
         lines.push(w.t2("verify-head", "n", report.sealed, "hash", head.as_str()));
     }
+    if report.withheld > 0 {
+        lines.push(w.t1("verify-withheld", "n", report.withheld));
+    }
+    if report.counts_withheld > 0 {
+        lines.push(w.t1("verify-withheld-counts", "n", report.counts_withheld));
+    }
+    lines.extend(report.hidden.iter().take(SHOWN_MAX).map(|seq| w.t1("verify-hidden-count", "seq", *seq)));
     for seq in report.broken.iter().take(SHOWN_MAX) {
         lines.push(w.t1("verify-chain", "seq", *seq));
     }
@@ -92,6 +151,9 @@ pub fn file_words(report: &FileReport, w: &W) -> String {
 /// What was found in the database, in words: each altered row with noun, id, fields and entry.
 pub fn words(county: &str, report: &Report, w: &W) -> String {
     let mut lines = vec![w.t1("verify-county", "name", county), w.t1("verify-sealed", "n", report.sealed)];
+    if report.cleared > 0 {
+        lines.push(w.t1("verify-cleared", "n", report.cleared));
+    }
     if report.waiting > 0 {
         lines.push(w.t1("verify-waiting", "n", report.waiting));
     }
@@ -135,7 +197,7 @@ fn problem_words(problem: &Problem, w: &W) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use civic::record::{HashKind, seal};
+    use civic::record::seal;
 
     /// A file of three entries, sealed as the database seals them.
     fn sample() -> Vec<String> {
@@ -143,7 +205,7 @@ mod tests {
         let mut before = Hash::START;
         for seq in 1..=3_i64 {
             let entry = format!("{{\"at\":{seq},\"facts\":{{\"votes\":{}}},\"verb\":\"count\"}}", 30 + seq);
-            before = seal(HashKind::Sha256, before, seq, 1, &entry);
+            before = seal(HashKind::Sha256, before, seq, 1, &entry, None);
             let hash = before.hex();
             lines.push(format!(
                 "{{\"entry\":{entry},\"hash\":\"{hash}\",\"hash_kind\":\"sha256\",\"seq\":{seq},\"turn\":1}}"

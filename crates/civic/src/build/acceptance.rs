@@ -7,6 +7,7 @@
 
 use super::project::{Cover, Line, Project, ProjectState};
 use super::workday::Workdays;
+use crate::few;
 use crate::id::{AcceptanceId, AccountId, DefectId, FileId, MatterId, ProjectId};
 use crate::money::Fen;
 use crate::record::{Noun, Recorded, Sheet, Shown};
@@ -26,8 +27,6 @@ pub const LINE_MAX: usize = 120;
 pub const DEFECTS_MAX: usize = 20;
 /// The most photos of its paper.
 pub const PHOTOS_MAX: usize = 6;
-/// Opinions of fewer than these are not shown (design: §4.6).
-pub const OPINION_LEAST: u32 = 10;
 /// The most residents who can have been asked.
 pub const ASKED_MAX: u32 = 100_000;
 
@@ -368,7 +367,9 @@ pub fn enter(
     let opinion = match form.opinion {
         (content, asked) if content.trim().is_empty() && asked.trim().is_empty() => Some(None),
         (content, asked) => match (text::count(content, ASKED_MAX), text::count(asked, ASKED_MAX)) {
-            (Some(content), Some(asked)) if content <= asked && asked > 0 => Some(Some((content, asked))),
+            (Some(content), Some(asked)) if content <= asked && asked > 0 => {
+                Some(Some(few::share((content, asked)).unwrap_or_default()))
+            }
             _ => None,
         },
     };
@@ -445,7 +446,7 @@ impl Acceptance {
     }
     /// The opinion as everybody may see it: none when too few were asked.
     pub fn shown_opinion(&self) -> Option<(u32, u32)> {
-        self.opinion.filter(|(_, asked)| *asked >= OPINION_LEAST)
+        self.opinion.and_then(few::share)
     }
     fn waits(&self, by: Option<AccountId>) -> Result<(), AcceptanceRefusal> {
         if self.state != AcceptanceState::Entered {
@@ -652,9 +653,10 @@ mod tests {
     }
 
     #[test]
-    fn an_opinion_of_fewer_than_ten_is_kept_and_not_shown() {
+    fn an_opinion_of_fewer_than_ten_is_neither_kept_nor_shown() {
         let with = |opinion| try_with(&AcceptanceForm { opinion, ..form(Verdict::Pass) });
         assert_eq!(with(("9", "9")).unwrap().0.shown_opinion(), None);
+        assert_eq!(with(("8", "9")).unwrap().0.opinion, Some((0, 0)));
         assert_eq!(with(("9", "10")).unwrap().0.shown_opinion(), Some((9, 10)));
         assert_eq!(with(("", "")).unwrap().0.opinion, None);
         for bad in [("11", "10"), ("", "10"), ("5", ""), ("0", "0"), ("x", "10")] {

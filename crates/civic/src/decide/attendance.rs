@@ -356,8 +356,8 @@ impl Recorded for Attendance {
     fn facts(&self, sheet: &mut Sheet<'_>) {
         sheet.id("meeting", self.meeting);
         sheet.id("roll", self.roll);
-        sheet.word("unit", &self.unit.to_string());
-        sheet.id("resident", self.resident);
+        sheet.salted_word("unit", &self.unit.to_string());
+        sheet.salted_word("resident", &self.resident.to_string());
         sheet.token("capacity", self.capacity);
         sheet.token("presence", self.presence);
         sheet.token("state", self.state);

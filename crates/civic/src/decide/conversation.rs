@@ -5,6 +5,7 @@
 //! then only sums stay. States and what is left out: `docs/states/conversation.md`.
 
 use crate::decide::matter::Matter;
+use crate::few::{self, Figure};
 use crate::id::{ConversationId, MatterId, PlaceId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
@@ -23,10 +24,6 @@ pub const STATEMENTS: (usize, usize) = (3, 60);
 pub const OWN_MAX: i64 = 3;
 /// The longest time, in days.
 pub const DAYS_MAX: i32 = 60;
-/// From how many people on sums are shown, and from how many a map is drawn (design: §4.6).
-pub const SHOWN_FROM: i64 = 10;
-/// See [`SHOWN_FROM`].
-pub const MAP_FROM: i64 = 30;
 
 tokens! {
     /// How far a conversation is.
@@ -88,7 +85,7 @@ pub struct Statement {
 /// What came of a conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// How many took part.
+    /// How many took part; zero where too few did.
     pub people: i64,
     /// SHA-256 of the result.
     pub result: String,
@@ -294,15 +291,15 @@ impl Conversation {
             ConversationState::Closed => Err(ConversationRefusal::Over { until: self.until }),
             ConversationState::Open if today <= self.until => Err(ConversationRefusal::Running { until: self.until }),
             ConversationState::Open => {
-                let outcome = Some(Outcome { people, result, closed_on: today });
+                let outcome = Some(Outcome { people: few::kept(people), result, closed_on: today });
                 Ok(Self { state: ConversationState::Closed, outcome, ..self.clone() })
             }
         }
     }
 
-    /// What everybody may see of it: nothing before it is over, and nothing of fewer than [`SHOWN_FROM`].
+    /// What everybody may see of it: nothing before it is over, and nothing of too few.
     pub fn shown(&self) -> Option<&Outcome> {
-        self.outcome.as_ref().filter(|outcome| outcome.people >= SHOWN_FROM)
+        self.outcome.as_ref().filter(|outcome| few::enough(Figure::Answers, outcome.people))
     }
 }
 

@@ -704,7 +704,7 @@ impl Recorded for Motion {
         sheet.text_or_none("mover", self.mover.as_deref());
         sheet.text_or_none("seconder", self.seconder.as_deref());
         sheet.int("recused", i64::try_from(self.recused.len()).unwrap_or(i64::MAX));
-        sheet.word("recused_digest", &Hash(recused_digest(&self.recused)).hex());
+        sheet.salted_word("recused_digest", &Hash(recused_digest(&self.recused)).hex());
         sheet.token("state", self.state);
         sheet.token_or_none("outcome", self.outcome);
         sheet.id_or_none("count", self.count);

@@ -276,7 +276,7 @@ impl Recorded for Roll {
         sheet.day("day", self.day);
         sheet.int("units", self.size.units);
         sheet.int("area_cm2", self.size.area_cm2);
-        sheet.word("digest", &Hash(self.digest).hex());
+        sheet.salted_word("digest", &Hash(self.digest).hex());
         sheet.at("frozen_at", self.frozen_at);
     }
 }

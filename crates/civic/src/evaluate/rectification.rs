@@ -241,7 +241,7 @@ impl Rectification {
         Ok(Self {
             state: if right { RectificationState::Closed } else { RectificationState::Open },
             finding: Some(finding),
-            asked_again,
+            asked_again: asked_again.map(|said| crate::few::share(said).unwrap_or_default()),
             rechecked_on: Some(today),
             reopened: self.reopened + i64::from(!right),
             ..self.clone()

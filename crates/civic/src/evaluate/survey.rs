@@ -6,6 +6,7 @@
 //! States and what is left out: `docs/states/survey.md`.
 
 use crate::decide::matter::Matter;
+use crate::few::{self, Figure};
 use crate::hex::hex;
 use crate::id::{Chance, MatterId, PlaceId, SurveyId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
@@ -30,8 +31,6 @@ pub const AGREED_MAX: usize = 60;
 pub const WORDS_MAX: usize = 300;
 /// The most sheets of paper that are typed in at once.
 pub const SHEETS_MAX: usize = 200;
-/// From how many answers on a result is shown (domain: §2.4).
-pub const SHOWN_FROM: i64 = 10;
 /// How long the single answers are kept after the last day.
 pub const KEPT_DAYS: u16 = 90;
 /// How many surveys one household is asked in a quarter where no rule says it (domain: AF15).
@@ -64,9 +63,9 @@ pub type Steps = [i64; 5];
 /// What came of a survey.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// How many answered.
+    /// How many answered; zero where too few did.
     pub answered: i64,
-    /// For each item, the standard ones first.
+    /// For each item, the standard ones first; zeros where too few answered it.
     pub items: Vec<Steps>,
     /// What the answers were: a digest over all of them, in the order of their ids by chance.
     pub root: String,
@@ -452,7 +451,22 @@ impl Survey {
         }
         let answered = i64::try_from(choices.len()).unwrap_or(i64::MAX);
         let outcome = Outcome { answered, items, root: root(choices), closed_on: today };
-        Ok(Self { state: SurveyState::Closed, outcome: Some(outcome), ..self.clone() })
+        Ok(Self { state: SurveyState::Closed, outcome: Some(outcome), ..self.clone() }.without_few())
+    }
+
+    /// The survey without the numbers that no page may show. Zeros stand in their place.
+    pub fn without_few(mut self) -> Self {
+        if let Some(outcome) = &mut self.outcome {
+            self.sheets = few::kept(self.sheets);
+            outcome.answered = few::kept(outcome.answered);
+            for steps in &mut outcome.items {
+                *steps = few::sums(*steps).unwrap_or_default();
+            }
+            if outcome.answered == 0 {
+                outcome.root.clear();
+            }
+        }
+        self
     }
 
     /// Its single answers and words are deleted, on their day or later.
@@ -464,9 +478,9 @@ impl Survey {
         }
     }
 
-    /// What everybody may see of it: nothing before it is counted, and nothing of fewer than [`SHOWN_FROM`].
+    /// What everybody may see of it: nothing before it is counted, and nothing of too few.
     pub fn shown(&self) -> Option<&Outcome> {
-        self.outcome.as_ref().filter(|outcome| outcome.answered >= SHOWN_FROM)
+        self.outcome.as_ref().filter(|outcome| few::enough(Figure::Answers, outcome.answered))
     }
 }
 
@@ -526,7 +540,7 @@ impl Recorded for Survey {
         sheet.day("from", self.from);
         sheet.day("until", self.until);
         sheet.text("own", &self.own.join("\n"));
-        sheet.int("sheets", self.sheets);
+        sheet.int("sheets", few::kept(self.sheets));
         sheet.day("delete_on", self.delete_on);
         sheet.token("state", self.state);
         if let Some(outcome) = &self.outcome {

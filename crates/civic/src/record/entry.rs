@@ -137,6 +137,8 @@ tokens! {
         Clearance = "clearance",
         /// A request to take published words down.
         Removal = "removal",
+        /// The entry that vouches for the seals of the old kind.
+        Anchor = "anchor",
         /// A file.
         File = "file",
         /// A rule pack taken into force by a county.
@@ -315,6 +317,11 @@ impl Entry {
     /// The texts of a noun as they stand, by field.
     pub fn texts<R: Recorded>(noun: &R) -> Vec<(&'static str, String)> {
         told(|sheet| noun.facts(sheet))
+    }
+
+    /// Its [`super::count_mark`].
+    pub fn mark(&self) -> Option<super::Hash> {
+        super::count_mark(crate::token::Token::as_str(self.noun), self.matters.first())
     }
 
     /// Canonical JSON of the whole entry as it is hashed when sealed. Matters in order, keys in order.

@@ -186,6 +186,15 @@ impl<'a> Sheet<'a> {
             self.facts.insert(field, Fact::Text(text_digest(&salt, text)));
         }
     }
+    /// An id or a digest of people, salted like a text. An old entry holds the bare word and has no salt, and its row still verifies.
+    pub fn salted_word(&mut self, field: &'static str, word: &str) {
+        match (self.salts)(field) {
+            Some(salt) => {
+                self.facts.insert(field, Fact::Text(text_digest(&salt, word)));
+            }
+            None => self.word(field, word),
+        }
+    }
     /// A text that may be missing.
     pub fn text_or_none(&mut self, field: &'static str, text: Option<&str>) {
         match text {

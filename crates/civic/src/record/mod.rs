@@ -3,11 +3,13 @@
 //! An [`Entry`] holds only enums, ids, dates and integers below 2^53. A text stands in it as a salted digest, and who acted as
 //! a salted commitment; the salts lie beside the entry and can be erased, after which the entry still verifies.
 
+pub mod anchor;
 pub mod dossier;
 mod entry;
 mod facts;
+pub mod given;
 mod seal;
 
 pub use entry::{Actor, Entry, Noun, Recorded, Salt, Shown, Verb, actor_commitment, not_before};
 pub use facts::{Fact, Facts, Sheet, TEXT_TAG, text_digest};
-pub use seal::{Hash, HashKind, Line, seal};
+pub use seal::{Hash, HashKind, Line, count_mark, entry_digest, matter_mark, seal};

@@ -2,6 +2,7 @@
 //! no names, no lists. What was published is corrected by another edition; the ones before stay.
 
 use crate::decide::matter::Matter;
+use crate::few;
 use crate::id::{BenefitId, MatterId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
@@ -12,8 +13,8 @@ use uuid::Uuid;
 
 /// The longest basis, in characters.
 pub const BASIS_MAX: usize = 300;
-/// Counts of people below this are not shown: in a small place everybody would know who (design: §4.6).
-pub const SHOWN_FROM: i64 = 5;
+/// Stored in the place of a count that may not be shown. It is too small to be shown itself.
+const WITHHELD: i64 = 1;
 
 /// Who has something of a matter, as one edition says it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -165,12 +166,29 @@ pub fn publish(
             recorded_at: now,
         })
     })();
-    faults.finish(benefit)
+    faults.finish(benefit.map(Benefit::without_few))
 }
 
 /// A count of people as everybody may see it: zero and from five up, otherwise `None`.
 pub fn shown(n: i64) -> Option<i64> {
-    (n == 0 || n >= SHOWN_FROM).then_some(n)
+    few::group(n)
+}
+
+impl Benefit {
+    /// The edition without the counts that point at few people. "45 of 46 gave nothing" does that as much as "1 of 46".
+    pub fn without_few(self) -> Self {
+        let kept =
+            |n: i64, all: i64| if n == 0 { 0 } else { few::group(all - n).and(few::group(n)).unwrap_or(WITHHELD) };
+        let [elderly, children, disabled] =
+            [self.elderly, self.children, self.disabled].map(|n| n.map(|n| kept(n, self.persons)));
+        Self { elderly, children, disabled, gave_nothing: kept(self.gave_nothing, self.households), ..self }
+    }
+
+    /// Whether one of its counts may not be shown.
+    pub fn has_few(&self) -> bool {
+        let kept = self.clone().without_few();
+        [kept.elderly, kept.children, kept.disabled, Some(kept.gave_nothing)].contains(&Some(WITHHELD))
+    }
 }
 
 impl Recorded for Benefit {

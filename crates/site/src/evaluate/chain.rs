@@ -60,7 +60,10 @@ pub fn events(judged: &Judged, w: &W, today: Day) -> Vec<Event> {
             id: format!("survey-result-{}", one.id),
             day: outcome.closed_on,
             when: w.day(&outcome.closed_on, &today),
-            figure: Figure { n: outcome.answered.to_string(), unit: w.t("survey-answers") },
+            figure: one
+                .shown()
+                .map(|shown| Figure { n: shown.answered.to_string(), unit: w.t("survey-answers") })
+                .unwrap_or_default(),
             say: w.t("survey-say-counted"),
             turn: "",
             opt: false,

@@ -140,8 +140,9 @@ fn show_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<ShowPage> {
     if let (Some(finding), Some(day)) = (&one.finding, one.rechecked_on) {
         facts.push((w.t1("rectification-rechecked-on", "day", w.day(&day, &today)), finding.clone()));
     }
-    if let Some((n, all)) = one.asked_again {
-        facts.push((w.t("rectification-asked-again"), w.t2("survey-content-of", "n", n, "all", all)));
+    if let Some(said) = one.asked_again {
+        let shown = civic::few::share(said).map(|(n, all)| w.t2("survey-content-of", "n", n, "all", all));
+        facts.push((w.t("rectification-asked-again"), shown.unwrap_or_else(|| crate::few::too_few(&w))));
     }
     if one.reopened > 0 {
         facts.push((w.t("rectification-reopened"), w.t1("rectification-times", "n", one.reopened)));

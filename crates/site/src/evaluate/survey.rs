@@ -1,6 +1,7 @@
 //! Surveys: made by the committee, answered by everybody asked, counted after their last day (design: §4.6).
 
-use super::{About, about, again, days, settle};
+use super::{About, again, days, settle};
+use crate::few::{Circle, asking, too_few};
 use crate::frame::{
     App, Error, Fields, ListFile, Once, OrRefuse, Page, Result, Route, View, Visit, W, as_pdf, list_file, once, pdf,
     see_other,
@@ -10,6 +11,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::evaluate::survey::{self as law, Frame, Survey, SurveyForm, SurveyState};
+use civic::few::{self, Figure};
 use civic::id::{Chance, PlaceId, SurveyId};
 use civic::people::place::whole_name;
 use civic::people::standing::{Action, Post, Visibility};
@@ -63,6 +65,9 @@ pub(super) fn rows(one: &Survey, w: &W) -> Vec<RowView> {
     let items = item_names(one, w).into_iter().zip(&outcome.items);
     items
         .map(|(name, steps)| {
+            if few::sums(*steps).is_none() {
+                return RowView { name, content: too_few(w), steps: Vec::new(), bar: String::new() };
+            }
             let (content, all) = law::content(*steps);
             let drawn = (u32::try_from(content).unwrap_or(0), u32::try_from(all).unwrap_or(0));
             RowView {
@@ -84,13 +89,14 @@ pub(super) fn shown_words(one: &Survey, w: &W) -> String {
     match (&one.outcome, one.shown()) {
         (None, _) => w.t("survey-not-counted"),
         (Some(outcome), Some(_)) => w.t2("survey-n-of", "n", outcome.answered, "all", one.invited),
-        (Some(_), None) => w.t2("survey-too-few", "all", one.invited, "least", law::SHOWN_FROM),
+        (Some(_), None) => w.t2("survey-too-few", "all", one.invited, "least", Figure::Answers.least()),
     }
 }
 
 #[derive(Template)]
 #[template(path = "evaluate/new.html")]
 struct NewPage {
+    circle: Circle,
     v: View,
     f: Fields,
     number: String,
@@ -99,30 +105,32 @@ struct NewPage {
     standard: Vec<String>,
 }
 
-fn new_page(visit: &Visit, about: &About, f: Fields) -> Page<NewPage> {
+async fn new_page(visit: &Visit, about: &About, f: Fields) -> Result<Page<NewPage>> {
     let w = visit.w();
     let brand = brand(&about.line);
-    Page(NewPage {
+    Ok(Page(NewPage {
+        circle: Circle::of(visit, about, Action::KeepSurvey).await?,
         number: about.number(),
         title: about.title(),
         frames: Frame::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect(),
         standard: vec![w.t("survey-gain"), w.t("survey-happiness"), w.t("survey-security")],
         f,
         v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
-    })
+    }))
 }
 
-async fn new_form(visit: Visit, Path(number): Path<String>) -> Result<Response> {
-    let (about, _) = about(&visit, &number).await?;
+async fn new_form(visit: Visit, Path(number): Path<String>, asked: Fields) -> Result<Response> {
+    let (about, _) = asking(&visit, &number, &asked).await?;
     let f = Fields::empty(&visit.app)
         .with("frame", Frame::Household.as_str())
         .with("from", visit.today.to_string())
         .with("until", visit.today.plus(10).to_string());
-    new_page(&visit, &about, f).ok()
+    new_page(&visit, &about, f).await?.ok()
 }
 
 async fn create(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Result<Response> {
-    let (about, post) = about(&visit, &number).await?;
+    let (about, post) = asking(&visit, &number, &f).await?;
+    let circle = crate::few::place(&about);
     let w = visit.w();
     let (frame, given) = (f.token::<Frame>("frame", &w), days(&mut f, ["agreed_on", "from", "until"], &w));
     if let (Some(frame), Some([agreed_on, from, until])) = (frame, given) {
@@ -144,9 +152,10 @@ async fn create(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Resu
                 own: typed.value("own"),
             };
             let counts =
-                (survey::invited(tx, own.place, frame, today)?, survey::reaching(tx, own.place, law::quarter(from))?);
+                (survey::invited(tx, circle, frame, today)?, survey::reaching(tx, circle, law::quarter(from))?);
             let with = (SurveyId::fresh(now, &mut chance), now, today);
             let made = law::make(&own, &form, counts, limit.as_ref(), with).map_err(|r| Error::faults(&r))?;
+            let made = Survey { place: circle, ..made };
             survey::put(tx, &made)?;
             matter::moved(tx, own.id, now)?;
             entries.push(Entry::of(&made, Verb::Create, actor, now, &mut chance));
@@ -158,7 +167,7 @@ async fn create(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Resu
             done => return done,
         }
     }
-    new_page(&visit, &about, f).again()
+    new_page(&visit, &about, f).await?.again()
 }
 
 struct Loaded {
@@ -236,7 +245,7 @@ async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Res
         answer: (open && visit.offers(Action::AnswerSurvey, &path)).then(|| format!("/surveys/{}/answer", one.id)),
         keep: visit.could(Action::KeepSurvey, &path).then(|| format!("/surveys/{}/keep", one.id)),
         sheet: (one.state == SurveyState::Open && today <= one.until).then(|| format!("/surveys/{}/sheet", one.id)),
-        root: one.outcome.as_ref().map(|outcome| outcome.root.clone()),
+        root: one.shown().map(|outcome| outcome.root.clone()),
         thanks: asked.is("answered", "1"),
         v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
     };
@@ -250,7 +259,8 @@ async fn result_file(w: &W, one: &Survey, file: ListFile) -> Result<Response> {
     let head = ["survey-item", first, second, third, fourth, fifth, "list-answered-n", "list-asked-n"];
     let counted = one.shown().map(|outcome| (outcome.answered, outcome.items.as_slice())).unwrap_or_default();
     let rows = item_names(one, w).into_iter().zip(counted.1).map(|(name, picks)| {
-        let [first, second, third, fourth, fifth] = picks.map(|n| n.to_string());
+        let [first, second, third, fourth, fifth] =
+            few::sums(*picks).map(|picks| picks.map(|n| n.to_string())).unwrap_or_default();
         [name, first, second, third, fourth, fifth, counted.0.to_string(), one.invited.to_string()]
     });
     list_file(w, file, "survey", head, rows).await
@@ -404,8 +414,8 @@ struct KeepPage {
 async fn keep_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Result<Page<KeepPage>> {
     let one = &loaded.survey;
     let id = one.id;
-    // Words are read once all of them are in.
-    let remarks = if one.state == SurveyState::Open {
+    // Words are read once all of them are in, and only where enough people answered.
+    let remarks = if one.shown().is_none() {
         Vec::new()
     } else {
         visit.app.db().read(visit.county.id, move |tx| survey::remarks(tx, id)).await?
@@ -469,6 +479,7 @@ fn counted(
     let closed = one.closed(&survey::choices(tx, own)?, today).refuse()?;
     survey::change(tx, &closed)?;
     survey::shuffle_in(tx, own, Vec::new(), Vec::new())?;
+    survey::forget_few(tx, &closed)?;
     let living = matter::living(tx, closed.matter)?.id;
     matter::moved(tx, living, now)?;
     let mut entries = vec![Entry::of(&closed, Verb::Close, actor, now, chance)];

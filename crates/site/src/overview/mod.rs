@@ -7,8 +7,9 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::workday::Workdays;
+use civic::few::{Figure, enough};
 use civic::money::Fen;
-use civic::overview::{Counted, NEEDS_FROM, month};
+use civic::overview::{Counted, month};
 use civic::people::place::{Level, Place, PlaceCode, village_of};
 use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
@@ -102,7 +103,9 @@ impl<'m> Of<'m> {
         match what {
             Counted::Money => w.money(&Fen::new(n)),
             Counted::Labour => w.t1("project-days", "days", Workdays::quarters(n).to_string()),
-            Counted::Unsorted | Counted::UnsortedLate if n < NEEDS_FROM => w.t1("overview-few", "n", NEEDS_FROM),
+            Counted::Unsorted | Counted::UnsortedLate if !enough(Figure::Group, n) => {
+                w.t1("overview-few", "n", Figure::Group.least())
+            }
             _ => n.to_string(),
         }
     }

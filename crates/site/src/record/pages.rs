@@ -9,6 +9,7 @@ use civic::people::standing::{Action, Visibility};
 use civic::record::Hash;
 use futures_core::Stream;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll};
 use store::record::{export, verify};
 use tokio::sync::mpsc;
@@ -62,11 +63,16 @@ fn file_name(visit: &Visit) -> String {
 /// Pages of the record that may wait for a slow reader. Beyond them the database is asked no more.
 const WAITING_MAX: usize = 4;
 
-/// The record up to its present head. It is written page by page as the reader takes it, so that its length costs no memory.
+/// The record up to its present head, for the places of the reader's posts.
+/// It is written page by page as the reader takes it, so that its length costs no memory.
 async fn download(visit: Visit) -> Result<Response> {
     visit.may_anywhere()?;
     let (db, county) = (visit.app.db().clone(), visit.county.id);
-    let head = db.read(county, |tx| export::head(tx).map_err(Error::from)).await?;
+    let mut places: Vec<_> = visit.asker().standings.iter().map(|standing| standing.place).collect();
+    places.retain(|place| visit.could(Action::ReadRecord, &[*place]));
+    let read =
+        db.read(county, move |tx| Ok::<_, Error>((export::head(tx)?, Arc::new(export::Scope::of(tx, &places)?))));
+    let (head, scope) = read.await?;
     let until = head.map_or(0, |(seq, _)| seq);
     let (send, receive) = mpsc::channel::<std::io::Result<Bytes>>(WAITING_MAX);
     tokio::spawn(async move {
@@ -76,7 +82,8 @@ async fn download(visit: Visit) -> Result<Response> {
         }
         let mut after = 0;
         while after < until {
-            let page = db.read(county, move |tx| export::lines(tx, after, until).map_err(Error::from)).await;
+            let scope = Arc::clone(&scope);
+            let page = db.read(county, move |tx| export::lines_of(tx, &scope, after, until).map_err(Error::from)).await;
             let part = match page {
                 Ok((lines, last)) if last > after => {
                     after = last;

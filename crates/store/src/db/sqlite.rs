@@ -88,6 +88,12 @@ pub(super) fn settle(path: &Path) -> Result<()> {
     conn.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(())).map_err(|e| Error::sqlite(&e))
 }
 
+/// Writes the database file anew, without its free pages.
+pub(super) fn compact(path: &Path) -> Result<()> {
+    open(path, false)?.execute_batch("VACUUM").map_err(|e| Error::sqlite(&e))?;
+    settle(path)
+}
+
 fn write_thread(conn: &rusqlite::Connection, queue: &Queue, counters: &Counters) {
     while let Ok(first) = queue.recv() {
         if first.abandoned() {

@@ -5,6 +5,7 @@ use civic::evaluate::survey::{Choice, Frame, Outcome, Remark, Survey, read, writ
 use civic::id::{MatterId, PlaceId, ResidentId, SurveyId};
 use civic::time::Day;
 use civic::token::Token;
+use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
 impl FromRow for Survey {
@@ -145,20 +146,30 @@ pub fn to_clear(tx: &mut Tx<'_>, today: Day) -> Result<Vec<SurveyId>> {
     Ok(rows.into_iter().map(|(id,)| SurveyId::from(id)).collect())
 }
 
-/// How many surveys that begin between two days reach households of a place: those of the place, of what is below it and of what
-/// is above it.
+/// How many surveys that begin between two days reach the most asked household of a place. Surveys of two hamlets reach different
+/// households and do not add up.
 pub fn reaching(tx: &mut Tx<'_>, place: PlaceId, (from, until): (Day, Day)) -> Result<i64> {
-    tx.number(
+    let rows = tx.all::<(Uuid, Option<Uuid>, Option<Uuid>, Uuid)>(
         sql!(
-            "SELECT COUNT(*) FROM survey s
+            "SELECT p.id, p.village_id, p.township_id, p.root_id FROM survey s
              JOIN place p ON p.county_id = s.county_id AND p.id = s.place_id
              JOIN place o ON o.county_id = s.county_id AND o.id = $2
              WHERE s.county_id = $1 AND s.from_on >= $3 AND s.from_on <= $4
                  AND (p.id = o.id OR p.village_id = o.id OR p.township_id = o.id OR p.root_id = o.id
-                     OR o.village_id = p.id OR o.township_id = p.id OR o.root_id = p.id)"
+                     OR o.village_id = p.id OR o.township_id = p.id OR o.root_id = p.id)
+             LIMIT 100000"
         ),
         args![place, from, until],
-    )
+    )?;
+    let mut asked: BTreeMap<Uuid, i64> = BTreeMap::new();
+    for (place, ..) in &rows {
+        *asked.entry(*place).or_default() += 1;
+    }
+    let times = rows.into_iter().map(|(place, village, township, root)| {
+        let path: BTreeSet<Uuid> = [Some(place), village, township, Some(root)].into_iter().flatten().collect();
+        path.iter().filter_map(|place| asked.get(place)).sum::<i64>()
+    });
+    Ok(times.max().unwrap_or_default())
 }
 
 /// Surveys that take answers on a day and reach a place: those of the place, of what is below it and of what is above it, with the
@@ -301,6 +312,18 @@ pub fn shuffle_in(tx: &mut Tx<'_>, survey: SurveyId, more: Vec<Choice>, said: Ve
 pub fn clear(tx: &mut Tx<'_>, survey: SurveyId) -> Result<()> {
     empty(tx, survey)?;
     tx.run(sql!("DELETE FROM survey_part WHERE county_id = $1 AND survey_id = $2"), args![survey])?;
+    Ok(())
+}
+
+/// After the count, deletes the single answers from which a withheld number could be counted again.
+pub fn forget_few(tx: &mut Tx<'_>, survey: &Survey) -> Result<()> {
+    let Some(outcome) = &survey.outcome else { return Ok(()) };
+    if survey.shown().is_none() {
+        return clear(tx, survey.id);
+    }
+    if outcome.items.iter().any(|steps| civic::few::sums(*steps).is_none()) {
+        tx.run(sql!("DELETE FROM survey_choice WHERE county_id = $1 AND survey_id = $2"), args![survey.id])?;
+    }
     Ok(())
 }
 

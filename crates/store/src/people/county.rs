@@ -73,6 +73,12 @@ pub fn set_host(tx: &mut Tx<'_>, host: Option<&str>) -> Result<()> {
     tx.change(sql!("UPDATE county SET host = $2 WHERE id = $1"), args![host])
 }
 
+/// The id of every county, under the schema of any release. For a shared unit of work.
+pub fn ids(tx: &mut Tx<'_>) -> Result<Vec<CountyId>> {
+    let rows: Vec<(CountyId,)> = tx.all(sql!("SELECT id FROM county ORDER BY id LIMIT 10000"), &[])?;
+    Ok(rows.into_iter().map(|(id,)| id).collect())
+}
+
 /// Every county of the installation, oldest first. For a shared unit of work.
 pub fn all(tx: &mut Tx<'_>) -> Result<Vec<County>> {
     tx.all(

@@ -1,7 +1,7 @@
 //! Dossiers: what belongs to one matter, read in one moment, and that it was taken.
 
-use super::entry::{Line, Stored, last_of, matters_of, salts_of};
-use super::export::line;
+use super::entry::{Line, Stored, last_of, matters_of, salts_of, seal_before};
+use super::export::{line, withheld};
 use super::verify::{self, Check};
 use crate::files::{self, File};
 use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
@@ -9,6 +9,7 @@ use civic::hex::hex;
 use civic::id::{DossierId, FileId, MatterId};
 use civic::people::standing::Post;
 use civic::record::dossier::{Dossier, FILE_FACTS, Shows};
+use civic::record::given::{Given, given};
 use civic::record::{Hash, Noun, Shown};
 use civic::rules::RuleRef;
 use civic::token::Token;
@@ -36,7 +37,7 @@ pub struct Collected {
     pub record: String,
     /// How many there are.
     pub entries: i64,
-    /// The same for people, with their numbers.
+    /// Those that are not withheld, for people, with their numbers.
     pub lines: Vec<(i64, Line)>,
     /// Everything that they are about, a line each: facts as they stand in the tables, and of the texts that are shown text and salt.
     pub things: String,
@@ -85,11 +86,19 @@ fn entries(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<BTreeMap<Uuid, Store
 /// Reads everything of these matters: one and those that were merged into it. `None` while an entry of theirs waits for its seal.
 pub fn collect(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Option<Collected>> {
     let mut entries = entries(tx, matters)?;
+    entries.retain(|_, stored| given(&stored.entry) != Given::Apart);
+    let mut collected = Collected::default();
     // What was taken out of the matter later (a meeting that was called about something else) has its last word elsewhere.
-    let about: BTreeSet<(Noun, Uuid)> = entries.values().map(|one| (one.entry.noun, one.entry.noun_id)).collect();
+    let whole = entries.values().filter(|one| given(&one.entry) == Given::Whole);
+    let about: BTreeSet<(Noun, Uuid)> = whole.map(|one| (one.entry.noun, one.entry.noun_id)).collect();
     let mut last = BTreeMap::new();
     for (noun, id) in &about {
         let Some(stored) = last_of(tx, *noun, *id)? else { continue };
+        if given(&stored.entry) != Given::Whole {
+            let thing = json!({ "id": id.to_string(), "noun": noun.as_str(), "withheld": true });
+            let _ = writeln!(collected.things, "{thing}");
+            continue;
+        }
         last.insert((*noun, *id), (stored.entry.id, stored.entry.facts.clone()));
         entries.entry(stored.entry.id.uuid()).or_insert(stored);
     }
@@ -98,13 +107,17 @@ pub fn collect(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Option<Collected
         return Ok(None);
     }
     entries.sort_by_key(|stored| stored.seq);
-    let mut collected = Collected { entries: i64::try_from(entries.len()).unwrap_or(i64::MAX), ..Collected::default() };
+    collected.entries = i64::try_from(entries.len()).unwrap_or(i64::MAX);
     for mut stored in entries {
         stored.entry.matters = matters_of(tx, stored.entry.id)?;
         let (seq, entry) = (stored.seq.unwrap_or_default(), &stored.entry);
+        let before = before(tx, seq)?;
+        if given(entry) != Given::Whole {
+            let _ = writeln!(collected.record, "{}", withheld(&stored, Some(before), true));
+            continue;
+        }
         let (id, at, verb) = (entry.id, entry.at, entry.verb);
         collected.lines.push((seq, Line { id, at, verb, noun: entry.noun, noun_id: entry.noun_id, post: entry.post }));
-        let before = before(tx, seq)?;
         collected.record.push_str(&line(&stored, Some(&before)));
         collected.record.push('\n');
     }
@@ -114,14 +127,7 @@ pub fn collect(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Option<Collected
 
 /// The seal before the entry of that number.
 fn before(tx: &mut Tx<'_>, seq: i64) -> Result<Hash> {
-    if seq <= 1 {
-        return Ok(Hash::START);
-    }
-    let row: Option<(Vec<u8>,)> = tx.optional(
-        sql!("SELECT hash FROM entry WHERE county_id = $1 AND seq = $2 AND hash IS NOT NULL"),
-        args![seq - 1],
-    )?;
-    let hash = row.and_then(|(hash,)| <[u8; 32]>::try_from(hash).ok()).map(Hash);
+    let hash = seal_before(tx, seq)?;
     hash.ok_or_else(|| Error::Corrupt { table: "entry", column: "hash".to_owned(), id: (seq - 1).to_string() })
 }
 
@@ -251,6 +257,11 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId, rows_max: u32) -> Result<Vec
         args![matter, rows_max],
     )?;
     rows.into_iter().map(|row| Ok((row.clone(), sealed(tx, row.id)?.map(|(seal, _)| seal)))).collect()
+}
+
+/// Whether a dossier was taken before entries were withheld. Its archive says who came, so it is not given out again.
+pub fn is_old(tx: &mut Tx<'_>, id: DossierId) -> Result<bool> {
+    Ok(last_of(tx, Noun::Dossier, id.uuid())?.is_some_and(|stored| stored.is_old()))
 }
 
 /// Number and seal of the entry of a dossier, and its line; `None` while it waits for its seal.

@@ -3,7 +3,8 @@
 use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{EntryId, MatterId};
 use civic::people::standing::Post;
-use civic::record::{Entry, Noun, Verb, not_before};
+use civic::record::anchor::CLEARED;
+use civic::record::{Entry, Hash, HashKind, Noun, Verb, not_before, seal};
 use civic::time::Timestamp;
 use civic::token::Token;
 use uuid::Uuid;
@@ -63,6 +64,45 @@ pub struct Stored {
     pub hash_kind: Option<String>,
     /// Its seal.
     pub hash: Option<Vec<u8>>,
+}
+
+impl Stored {
+    /// How it was sealed.
+    pub fn kind(&self) -> Option<HashKind> {
+        self.hash_kind.as_deref().and_then(HashKind::parse)
+    }
+
+    /// Whether it has a seal of the old kind.
+    pub fn is_old(&self) -> bool {
+        self.kind() == Some(HashKind::Sha256)
+    }
+
+    /// Whether its facts were removed after it was sealed. Only the anchor can vouch for it then.
+    pub(super) fn is_cleared(&self) -> bool {
+        self.is_old() && self.entry.facts == CLEARED
+    }
+
+    /// The seal that stands with it.
+    pub(super) fn seal(&self) -> Option<Hash> {
+        self.hash.as_deref().and_then(|hash| hash.try_into().ok()).map(Hash)
+    }
+
+    /// The seal that follows from it after `before`. Its matters must have been read.
+    pub(super) fn follows(&self, before: Hash) -> Option<Hash> {
+        Some(seal(self.kind()?, before, self.seq?, self.turn, &self.entry.canonical(), self.entry.mark()))
+    }
+}
+
+/// The seal before the entry of that number; `None` in a damaged record.
+pub(super) fn seal_before(tx: &mut Tx<'_>, seq: i64) -> Result<Option<Hash>> {
+    if seq <= 1 {
+        return Ok(Some(Hash::START));
+    }
+    let row: Option<(Vec<u8>,)> = tx.optional(
+        sql!("SELECT hash FROM entry WHERE county_id = $1 AND seq = $2 AND hash IS NOT NULL"),
+        args![seq - 1],
+    )?;
+    Ok(row.and_then(|(hash,)| <[u8; 32]>::try_from(hash).ok()).map(Hash))
 }
 
 impl FromRow for Stored {

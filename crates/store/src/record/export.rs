@@ -1,17 +1,21 @@
-//! The sealed record as lines of JSON, for whoever wants to check it elsewhere. No salts are among them: the file says no more
-//! than the entries themselves, which hold no personal data.
+//! The sealed record as lines of JSON, to be checked elsewhere (docs/formats/record.md). Every entry has a line. Personal entries and
+//! those of other places stand there as digests, and look alike. No salt is in the file.
 
-use super::entry::Stored;
+use super::entry::{Stored, seal_before};
 use crate::{Error, Result, Tx, args, sql};
 use civic::hex::hex;
-use civic::id::MatterId;
-use civic::record::Hash;
+use civic::id::{MatterId, PlaceId};
+use civic::record::given::{Given, given};
+use civic::record::{Entry, Hash, Noun, entry_digest};
 use civic::token::Token;
-use std::collections::BTreeMap;
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
 /// What the first line of a file calls itself.
-pub const FORMAT: &str = "wugong.record.1";
+pub const FORMAT: &str = "wugong.record.2";
+/// The formats that are read. The first has no withheld entries.
+pub const FORMATS: [&str; 2] = ["wugong.record.1", FORMAT];
 /// Entries read in one unit of work.
 pub const PAGE: i64 = 500;
 
@@ -35,9 +39,66 @@ pub fn first_line(county: Uuid, head: Option<(i64, Hash)>) -> String {
     format!("{{\"count\":{count},\"county\":\"{county}\",\"format\":\"{FORMAT}\",\"head\":\"{hash}\"}}\n")
 }
 
-/// The next lines after the entry `after`, at most [`PAGE`] and none beyond `until`: `{"entry":{..},"hash":"..","hash_kind":"..",
-/// "seq":n,"turn":n}` each. `entry` is the canonical JSON that is hashed. Empty when there are no more.
+/// The places that an export covers.
+#[derive(Clone, Debug)]
+pub enum Scope {
+    /// All of them.
+    County,
+    /// The ids of some places, and of those things there that entries name instead of a place.
+    Within(BTreeSet<Uuid>),
+}
+
+impl Scope {
+    /// These places and everything below them.
+    pub fn of(tx: &mut Tx<'_>, places: &[PlaceId]) -> Result<Self> {
+        if places.contains(&crate::people::place::root(tx)?.id) {
+            return Ok(Self::County);
+        }
+        let mut ids = BTreeSet::new();
+        for place in places {
+            let found: Vec<(Uuid,)> = tx.all(
+                sql!(
+                    "WITH covered AS (SELECT p.id FROM place p WHERE p.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2))
+                     SELECT id FROM covered
+                     UNION ALL SELECT m.id FROM meeting m WHERE m.county_id = $1 AND m.place_id IN (SELECT id FROM covered)
+                     UNION ALL SELECT r.id FROM roster r WHERE r.county_id = $1 AND r.place_id IN (SELECT id FROM covered)
+                     UNION ALL SELECT a.id FROM announcement a WHERE a.county_id = $1 AND a.place_id IN (SELECT id FROM covered)
+                     UNION ALL SELECT g.id FROM programme g WHERE g.county_id = $1 AND g.place_id IN (SELECT id FROM covered)
+                     LIMIT 500000"
+                ),
+                args![*place],
+            )?;
+            ids.extend(found.into_iter().map(|(id,)| id));
+        }
+        Ok(Self::Within(ids))
+    }
+
+    fn has(&self, id: Uuid) -> bool {
+        match self {
+            Self::County => true,
+            Self::Within(ids) => ids.contains(&id),
+        }
+    }
+
+    /// Whether it covers an entry that names no matter.
+    fn covers(&self, entry: &Entry) -> bool {
+        if matches!(entry.noun, Noun::County | Noun::RulePack | Noun::Anchor) || self.has(entry.noun_id) {
+            return true;
+        }
+        let facts: Json = serde_json::from_str(&entry.facts).unwrap_or_default();
+        let fields = ["place", "village", "meeting", "roster", "announcement", "programme"];
+        let named = fields.into_iter().find_map(|field| facts.get(field)?.as_str()?.parse::<Uuid>().ok());
+        named.is_some_and(|id| self.has(id))
+    }
+}
+
+/// As [`lines_of`] for the whole county.
 pub fn lines(tx: &mut Tx<'_>, after: i64, until: i64) -> Result<(String, i64)> {
+    lines_of(tx, &Scope::County, after, until)
+}
+
+/// The next lines after the entry `after`, at most [`PAGE`] and none beyond `until`, and the last number. Empty when there are no more.
+pub fn lines_of(tx: &mut Tx<'_>, scope: &Scope, after: i64, until: i64) -> Result<(String, i64)> {
     let to = until.min(after.saturating_add(PAGE));
     let entries: Vec<Stored> = tx.all(
         sql!(
@@ -46,33 +107,61 @@ pub fn lines(tx: &mut Tx<'_>, after: i64, until: i64) -> Result<(String, i64)> {
         ),
         args![after, to, PAGE],
     )?;
-    // The matters of the whole page in one statement; an entry names few.
-    let rows: Vec<(Uuid, MatterId)> = tx.all(
+    // The matters of the whole page in one statement; an entry names few. Only a public matter comes with its place.
+    let rows: Vec<(Uuid, MatterId, Option<Uuid>)> = tx.all(
         sql!(
-            "SELECT m.entry_id, m.matter_id FROM entry e JOIN entry_matter m ON m.county_id = e.county_id AND m.entry_id = e.id
+            "SELECT m.entry_id, m.matter_id, t.place_id FROM entry e JOIN entry_matter m ON m.county_id = e.county_id AND m.entry_id = e.id
+             LEFT JOIN matter t ON t.county_id = m.county_id AND t.id = m.matter_id AND t.number IS NOT NULL
              WHERE e.county_id = $1 AND e.seq > $2 AND e.seq <= $3 ORDER BY e.seq, m.matter_id LIMIT 500000"
         ),
         args![after, to],
     )?;
     let mut matters: BTreeMap<Uuid, Vec<MatterId>> = BTreeMap::new();
-    for (entry, matter) in rows {
+    let mut covered = BTreeSet::new();
+    for (entry, matter, place) in rows {
+        if place.is_some_and(|place| scope.has(place)) {
+            covered.insert(entry);
+        }
         matters.entry(entry).or_default().push(matter);
     }
     let (mut text, mut last) = (String::new(), after);
+    let mut before = seal_before(tx, after.saturating_add(1))?;
     for mut stored in entries {
         stored.entry.matters = matters.remove(&stored.entry.id.uuid()).unwrap_or_default();
         last = stored.seq.unwrap_or(last);
-        text.push_str(&line(&stored, None));
+        let entry = &stored.entry;
+        let ours = if entry.matters.is_empty() { scope.covers(entry) } else { covered.contains(&entry.id.uuid()) };
+        let whole = ours && given(entry) == Given::Whole;
+        text.push_str(&if whole { line(&stored, None) } else { withheld(&stored, before, false) });
+        before = stored.seal();
         text.push('\n');
     }
     Ok((text, last))
+}
+
+/// A withheld entry: number, seal and digest. A line that stands `alone` also says the seal before it.
+pub(super) fn withheld(stored: &Stored, before: Option<Hash>, alone: bool) -> String {
+    let field =
+        |name: &str, hash: Option<Hash>| hash.map(|hash| format!("\"{name}\":\"{}\",", hash.hex())).unwrap_or_default();
+    // The reader cannot check an old seal without its entry, so it is checked here. A line without a kind fails every check.
+    let altered =
+        stored.is_old() && !stored.is_cleared() && before.and_then(|before| stored.follows(before)) != stored.seal();
+    format!(
+        "{{{}{}{}{}\"hash_kind\":\"{}\",\"seq\":{},\"withheld\":true}}",
+        field("before", before.filter(|_| alone)),
+        field("count_of", stored.entry.mark()),
+        field("digest", (!stored.is_old()).then(|| entry_digest(stored.turn, &stored.entry.canonical()))),
+        field("hash", stored.seal()),
+        stored.kind().filter(|_| !altered).map_or("", Token::as_str),
+        stored.seq.unwrap_or_default(),
+    )
 }
 
 /// A sealed entry as [`civic::record::Line`] reads it; with `before`, the seal before it, it can stand alone.
 pub(super) fn line(stored: &Stored, before: Option<&Hash>) -> String {
     let before = before.map(|hash| format!("\"before\":\"{}\",", hash.hex())).unwrap_or_default();
     let hash = hex(stored.hash.as_deref().unwrap_or_default());
-    let kind = stored.hash_kind.as_deref().and_then(civic::record::HashKind::parse);
+    let kind = stored.kind();
     format!(
         "{{{before}\"entry\":{},\"hash\":\"{hash}\",\"hash_kind\":\"{}\",\"seq\":{},\"turn\":{}}}",
         stored.entry.canonical(),

@@ -4,4 +4,5 @@ pub mod dossier;
 pub mod entry;
 pub mod export;
 pub mod seal;
+pub(crate) mod upgrade;
 pub mod verify;

@@ -67,12 +67,12 @@ pub fn many(tx: &mut Tx<'_>, entries_max: i64) -> Result<Done<usize>> {
         entry.at = last.map_or(entry.at, |last| not_before(last, entry.at));
         last = Some(entry.at);
         seq += 1;
-        hash = seal(HashKind::Sha256, hash, seq, stored.turn, &entry.canonical());
+        hash = seal(HashKind::OfDigest, hash, seq, stored.turn, &entry.canonical(), entry.mark());
         tx.change(
             sql!(
                 "UPDATE entry SET seq = $2, hash_kind = $3, hash = $4, at = $6 WHERE county_id = $1 AND id = $5 AND seq IS NULL"
             ),
-            args![seq, HashKind::Sha256.as_str(), hash.0, entry.id, entry.at],
+            args![seq, HashKind::OfDigest.as_str(), hash.0, entry.id, entry.at],
         )?;
     }
     if head.is_none() {

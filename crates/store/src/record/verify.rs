@@ -4,7 +4,8 @@
 use super::entry::{Stored, last_of, matters_of, salts_of};
 use crate::{Db, Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::CountyId;
-use civic::record::{Entry, Facts, Hash, HashKind, Noun, Recorded, Shown, seal};
+use civic::record::anchor::Anchor;
+use civic::record::{Entry, Facts, Hash, Noun, Recorded, Shown, entry_digest};
 use civic::token::Token;
 use serde_json::{Map, Value as Json};
 use uuid::Uuid;
@@ -66,6 +67,8 @@ pub enum Problem {
 pub struct Report {
     /// Entries whose seal holds.
     pub sealed: i64,
+    /// Of these, the old entries from which the upgrade removed a result of too few people.
+    pub cleared: i64,
     /// Entries that wait for their seal.
     pub waiting: i64,
     /// Rows that say what their last entry says.
@@ -168,33 +171,49 @@ pub fn county(db: &Db, county: CountyId) -> Result<Report> {
     let mut report = Report::default();
     let mut hash = Hash::START;
     let mut seq = 0;
+    let mut anchor = Anchor::default();
+    // Cleared entries for which no anchor has vouched yet.
+    let mut cleared = Vec::new();
     let head = loop {
         // The head is read in the same moment as the page that turns out to be the last, so that it is that page's head.
         let (page, head) = db.read_now(county, move |tx| {
             let head = tx.optional(sql!("SELECT seq, hash FROM entry_head WHERE county_id = $1"), &[])?;
-            Ok::<(Vec<(Found, Option<String>)>, Option<(i64, Vec<u8>)>), Error>((sealed_after(tx, seq)?, head))
+            Ok::<(Vec<Found>, Option<(i64, Vec<u8>)>), Error>((sealed_after(tx, seq)?, head))
         })?;
         if page.is_empty() {
             break head;
         }
-        for (found, canonical) in page {
+        for found in page {
             let at = found.seq.unwrap_or_default();
             if at != seq + 1 {
                 report.problems.push(Problem::Gap { seq: seq + 1 });
             }
             seq = at;
             let there = found.hash.and_then(|h| <[u8; 32]>::try_from(h).ok()).map(Hash);
-            let expected = match (&found.stored, canonical) {
-                (Ok(stored), Some(canonical)) => {
-                    let kind = stored.hash_kind.as_deref().and_then(HashKind::parse);
-                    kind.map(|kind| seal(kind, hash, seq, stored.turn, &canonical))
+            if let Some(old) = found.stored.as_ref().ok().filter(|stored| stored.is_old()) {
+                anchor.add(there, old.entry.mark());
+            }
+            let expected = match &found.stored {
+                Ok(stored) if stored.is_cleared() => {
+                    anchor.add_cleared(seq, entry_digest(stored.turn, &stored.entry.canonical()));
+                    cleared.push(seq);
+                    there
                 }
-                (Err(Error::Corrupt { table, column, .. }), _) => {
+                Ok(stored) if stored.entry.noun == Noun::Anchor => {
+                    let vouches = !stored.is_old() && stored.entry.facts == anchor.facts();
+                    if vouches {
+                        report.cleared += i64::try_from(cleared.len()).unwrap_or_default();
+                        cleared.clear();
+                    }
+                    stored.follows(hash).filter(|_| vouches)
+                }
+                Ok(stored) => stored.follows(hash),
+                Err(Error::Corrupt { table, column, .. }) => {
                     let (column, id) = (column.clone(), found.id);
                     report.problems.push(Problem::Unreadable { table, column, id });
                     None
                 }
-                _ => None,
+                Err(_) => None,
             };
             if expected.is_some() && expected == there {
                 report.sealed += 1;
@@ -205,6 +224,7 @@ pub fn county(db: &Db, county: CountyId) -> Result<Report> {
             hash = there.or(expected).unwrap_or(hash);
         }
     };
+    report.problems.extend(cleared.into_iter().map(|seq| Problem::Chain { seq }));
     match head {
         Some((at, sealed)) if at == seq && sealed == hash.0 => report.head = Some(hash.hex()),
         None if seq == 0 => {}
@@ -306,7 +326,7 @@ fn moved(tx: &mut Tx<'_>, noun: Noun, levels: &'static str) -> Result<Vec<Proble
 
 /// The fields in which two canonical texts differ. A text whose salt is gone is missing on the second side and differs: erasing
 /// writes an entry of what is left, so that nothing needs an older salt, and a salt that was taken away by hand hides no edit.
-fn differing(recorded: &str, now: &str) -> Vec<String> {
+pub(super) fn differing(recorded: &str, now: &str) -> Vec<String> {
     let read = |text: &str| serde_json::from_str::<Map<String, Json>>(text).unwrap_or_default();
     let (recorded, now) = (read(recorded), read(now));
     let mut fields: Vec<String> = recorded
@@ -319,12 +339,12 @@ fn differing(recorded: &str, now: &str) -> Vec<String> {
 }
 
 /// An entry as it was found: what places it, and the rest if it can be read.
-struct Found {
+pub(super) struct Found {
     seq: Option<i64>,
     hash: Option<Vec<u8>>,
     id: Uuid,
     noun_id: Uuid,
-    stored: Result<Stored>,
+    pub(super) stored: Result<Stored>,
 }
 impl FromRow for Found {
     const TABLE: &'static str = "entry";
@@ -339,25 +359,16 @@ impl FromRow for Found {
     }
 }
 
-fn sealed_after(tx: &mut Tx<'_>, seq: i64) -> Result<Vec<(Found, Option<String>)>> {
-    let page: Vec<Found> = tx.all(
+fn sealed_after(tx: &mut Tx<'_>, seq: i64) -> Result<Vec<Found>> {
+    let mut page: Vec<Found> = tx.all(
         sql!(
             "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash
              FROM entry WHERE county_id = $1 AND seq > $2 ORDER BY seq LIMIT $3"
         ),
         args![seq, PAGE],
     )?;
-    page.into_iter()
-        .map(|found| {
-            let canonical = match &found.stored {
-                Ok(stored) => {
-                    let mut entry = stored.entry.clone();
-                    entry.matters = matters_of(tx, entry.id)?;
-                    Some(entry.canonical())
-                }
-                Err(_) => None,
-            };
-            Ok((found, canonical))
-        })
-        .collect()
+    for stored in page.iter_mut().filter_map(|found| found.stored.as_mut().ok()) {
+        stored.entry.matters = matters_of(tx, stored.entry.id)?;
+    }
+    Ok(page)
 }

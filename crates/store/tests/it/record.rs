@@ -318,7 +318,7 @@ fn an_entry_numbered_so_that_neither_chain_nor_sealing_sees_it_is_found() {
         for number in [0, -1] {
             let put = db.write_now(county, move |tx| {
                 let sql =
-                    "UPDATE entry SET seq = $2, hash_kind = 'sha256' WHERE county_id = $1 AND (seq IS NULL OR seq < 1)";
+                    "UPDATE entry SET seq = $2, hash_kind = 'sha256_digest' WHERE county_id = $1 AND (seq IS NULL OR seq < 1)";
                 tx.change(sql, store::args![number])?;
                 Ok::<_, Error>(tx.commit_quiet(store::Quiet::Nothing, ()))
             });

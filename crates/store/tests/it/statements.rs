@@ -18,6 +18,7 @@ const SHARED: &[(&str, &str)] = &[
     ("SELECT c.id FROM county c WHERE c.id = $1 AND NOT EXISTS", "the county itself"),
     ("SELECT digest FROM schema_version ", "migrations belong to the database"),
     ("SELECT number, name, digest FROM schema_version ", "migrations belong to the database"),
+    ("SELECT id FROM county ORDER BY id ", "a migration goes through every county"),
     ("INSERT INTO schema_version ", "migrations belong to the database"),
     ("INSERT INTO search_word ", "SQLite's index of words; its rows come from one county"),
 ];
@@ -85,6 +86,7 @@ fn both_engines_know_every_statement() {
 const WALKS: &[(&str, &str)] = &[
     ("SELECT t.id FROM ", "verify looks at every row"),
     ("SELECT t.id, FALSE, ", "verify looks at every row"),
+    ("WITH covered AS ", "once for an export, which reads the whole record"),
     ("WITH right_one AS ", "verify looks at every place"),
     ("SELECT COUNT(*) FROM entry WHERE county_id = $1 AND seq IS NULL", "an index holds those that wait alone"),
     (

@@ -175,7 +175,7 @@ pub(super) fn count(
         book.change(&mut wrong, Verb::Change, course.committee(), at);
         let (at, today) = course.tick(today, 17, 0);
         let supervision = &course.village.supervision;
-        let again = wrong.rechecked((seen, Some((4, 5)), true), supervision.account, today);
+        let again = wrong.rechecked((seen, Some((11, 12)), true), supervision.account, today);
         wrong = again.allowed("a second look")?;
         book.change(&mut wrong, Verb::Change, supervision.actor(), at);
         course.matter = course.matter.done(Stage::Evaluate).allowed("the end of judging")?;

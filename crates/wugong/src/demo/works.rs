@@ -259,7 +259,7 @@ fn claimed(
         planned: project.budget.total(),
         people: None,
         came: course.came,
-        content: passed.opinion,
+        content: passed.shown_opinion(),
         there: vec![Requirement::Resolution, Requirement::Acceptance, Requirement::Upkeep, Requirement::Diary],
         village_has: has(true),
         all_have: has(false),

@@ -5,8 +5,8 @@ use super::{SHOWN_MAX, walk};
 use crate::archive::MANIFEST;
 use anyhow::{Context, Result, bail};
 use civic::hex::hex;
-use civic::record::dossier::{ABOUT, FORMAT, Fault, Parts, RECORD, RULES, Report, SEAL, SUMS, THINGS, check};
-use civic::record::{Line, Noun};
+use civic::record::dossier::{ABOUT, FORMAT, FORMATS, Fault, Parts, RECORD, RULES, Report, SEAL, SUMS, THINGS, check};
+use civic::record::{Line, Noun, matter_mark};
 use civic::token::Token;
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
@@ -78,7 +78,7 @@ pub fn read(path: &Path) -> Result<Found> {
     let seal = text(&mut zip, SEAL);
     let format = serde_json::from_str::<Json>(&seal).ok();
     let format = format.as_ref().and_then(|seal| seal.get("format")).and_then(Json::as_str).unwrap_or(FORMAT);
-    if format != FORMAT && format.strip_prefix("wugong.dossier.").is_some_and(|n| n.parse::<u32>().is_ok()) {
+    if !FORMATS.contains(&format) && format.strip_prefix("wugong.dossier.").is_some_and(|n| n.parse::<u32>().is_ok()) {
         bail!("the dossier is of the format {format}, this program reads {FORMAT}: a newer program made it");
     }
     let packs = names.iter().filter(|name| name.starts_with(RULES));
@@ -199,7 +199,8 @@ pub fn against(found: &Found, reader: impl BufRead) -> Result<(super::FileReport
             None => {
                 let matters = line.entry.get("matters").and_then(Json::as_array);
                 let ours = |id: &Json| id.as_str().is_some_and(|id| found.matters.contains(id));
-                if matters.is_some_and(|matters| matters.iter().any(ours)) {
+                let count = line.mark.is_some_and(|mark| found.matters.iter().any(|id| matter_mark(id) == mark));
+                if count || matters.is_some_and(|matters| matters.iter().any(ours)) {
                     missing.push(line.seq);
                 }
             }
@@ -229,6 +230,9 @@ pub fn words(found: &Found, w: &W) -> String {
         w.t1("verify-dossier-results", "n", report.results),
         w.t1("verify-dossier-files", "n", found.parts),
     ];
+    if report.entries_withheld > 0 {
+        lines.push(w.t1("verify-withheld", "n", report.entries_withheld));
+    }
     if let Some((seq, hash)) = &report.seal {
         // A number that grammar does not count is a text: thousands have no marks in it.
         lines.push(w.t2("verify-dossier-seal", "seq", seq.to_string(), "hash", hash));

@@ -677,6 +677,12 @@ impl Village {
         *asked += 1;
         let survey = form.send().is(303).location().to_owned();
         let id = Uuid::try_parse(survey.rsplit('/').next().unwrap()).unwrap();
+        // Ten more answers: of fewer than ten nothing is kept.
+        let more = [(); 10].map(|()| civic::evaluate::survey::Choice { id: Uuid::new_v4(), picks: vec![4; 4] });
+        self.town.write(move |tx| {
+            store::evaluate::survey::shuffle_in(tx, id.into(), more.to_vec(), Vec::new())?;
+            Ok(tx.commit_quiet(store::Quiet::Secret, ()))
+        });
         let resident = self.people[1].1;
         let own = self.town.resident(resident);
         let path = format!("{survey}/answer");
@@ -697,12 +703,12 @@ impl Village {
         self.on("the single answers of a survey go", until + 90, erased("survey", id));
         self.on("the rows of the answers go", until + 90, move |tx| {
             let kept = "SELECT COUNT(*) FROM survey_choice WHERE county_id = $1 AND survey_id = $2";
-            Ok(1 - tx.number(kept, args![id])?)
+            Ok(i64::from(tx.number(kept, args![id])? == 0))
         });
         // Nobody's answer is lost, whether somebody counted or not.
         self.on("a survey is counted when its answers go, if not before", until + 90, move |tx| {
             let counted =
-                "SELECT COUNT(*) FROM survey WHERE county_id = $1 AND id = $2 AND state = 'cleared' AND answered = 1";
+                "SELECT COUNT(*) FROM survey WHERE county_id = $1 AND id = $2 AND state = 'cleared' AND answered = 11";
             tx.number(counted, args![id])
         });
     }

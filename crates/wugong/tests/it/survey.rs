@@ -141,7 +141,7 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
         answer(&people[9], &survey, [5, 5, 5, 5]).is(422).says("已经截止了");
         who.get(&format!("{survey}/keep")).ok().form_ending("/close").send().is(303);
         let shown = town.visitor().get(&survey).ok().says("收回10份").says("9人满意，一共10人答了这题");
-        let page = shown.says("1人满意，一共9人答了这题").hides("路灯还暗").html();
+        let page = shown.says("答的不到10人").hides("一共9人").hides("路灯还暗").html();
         // A band of ten cells, nine of them filled.
         assert!(page.contains("viewBox=\"0 0 100 8\"") && page.contains("h90v8"), "{page}");
         who.get(&format!("{survey}/keep")).ok().says("路灯还暗");
@@ -241,7 +241,7 @@ fn what_is_wrong_is_put_right_and_looked_at_by_somebody_else() {
         town.visitor().get(&one).ok().says("还没改好").says("退回过");
         who.get(&one).ok().form_ending("/done").set("evidence", "又换了一块").send().is(303);
         look().set("finding", "踩上去不动").set("asked", "3").set("content", "3").send().is(303);
-        town.visitor().get(&one).ok().says("看过了，改好了").says("3人满意");
+        town.visitor().get(&one).ok().says("看过了，改好了").says("答的不到10人");
         town.visitor().get(&stage).ok().says("做完了");
         // One that nobody does turns amber after its day; noting it opens the stage again.
         let late = noted(&who, &passed.number);

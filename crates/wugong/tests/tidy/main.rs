@@ -11,6 +11,7 @@
 )]
 
 mod dependencies;
+mod few;
 mod forbidden;
 mod prose;
 mod retention;

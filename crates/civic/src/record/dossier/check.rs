@@ -144,6 +144,8 @@ pub enum Fault {
 pub struct Report {
     /// Entries whose seal holds.
     pub entries: i64,
+    /// Of these, the entries that are given as digests only.
+    pub entries_withheld: i64,
     /// Texts that are the sealed ones.
     pub texts: i64,
     /// Texts that stand in the record by their digest alone: of persons, of drafts.
@@ -190,8 +192,8 @@ pub fn check(parts: &Parts) -> Report {
 /// The entry that seals the archive: whether it holds, and whether it speaks of this list of parts. Answers how many entries it says.
 fn sealed_by(seal: &str, sums: &str, report: &mut Report) -> Option<i64> {
     let seal: Json = serde_json::from_str(seal).unwrap_or_default();
-    let ours = seal.get("format").and_then(Json::as_str) == Some(super::FORMAT);
-    let line = seal.get("entry").and_then(Line::of).filter(|_| ours);
+    let ours = seal.get("format").and_then(Json::as_str).is_some_and(|format| super::FORMATS.contains(&format));
+    let line = seal.get("entry").and_then(Line::of).filter(|line| ours && !line.withheld());
     let holds = |line: &Line| line.before.and_then(|before| line.follows(before)) == line.hash && line.hash.is_some();
     let Some(line) = line.filter(holds) else {
         report.faults.push(Fault::Seal);
@@ -235,8 +237,10 @@ fn entries(text: &str, sealed: Option<i64>, report: &mut Report) -> BTreeMap<(No
         let own = line.hash.is_some() && line.before.and_then(|before| line.follows(before)) == line.hash;
         // Entries that follow each other in the county's record are chained here too; their order is that of their numbers.
         let chained = before.is_none_or(|(seq, hash)| line.seq > seq && (line.seq != seq + 1 || line.before == hash));
-        let holds = own && chained;
+        // A dossier never withholds a count of votes.
+        let holds = own && chained && !(line.withheld() && line.mark.is_some());
         if holds {
+            report.entries_withheld += i64::from(line.withheld());
             report.entries += 1;
         } else {
             report.faults.push(Fault::Entry { seq: line.seq, noun });
@@ -283,6 +287,13 @@ fn things(
             continue;
         };
         there.insert((noun, id));
+        // The last entry of a broken facility was written with a fault report, and no dossier holds it.
+        if noun == Noun::Facility
+            && value.get("withheld").is_some()
+            && value.get("facts").or(value.get("texts")).is_none()
+        {
+            continue;
+        }
         let Some(last) = last.get(&(noun, id)) else {
             report.faults.push(Fault::Stray { noun, id });
             continue;

@@ -15,7 +15,9 @@ use crate::time::{Day, Timestamp};
 use uuid::Uuid;
 
 /// What the part with the seal calls the archive.
-pub const FORMAT: &str = "wugong.dossier.1";
+pub const FORMAT: &str = "wugong.dossier.2";
+/// The formats that are read. The first has no withheld entries.
+pub const FORMATS: [&str; 2] = ["wugong.dossier.1", FORMAT];
 /// The part that says which entry seals the archive.
 pub const SEAL: &str = "seal.json";
 /// The list of every other part with its SHA-256, as `sha256sum` writes and checks it.

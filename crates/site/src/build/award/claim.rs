@@ -259,8 +259,7 @@ fn facts(found: &Found, w: &W, today: Day) -> Vec<(String, String)> {
     add("claim-cost", known.cost.map(|cost| w.money(&cost)));
     add("award-people", known.people.map(|n| n.to_string()));
     add("claim-came", known.came.map(|(came, roll)| format!("{came}/{roll}")));
-    // Small numbers are nobody's to see; that they were enough was checked.
-    let shown = known.content.filter(|(_, asked)| *asked >= civic::build::acceptance::OPINION_LEAST);
+    let shown = known.content.and_then(civic::few::share);
     add("claim-content", shown.map(|(content, asked)| format!("{content}/{asked}")));
     facts
 }

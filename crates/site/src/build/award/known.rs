@@ -78,7 +78,7 @@ pub(super) fn known(tx: &mut Tx<'_>, loaded: &Loaded, people: Option<u32>) -> st
         planned: one.budget.total(),
         people,
         came,
-        content: last.and_then(|one| one.opinion),
+        content: last.and_then(|one| one.shown_opinion()),
         there,
         village_has: Fen::default(),
         all_have: Fen::default(),

@@ -96,7 +96,9 @@ pub(super) fn gap(w: &W, scheme: &AwardScheme, gap: Gap) -> String {
         Gap::SelfRaised => w.t1("award-min-own", "share", of(scheme.min_self_raised)),
         Gap::Participation => w.t1("award-min-came", "share", of(scheme.min_participation)),
         Gap::Satisfaction => {
-            let asked = scheme.min_satisfaction.map(|one| one.asked).unwrap_or_default();
+            // Answers of too few people are not kept, whatever the scheme would accept.
+            let asked = scheme.min_satisfaction.map(|one| i64::from(one.asked)).unwrap_or_default();
+            let asked = asked.max(civic::few::Figure::Answers.least());
             let share = of(scheme.min_satisfaction.map(|one| one.share));
             w.t2("award-min-content", "share", share, "asked", asked)
         }

@@ -2,7 +2,8 @@
 
 use super::{Loaded, loaded};
 use crate::decide::caster::Casting;
-use crate::evaluate::{About, about, days};
+use crate::evaluate::{About, days};
+use crate::few::{Circle, asking};
 use crate::frame::{ErrandGoesOn, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once, see_other};
 use crate::people::place::brand;
 use askama::Template;
@@ -11,6 +12,7 @@ use axum::response::{IntoResponse, Response};
 use civic::decide::conversation::{self as law, Say, StatementState};
 use civic::evaluate::survey::Frame;
 use civic::id::ConversationId;
+use civic::people::standing::Action;
 use civic::record::{Entry, Verb};
 use civic::token::Token;
 use store::decide::{conversation, matter};
@@ -23,32 +25,35 @@ const PAGE: usize = 6;
 #[derive(Template)]
 #[template(path = "decide/conversation/new.html")]
 struct NewPage {
+    circle: Circle,
     v: View,
     f: Fields,
     number: String,
     title: String,
 }
 
-fn new_page(visit: &Visit, about: &About, f: Fields) -> Page<NewPage> {
+async fn new_page(visit: &Visit, about: &About, f: Fields) -> Result<Page<NewPage>> {
     let brand = brand(&about.line);
-    Page(NewPage {
+    Ok(Page(NewPage {
+        circle: Circle::of(visit, about, Action::KeepConversation).await?,
         number: about.number(),
         title: about.title(),
         f,
         v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
-    })
+    }))
 }
 
 /// The form of a new conversation.
-pub(super) async fn new_form(visit: Visit, Path(number): Path<String>) -> Result<Response> {
-    let (about, _) = about(&visit, &number).await?;
+pub(super) async fn new_form(visit: Visit, Path(number): Path<String>, asked: Fields) -> Result<Response> {
+    let (about, _) = asking(&visit, &number, &asked).await?;
     let f = Fields::empty(&visit.app).with("until", visit.today.plus(10).to_string());
-    new_page(&visit, &about, f).ok()
+    new_page(&visit, &about, f).await?.ok()
 }
 
 /// Makes it.
 pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Result<Response> {
-    let (about, post) = about(&visit, &number).await?;
+    let (about, post) = asking(&visit, &number, &f).await?;
+    let circle = crate::few::place(&about);
     let w = visit.w();
     if let Some([until]) = days(&mut f, ["until"], &w) {
         let (actor, now, today, app, id) =
@@ -60,6 +65,7 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
             let with = (ConversationId::fresh(now, &mut chance), now, today);
             let form = (sent.value("title"), sent.value("statements"), until);
             let (made, statements) = law::make(&own, form, with).map_err(|r| Error::faults(&r))?;
+            let made = law::Conversation { place: circle, ..made };
             conversation::put(tx, &made, &statements)?;
             matter::moved(tx, own.id, now)?;
             let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
@@ -71,7 +77,7 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
             done => return done,
         }
     }
-    new_page(&visit, &about, f).again()
+    new_page(&visit, &about, f).await?.again()
 }
 
 #[derive(Template)]

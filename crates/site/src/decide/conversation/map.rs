@@ -1,7 +1,8 @@
-//! What `count opinion` makes of the answers: sums of each statement always, groups only where there are any.
+//! What `count opinion` makes of the answers: sums of each statement, groups only where there are any.
 
 use crate::frame::{Error, Result};
-use civic::decide::conversation::{MAP_FROM, SHOWN_FROM, Say, Statement, Sums};
+use civic::decide::conversation::{Say, Statement, Sums};
+use civic::few::{self, Figure};
 use civic::hex::hex;
 use count::command::Command;
 use count::said::Lang;
@@ -80,14 +81,20 @@ fn sums(statements: &[Statement], answers: &[Vec<(i64, Say)>]) -> Vec<(i64, Sums
         let said = |say: Say| answers.iter().flatten().filter(|one| **one == (position, say)).count();
         [Say::Agree, Say::Disagree, Say::Pass].map(|say| i64::try_from(said(say)).unwrap_or(i64::MAX))
     };
-    statements.iter().map(|one| (one.position, of(one.position))).collect()
+    statements.iter().filter_map(|one| Some((one.position, few::sums(of(one.position))?))).collect()
 }
 
-/// Reckons with the answers. Of fewer people than are shown not even sums are kept.
+/// Reckons with the answers. A statement that too few people answered keeps no sums.
 pub(super) fn reckon(statements: &[Statement], answers: &[Vec<(i64, Say)>]) -> Result<Reckoned> {
     let people = i64::try_from(answers.len()).unwrap_or(i64::MAX);
-    let kept = if people >= SHOWN_FROM { sums(statements, answers) } else { Vec::new() };
-    let (result, picture) = if people >= MAP_FROM { map(statements, answers)? } else { Default::default() };
+    let kept = sums(statements, answers);
+    // The map names a digest of the votes, so it must not see the votes on a withheld statement.
+    let shown = |(position, _): &(i64, Say)| kept.iter().any(|(known, _)| known == position);
+    let mut answers: Vec<Vec<_>> = answers.iter().map(|said| said.iter().copied().filter(shown).collect()).collect();
+    answers.retain(|said| !said.is_empty());
+    answers.sort_unstable();
+    let mapped = few::enough(Figure::Map, i64::try_from(answers.len()).unwrap_or(i64::MAX));
+    let (result, picture) = if mapped { map(statements, &answers)? } else { Default::default() };
     let digest = hex(&Sha256::digest(result.as_bytes()));
     Ok(Reckoned { people, sums: kept, result, picture, digest })
 }
@@ -110,7 +117,7 @@ fn map(statements: &[Statement], answers: &[Vec<(i64, Say)>]) -> Result<(String,
     for one in statements {
         let _ = writeln!(comments, "0,{},0,0,0,1,{}", one.position, one.position);
     }
-    let least = format!("--k-anonymity={SHOWN_FROM}");
+    let least = format!("--k-anonymity={}", Figure::Answers.least());
     let words = ["opinion", ".", "--json", "--picture=map.svg", &least];
     let command = Command::typed(words).map_err(|error| Error::Broken(error.to_string()))?;
     let read = |path: &str| match path {

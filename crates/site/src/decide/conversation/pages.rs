@@ -6,7 +6,7 @@ use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::conversation::{Conversation, SHOWN_FROM, Statement, StatementState, Sums};
+use civic::decide::conversation::{Conversation, Statement, StatementState, Sums};
 use civic::people::place::whole_name;
 use civic::people::standing::Action;
 use civic::time::Day;
@@ -39,6 +39,9 @@ struct ShowPage {
     said: String,
     parts: Vec<PartView>,
     all: Vec<SaidView>,
+    /// Statements that too few people answered.
+    few: Vec<String>,
+    too_few: String,
     groups: Option<String>,
     picture: Option<String>,
     file: Option<String>,
@@ -55,7 +58,7 @@ pub(super) fn said(one: &Conversation, w: &W, today: Day) -> String {
     match (&one.outcome, one.shown()) {
         (None, _) => w.t1("conversation-say-open", "day", w.day(&one.until, &today)),
         (Some(_), Some(outcome)) => w.t1("conversation-say-closed", "n", outcome.people),
-        (Some(_), None) => w.t1("conversation-say-few", "least", SHOWN_FROM),
+        (Some(_), None) => w.t1("conversation-say-few", "least", civic::few::Figure::Answers.least()),
     }
 }
 
@@ -126,6 +129,11 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         said: said(one, &w, today),
         parts: answer.as_ref().map(|answer| parts(&w, &loaded.statements, answer)).unwrap_or_default(),
         all: shown().filter_map(|one| Some(said_view(&w, one, one.sums?))).collect(),
+        few: shown()
+            .filter(|said| one.shown().is_some() && said.sums.is_none())
+            .map(|said| said.text.clone())
+            .collect(),
+        too_few: crate::few::too_few(&w),
         groups: answer.as_ref().map(|answer| match answer.groups.len() {
             0 | 1 => w.t("conversation-one-group"),
             n => w.t1("conversation-groups", "n", n),

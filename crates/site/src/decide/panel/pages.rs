@@ -169,7 +169,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let people = one.booked.as_ref().map_or(people, |booked| booked.people);
     let facts = vec![
         (w.t("panel-seats"), w.t1("units-person", "n", i64::from(one.seats))),
-        (w.t("panel-people"), w.t1("units-person", "n", people)),
+        (w.t("panel-people"), crate::few::people(people, &w)),
         (w.t("panel-until"), w.day(&one.until, &today)),
         (w.t("panel-draw"), w.t2("panel-draw-is", "day", w.day(&one.draw_on, &today), "how", &one.draw_by)),
     ];

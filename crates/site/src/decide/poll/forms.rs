@@ -1,6 +1,7 @@
 //! Making a vote.
 
-use crate::evaluate::{About, about, days};
+use crate::evaluate::{About, days};
+use crate::few::{Circle, asking};
 use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, once};
 use crate::people::place::brand;
 use askama::Template;
@@ -9,6 +10,7 @@ use axum::response::Response;
 use civic::decide::poll::{self as law, PollForm, PollOption, PollRefusal, Typed};
 use civic::evaluate::survey::Frame;
 use civic::id::PollId;
+use civic::people::standing::Action;
 use civic::record::{Entry, Verb};
 use civic::token::Token;
 use store::Tx;
@@ -18,6 +20,7 @@ use store::evaluate::survey;
 #[derive(Template)]
 #[template(path = "decide/poll/new.html")]
 struct NewPage {
+    circle: Circle,
     v: View,
     f: Fields,
     number: String,
@@ -25,26 +28,27 @@ struct NewPage {
     frames: Vec<(String, String)>,
 }
 
-fn new_page(visit: &Visit, about: &About, f: Fields) -> Page<NewPage> {
+async fn new_page(visit: &Visit, about: &About, f: Fields) -> Result<Page<NewPage>> {
     let w = visit.w();
     let brand = brand(&about.line);
-    Page(NewPage {
+    Ok(Page(NewPage {
+        circle: Circle::of(visit, about, Action::KeepPoll).await?,
         number: about.number(),
         title: about.title(),
         frames: Frame::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect(),
         f,
         v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
-    })
+    }))
 }
 
 /// The form of a new vote.
-pub(super) async fn new_form(visit: Visit, Path(number): Path<String>) -> Result<Response> {
-    let (about, _) = about(&visit, &number).await?;
+pub(super) async fn new_form(visit: Visit, Path(number): Path<String>, asked: Fields) -> Result<Response> {
+    let (about, _) = asking(&visit, &number, &asked).await?;
     let f = Fields::empty(&visit.app)
         .with("frame", Frame::Household.as_str())
         .with("from", visit.today.to_string())
         .with("until", visit.today.plus(10).to_string());
-    new_page(&visit, &about, f).ok()
+    new_page(&visit, &about, f).await?.ok()
 }
 
 /// What can be ticked, with the titles of matters in the place of their numbers.
@@ -68,7 +72,8 @@ fn named(tx: &mut Tx<'_>, typed: &[Typed]) -> Result<Vec<PollOption>> {
 
 /// Makes it.
 pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Result<Response> {
-    let (about, post) = about(&visit, &number).await?;
+    let (about, post) = asking(&visit, &number, &f).await?;
+    let circle = crate::few::place(&about);
     let w = visit.w();
     let (frame, given) = (f.token::<Frame>("frame", &w), days(&mut f, ["from", "until"], &w));
     let typed = law::typed(f.value("options"));
@@ -90,9 +95,10 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
                 from,
                 until,
             };
-            let invited = survey::invited(tx, own.place, frame, today)?;
+            let invited = survey::invited(tx, circle, frame, today)?;
             let with = (PollId::fresh(now, &mut chance), now, today);
             let made = law::make(&own, &form, named(tx, &typed)?, invited, with).map_err(|r| Error::faults(&r))?;
+            let made = law::Poll { place: circle, ..made };
             poll::put(tx, &made)?;
             matter::moved(tx, own.id, now)?;
             let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
@@ -104,5 +110,5 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
             done => return done,
         }
     }
-    new_page(&visit, &about, f).again()
+    new_page(&visit, &about, f).await?.again()
 }

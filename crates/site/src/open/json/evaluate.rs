@@ -8,7 +8,7 @@ use crate::open::shape::build::Opinion;
 use crate::open::shape::evaluate::{Item, Rectification, Survey};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::evaluate::survey::SHOWN_FROM;
+use civic::few;
 use civic::id::{RectificationId, SurveyId};
 use civic::people::standing::{Action, Visibility};
 use civic::token::Token;
@@ -50,7 +50,10 @@ async fn one_survey(visit: Visit, Path(id): Path<String>) -> Result<Response> {
         state: one.state.as_str().to_owned(),
         answered: shown.map(|outcome| outcome.answered),
         items: shown.map_or_else(Vec::new, |outcome| {
-            names.zip(&outcome.items).map(|(item, steps)| Item { item, steps: steps.to_vec() }).collect()
+            names
+                .zip(&outcome.items)
+                .map(|(item, steps)| Item { item, steps: few::sums(*steps).map(Vec::from).unwrap_or_default() })
+                .collect()
         }),
     })
 }
@@ -72,7 +75,7 @@ async fn one_rectification(visit: Visit, Path(id): Path<String>) -> Result<Respo
         })
         .await?;
     visit.may(&path, Visibility::Public)?;
-    let asked = one.asked_again.filter(|(_, asked)| *asked >= SHOWN_FROM);
+    let asked = one.asked_again.and_then(few::share);
     json(&Rectification {
         id: one.id.to_string(),
         matter: about.number.as_ref().map(ToString::to_string).unwrap_or_default(),

@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 pub struct Item {
     /// The item: `gain`, `happiness`, `security`, or the words of one of the survey's own.
     pub item: String,
-    /// From "not at all content" to "very content".
+    /// From "not at all content" to "very content"; empty when fewer than ten answered this item.
     pub steps: Vec<i64>,
 }
 

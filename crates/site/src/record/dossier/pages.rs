@@ -12,7 +12,7 @@ use civic::decide::matter::Matter;
 use civic::id::{DossierId, PlaceId};
 use civic::people::place::{Place, whole_name};
 use civic::people::standing::{Action, Post, Visibility};
-use civic::record::dossier::{Dossier, Shows};
+use civic::record::dossier::{Dossier, DossierRefusal, Shows};
 use store::decide::matter;
 use store::people::place;
 use store::record::dossier;
@@ -159,19 +159,22 @@ async fn take(visit: Visit, Path(number): Path<String>, mut fields: Fields) -> R
 /// The archive. Whoever opens signed papers in it is noted as on every page that shows names.
 async fn download(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = DossierId::parse(&id).ok_or(Error::Hidden)?;
-    let (own, number, path) = visit
+    let (own, number, path, old) = visit
         .app
         .db()
         .read(visit.county.id, move |tx| {
             let own = dossier::get(tx, id)?;
             let matter = matter::get(tx, own.matter)?;
             let path = place::path(tx, matter.place)?;
-            Ok::<_, Error>((own, matter.number.ok_or(Error::Hidden)?, path))
+            Ok::<_, Error>((own, matter.number.ok_or(Error::Hidden)?, path, dossier::is_old(tx, id)?))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;
     if !open_here(&own, !papers(&visit, &path).is_empty()) {
         return Err(Error::Forbidden);
+    }
+    if old {
+        return Err(Error::refused(&DossierRefusal::Gone));
     }
     if !own.papers {
         visit.opened([]);

@@ -1,0 +1,9 @@
+few-answers = Fewer than { $least } answered, so nothing is shown or kept
+few-people = fewer than { $least }
+few-circle = This time all of { $place } is asked.
+few-households = { $place } has fewer than { $least } households. People could tell who said what, so asking by household will give no result.
+few-adults = { $place } has fewer than { $least } grown-ups. People could tell who said what, so asking will give no result.
+few-by-person = There are enough people to ask each grown-up. You can choose that below.
+few-wider = Ask all of { $place } instead
+few-wider-ask = All of { $place } is large enough. You can ask those in charge there to do it.
+few-talk = Hold a talk where people speak for themselves

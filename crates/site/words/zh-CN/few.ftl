@@ -1,0 +1,9 @@
+few-answers = 答的不到{ $least }人，不公布，也不留底
+few-people = 不到{ $least }人
+few-circle = 这次问整个{ $place }。
+few-households = { $place }不到{ $least }户。人太少，看得出谁答了什么，所以按户问不会有结果。
+few-adults = { $place }的成年人不到{ $least }个。人太少，看得出谁答了什么，所以问了也不会有结果。
+few-by-person = 按人问，人数是够的：在下面选“每个成年人一份”。
+few-wider = 改问整个{ $place }
+few-wider-ask = 整个{ $place }人数是够的，可以请那里管事的来问。
+few-talk = 坐下来当面聊，各人说各人的
