@@ -196,6 +196,7 @@ ids! {
     BenefitTag BenefitId "who has something of a matter";
     CaseTag CaseId "an edition of a case";
     HonourTag HonourId "thanks said in public";
+    RetirementTag RetirementId "a notice that a function or the installation ends";
     NeedTag NeedId "a need";
     AnswerTag AnswerId "a message to a raiser";
     TopicTag TopicId "a topic";

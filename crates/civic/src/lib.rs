@@ -25,6 +25,7 @@ pub mod point;
 pub mod programme;
 pub mod record;
 pub mod refusal;
+pub mod retirement;
 pub mod rules;
 pub mod share;
 pub mod stage;

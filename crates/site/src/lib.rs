@@ -21,6 +21,7 @@ pub mod overview;
 pub mod people;
 pub mod programme;
 pub mod record;
+pub mod retirement;
 pub mod search;
 pub mod share;
 pub mod stage;
@@ -44,6 +45,7 @@ pub fn routes() -> Vec<Route> {
     routes.extend(open::routes());
     routes.extend(search::routes());
     routes.extend(operator::routes());
+    routes.extend(retirement::routes());
     routes.extend(overview::routes());
     routes
 }

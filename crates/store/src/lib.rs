@@ -28,6 +28,7 @@ pub mod overview;
 pub mod people;
 pub mod programme;
 pub mod record;
+pub mod retirement;
 mod row;
 pub mod rules;
 pub mod search;

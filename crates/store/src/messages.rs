@@ -1,6 +1,7 @@
 //! Messages to people: queued as a job with whatever causes them, carried by the worker to the gateway or the log of a demo.
+//! The worker holds every message but a sign-in code during the quiet hours of its phone.
 
-use crate::{Result, Tx, jobs};
+use crate::{Result, Tx, args, jobs, sql};
 use civic::id::{AnswerId, Chance, JobId};
 use civic::time::Timestamp;
 use serde_json::{Value as Json, json};
@@ -19,6 +20,8 @@ pub struct Message {
     pub answer: Option<AnswerId>,
     /// From when on it says nothing any more and is not sent: a code that is over, a turn that has begun.
     pub until: Option<Timestamp>,
+    /// Whether it goes during quiet hours too: the person has just asked for it.
+    pub at_once: bool,
 }
 
 impl Message {
@@ -28,7 +31,8 @@ impl Message {
         let text = |name: &str| json.get(name).and_then(Json::as_str).map(str::to_owned);
         let answer = text("answer").and_then(|id| AnswerId::parse(&id));
         let until = json.get("until").and_then(Json::as_i64).map(Timestamp::from_millis);
-        Some(Self { to: text("to")?, text: text("text")?, answer, until })
+        let at_once = json.get("at_once").and_then(Json::as_bool).unwrap_or(false);
+        Some(Self { to: text("to")?, text: text("text")?, answer, until, at_once })
     }
 }
 
@@ -61,4 +65,26 @@ pub fn send_answer(
 ) -> Result<JobId> {
     let payload = json!({ "answer": answer.to_string(), "to": to, "text": text });
     jobs::put(tx, SEND, &payload.to_string(), now, now, chance)
+}
+
+/// As [`send_until`] for a sign-in code. The person waits for it, so quiet hours do not hold it.
+pub fn send_code(
+    tx: &mut Tx<'_>,
+    until: Timestamp,
+    to: &str,
+    text: &str,
+    now: Timestamp,
+    chance: &mut dyn Chance,
+) -> Result<JobId> {
+    let payload = json!({ "to": to, "text": text, "until": until.millis(), "at_once": true });
+    jobs::put(tx, SEND, &payload.to_string(), now, now, chance)
+}
+
+/// Lets a message wait until `due` without using up a try. Changes nothing if another worker claimed it meanwhile.
+pub fn hold(tx: &mut Tx<'_>, job: &jobs::Job, due: Timestamp) -> Result<()> {
+    tx.run(
+        sql!("UPDATE job SET due_at = $3 WHERE county_id = $1 AND id = $2 AND state = 'waiting' AND attempts = $4"),
+        args![job.id, due, job.attempts],
+    )?;
+    Ok(())
 }

@@ -72,6 +72,9 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     136 "0136_poll_paper"
     140 "0140_withheld"
     145 "0145_wording"
+    150 "0150_quiet_hours"
+    151 "0151_retirement"
+    152 "0152_honour_pause"
     155 "0155_rounded_times"
 };
 

@@ -53,6 +53,8 @@ pub enum Quiet {
     Code,
     /// Somebody wished for a correction of own data, or the wish was answered with no; a yes changes the row and makes an entry.
     Wish,
+    /// A person chose when or whether to be contacted. The choice concerns nobody else.
+    Preference,
     /// Somebody took a turn on a roster, offered it or stepped back: an entry would stay as a trace of who did not come.
     Turn,
     /// A secret answer was given: an entry would say when, and the moment leads to who gave it (design: §4.6).

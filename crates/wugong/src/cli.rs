@@ -90,6 +90,11 @@ enum Command {
         /// A new file, or a folder in which it gets a name of the moment
         target: PathBuf,
     },
+    /// Hand everything over before the installation closes: a backup, each county's record, and its public pages as plain files
+    Export {
+        /// A folder that is not there yet
+        folder: PathBuf,
+    },
     /// Bring an archive back into an empty folder of data and an empty database of either engine
     Restore(crate::restore::Restore),
     /// After a restore: erase again what persons had erased since the backup was made
@@ -298,6 +303,7 @@ fn run(cli: Cli) -> Result<(), Failure> {
         Command::Recount(recount) => counting::run(&count::command::Command::Recount(recount), None),
         Command::Jobs { county } => jobs(&settings, county.as_deref()),
         Command::Backup { target } => backup(&settings, &target),
+        Command::Export { folder } => export_all(&settings, &folder),
         Command::Restore(restore) => say(&crate::restore::run(&settings, &restore, &words(restore.lang.as_deref()))?),
         Command::EraseAgain { file } => {
             let db = serve::ready(&settings, false)?;
@@ -391,6 +397,33 @@ fn jobs(settings: &Settings, named: Option<&str>) -> Result<(), Failure> {
         }
     }
     Ok(())
+}
+
+fn export_all(settings: &Settings, folder: &Path) -> Result<(), Failure> {
+    if folder.symlink_metadata().is_ok() {
+        return Err(Failure::usage(anyhow::anyhow!("{} is there already; nothing is overwritten", folder.display())));
+    }
+    let db = serve::ready(settings, false)?;
+    let app = serve::assemble(settings, &db, None, settings.base_url.clone().unwrap_or_default())?;
+    crate::work::Worker::new(app.clone()).seal()?;
+    installation::make_private(folder)?;
+    // A missing photo must not keep the rest back; the command still ends with the backup's failure.
+    let backed_up = backup(settings, &folder.join("backup.zip"));
+    for county in installation::counties(&db)? {
+        let code = &county.division_code;
+        export(settings, &folder.join(format!("record-{code}.jsonl")), Some(code))?;
+        let pages = folder.join(format!("public-{code}"));
+        // One log line for each copied page would bury what the command says.
+        let silent = tracing::subscriber::NoSubscriber::default();
+        let files = tracing::subscriber::with_default(silent, || crate::public_copy::write(&app, &county, &pages))?;
+        say(&format!(
+            "{files} public pages and files of {} are in {}; open index.html.\n",
+            county.name,
+            pages.display()
+        ))?;
+    }
+    say("This export is for the office that takes over the data. Only the public-* folders may be published.\n")?;
+    backed_up
 }
 
 fn backup(settings: &Settings, target: &Path) -> Result<(), Failure> {

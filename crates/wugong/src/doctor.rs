@@ -3,7 +3,9 @@
 use crate::settings::{LogForm, Messages, Settings};
 use crate::{Failure, installation, machine, packs};
 use anyhow::Result;
+use civic::retirement::Function;
 use civic::time::{Timestamp, Zone};
+use civic::token::Token;
 use paper::pdf::Fonts;
 use std::fmt::Write as _;
 use std::net::{TcpStream, ToSocketAddrs};
@@ -77,6 +79,7 @@ pub fn examine(settings: &Settings, now: Timestamp) -> Vec<Finding> {
     room(&mut f, settings);
     addresses(&mut f, settings);
     messages(&mut f, settings);
+    f.0.push(crate::region::examine(settings));
     rules(&mut f, settings, now);
     fonts(&mut f, settings);
     if let Some(db) = database(&mut f, settings, now) {
@@ -392,6 +395,23 @@ fn of_county(f: &mut Findings, db: &Db, county: &County, now: Timestamp) -> Resu
                 f.good("backup", format!("{name}: {hours} hours ago, {} KiB", backup.bytes_len / 1024));
             }
         }
+    }
+    retirements(f, db, county, now)
+}
+
+/// Proposes unused functions for retirement, and reminds the operator of a closing county of the export. Neither is ever "wrong".
+fn retirements(f: &mut Findings, db: &Db, county: &County, now: Timestamp) -> Result<()> {
+    let (own, name, today) = (county.clone(), &county.name, site::App::zone(county).day(now));
+    let unused = db.read_now(county.id, move |tx| site::retirement::proposed(tx, &own, today))?;
+    if !unused.is_empty() {
+        let list: Vec<&str> = unused.iter().map(|(function, _)| function.as_str()).collect();
+        let todo = "a county officer can retire them at /operator/retirements";
+        f.look("functions", format!("{name}: unused for a year: {}", list.join(", ")), todo);
+    }
+    let standing = db.read_now(county.id, store::retirement::standing)?;
+    if let Some(closing) = standing.iter().find(|one| one.function == Function::Installation) {
+        let todo = "after that day, and before the server is switched off: `wugong export FOLDER`";
+        f.look("closing", format!("{name}: the last day is {}", closing.until), todo);
     }
     Ok(())
 }

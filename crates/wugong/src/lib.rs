@@ -19,6 +19,8 @@ pub mod machine;
 pub mod messages;
 pub mod metrics;
 pub mod packs;
+pub mod public_copy;
+pub mod region;
 pub mod restore;
 pub mod serve;
 pub mod settings;

@@ -4,6 +4,7 @@
 //! This is the one place that reads the environment. What each setting means stands at its line in [`ALL`], and
 //! `docs/settings.md` is made from there.
 
+use crate::region::Region;
 use anyhow::{Context, Result, bail};
 use site::frame::Lang;
 use std::collections::BTreeMap;
@@ -64,6 +65,10 @@ settings! {
         "A file (SQLite) or postgres://user:password@host/name. On another machine add ?sslmode=verify-full.";
     database_threads = "4":
         "Reading threads on SQLite, connections on PostgreSQL; from 1 to 64.";
+    data_region = "":
+        "Where this machine and its backups are: mainland (China) or elsewhere. The operator states it; `wugong doctor` cannot measure it.";
+    data_hosts = "":
+        "Other hosts that may get personal data (database, gateway), with commas. List a host once you know that it is in mainland China.";
     listen = "127.0.0.1:8080":
         "Address and port. Keep it on this machine and put a server with TLS before it.";
     base_url = "http://LISTEN":
@@ -149,6 +154,10 @@ pub struct Settings {
     pub database: String,
     /// Threads that talk to it.
     pub database_threads: usize,
+    /// Where the operator says that this machine is.
+    pub data_region: Option<Region>,
+    /// The other hosts that the operator knows to be in mainland China.
+    pub data_hosts: Vec<String>,
     /// Where requests come in.
     pub listen: SocketAddr,
     /// How people reach it, without a slash at the end; `None` when it follows from where it listens.
@@ -259,6 +268,22 @@ impl Settings {
             .ok()
             .filter(|n| (1..=64).contains(n))
             .ok_or_else(|| wrong("database_threads", source, &threads, "a number from 1 to 64"))?;
+        let (region, source) = take("data_region");
+        let data_region = match region.as_str() {
+            "" => None,
+            "mainland" => Some(Region::Mainland),
+            "elsewhere" => Some(Region::Elsewhere),
+            _ => return Err(wrong("data_region", source, &region, "mainland or elsewhere")),
+        };
+        let (hosts, source) = take("data_hosts");
+        let data_hosts: Vec<String> =
+            hosts.split(',').map(str::trim).filter(|host| !host.is_empty()).map(str::to_lowercase).collect();
+        if data_hosts
+            .iter()
+            .any(|host| host.contains(['/', ':', '*', ' ']) && host.parse::<std::net::IpAddr>().is_err())
+        {
+            return Err(wrong("data_hosts", source, &hosts, "host names or IP addresses with commas, without ports"));
+        }
         let (listen, source) = take("listen");
         let listen: SocketAddr = listen
             .parse()
@@ -331,6 +356,8 @@ impl Settings {
             data,
             database,
             database_threads,
+            data_region,
+            data_hosts,
             listen,
             base_url,
             behind_proxy,

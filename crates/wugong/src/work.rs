@@ -23,6 +23,8 @@ const JOBS_EVERY: Duration = Duration::from_millis(500);
 /// Jobs taken at one look.
 const JOBS_MAX: u32 = 20;
 const DAY_MS: i64 = 86_400_000;
+/// Held messages leave spread over this time after the quiet hours, so that no sign-in code queues behind all of them.
+const SPREAD_MS: u64 = 15 * 60_000;
 /// Rows swept in one unit of work.
 const SWEEP_ROWS: u32 = 2_000;
 /// Files swept in one turn.
@@ -118,12 +120,17 @@ impl Worker {
         Ok(round)
     }
 
-    /// Claims a job, does it and notes how it went; `None` when another worker has it. The claim is a write of its own: what the job
-    /// did cannot be taken back with it.
+    /// Claims a job, does it and notes how it went; `None` when another worker has it or quiet hours hold it. The claim is a write of
+    /// its own: what the job did cannot be taken back with it.
     fn job(&self, county: &County, job: Job, port: &dyn Port) -> Result<Option<bool>> {
         let now = self.0.now();
         let zone = Zone::named(&county.zone).unwrap_or_else(Zone::china);
         let message = (job.kind == SEND).then(|| Message::parse(&job.payload));
+        if let Some(Some(message)) = &message
+            && self.hold(county, &job, message)?
+        {
+            return Ok(None);
+        }
         let answer = message.as_ref().and_then(|m| m.as_ref()).and_then(|m| m.answer);
         let (app, claimed, today) = (self.0.clone(), job.clone(), zone.day(now));
         let mine = self.db().write_now(county.id, move |tx| {
@@ -163,6 +170,22 @@ impl Worker {
             end(tx, answer, well, today, ended, &mut app.chance())
         })?;
         Ok(Some(well))
+    }
+
+    /// Holds a message during the quiet hours of its phone, and says whether it did. Every try passes here, a repeated one too.
+    fn hold(&self, county: &County, job: &Job, message: &Message) -> Result<bool> {
+        if message.at_once {
+            return Ok(false);
+        }
+        let phone = message.to.clone();
+        let hours = self.db().read_now(county.id, move |tx| store::people::quiet_hours::of_phone(tx, &phone))?;
+        let Some(end) = hours.hold_until(&App::zone(county), self.0.now(), message.until) else { return Ok(false) };
+        let (job, due) = (job.clone(), end.plus_millis(i64::try_from(self.0.chance().below(SPREAD_MS))?));
+        self.db().write_now(county.id, move |tx| {
+            store::messages::hold(tx, &job, due)?;
+            Ok::<_, Error>(tx.commit_quiet(Quiet::Job, ()))
+        })?;
+        Ok(true)
     }
 
     /// Writes what was erased into a file beside the database, so that restoring an older backup can erase it again. A line that
@@ -217,6 +240,7 @@ impl Worker {
                     gone += store::limit::forget(tx, now.plus_millis(-DAY_MS))?;
                     gone += store::people::notification::forget(tx, today, SWEEP_ROWS)?;
                     gone += store::backup::forget(tx, now.plus_millis(-BACKUP_MS))?;
+                    gone += store::share::honour_pause::forget(tx, today)?;
                     gone += store::people::opening::forget(tx, today.plus(-opening::KEPT_DAYS), SWEEP_ROWS)?;
                     gone +=
                         store::manage::roster::forget(tx, today.plus(-civic::manage::roster::KEPT_DAYS), SWEEP_ROWS)?;

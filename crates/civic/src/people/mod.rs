@@ -13,6 +13,7 @@ pub mod opening;
 pub mod organisation;
 pub mod place;
 pub mod practice_base;
+pub mod quiet_hours;
 pub mod representative;
 pub mod resident;
 pub mod roll_import;

@@ -20,6 +20,8 @@ pub const WORDS_MAX: usize = 200;
 pub const SHOWN_DAYS: u16 = 365;
 /// How long it waits for an answer.
 pub const ASKED_DAYS: u16 = 60;
+/// How long a resident who declined is not asked again.
+pub const PAUSE_DAYS: u16 = 365;
 
 /// Words that put people into an order or count them. Thanks do neither (domain: E1).
 const RANKING: [&str; 13] = [
@@ -99,6 +101,8 @@ pub enum HonourRefusal {
     Nobody,
     /// Several of that name are.
     Several,
+    /// The resident declined thanks not long ago.
+    Paused,
     /// The day of the word is after today or before it was written.
     Day,
     /// It does not wait for an answer.
@@ -133,6 +137,7 @@ impl Refuse for HonourRefusal {
             Self::Ranks => "refusal-honour-ranks",
             Self::Nobody => "refusal-honour-nobody",
             Self::Several => "refusal-honour-several",
+            Self::Paused => "refusal-honour-paused",
             Self::Day => "refusal-honour-day",
             Self::NotAsked => "refusal-honour-not-asked",
             Self::Over => "refusal-honour-over",
@@ -149,7 +154,7 @@ impl Refuse for HonourRefusal {
         match self {
             Self::Text(fault) => fault.field(),
             Self::Ranks => Some("words"),
-            Self::Nobody | Self::Several => Some("name"),
+            Self::Nobody | Self::Several | Self::Paused => Some("name"),
             Self::Day => Some("day"),
             _ => None,
         }
@@ -187,6 +192,11 @@ pub fn ask(
         })
     })();
     faults.finish(honour)
+}
+
+/// Refuses to ask a resident again before the last day of the pause is over (domain: E7).
+pub fn may_ask(pause: Option<Day>, today: Day) -> Result<(), HonourRefusal> {
+    if pause.is_some_and(|until| today <= until) { Err(HonourRefusal::Paused) } else { Ok(()) }
 }
 
 fn ranks(words: &str) -> bool {

@@ -4,6 +4,7 @@ use super::cache::Cache;
 use super::error::{Error, Result};
 use super::measure::Measures;
 use super::opened::Openings;
+use super::retired::Notices;
 use super::shared::Shared;
 use super::words::{Lang, W, Words};
 use civic::id::{Chance, CountyId};
@@ -92,6 +93,7 @@ struct Inner {
     cache: Cache,
     measures: Measures,
     openings: Openings,
+    notices: Notices,
 }
 
 /// The secret of one county, made of that of the installation.
@@ -114,6 +116,7 @@ impl App {
             cache: Cache::default(),
             measures: Measures::default(),
             openings: Openings::default(),
+            notices: Notices::default(),
         }))
     }
     /// What it was made from.
@@ -131,6 +134,10 @@ impl App {
     /// Openings of what is kept of persons that wait to be written down.
     pub(super) fn openings(&self) -> &Openings {
         &self.0.openings
+    }
+    /// The notices of retirement that pages show.
+    pub(crate) fn notices(&self) -> &Notices {
+        &self.0.notices
     }
     /// What this process counts of its work.
     pub fn measures(&self) -> &Measures {

@@ -41,6 +41,8 @@ pub struct View {
     pub demo: bool,
     /// At which day a demo stands in which days were let pass.
     pub demo_day: Option<String>,
+    /// What the county is about to retire, or that it has closed.
+    pub retirement: Option<String>,
     /// Who is signed in, as shown.
     pub who: Option<String>,
     /// Whether it is staff.
@@ -113,6 +115,7 @@ impl View {
             home: "/".to_owned(),
             demo: visit.app.setup().demo,
             demo_day: demo_day(visit, &w),
+            retirement: visit.retirement_line(),
             who: signed.map(|s| {
                 resident
                     .and_then(|r| r.name.clone())

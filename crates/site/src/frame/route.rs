@@ -3,10 +3,11 @@
 use super::app::App;
 use super::cache::Keepable;
 use super::error::Error;
-use super::fields::{BODY_BYTES_MAX, FORM_BYTES_MAX, WithFiles};
-use super::visit::{Declared, enter};
+use super::fields::{BODY_BYTES_MAX, FORM_BYTES_MAX, Fields, WithFiles};
+use super::retired;
+use super::visit::{Declared, Visit, enter};
 use axum::Router;
-use axum::extract::{DefaultBodyLimit, Request, State};
+use axum::extract::{DefaultBodyLimit, FromRequest, Request, State};
 use axum::handler::Handler;
 use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
@@ -69,7 +70,16 @@ impl Route {
         Self::known(method, filter, path, action, own)
     }
     fn known(method: Method, filter: MethodFilter, path: &'static str, action: Action, own: Own) -> Self {
+        let begins = retired::begun_by(path, method == Method::POST);
         let handler = on(filter, async move |State(app): State<App>, request: Request| {
+            let guarded = begins.and_then(|function| Some((request.extensions().get::<Visit>()?.clone(), function)));
+            if let Some((visit, function)) = guarded
+                && let Err(error) = retired::guard(&visit, function).await
+            {
+                // Reading the form lets the error page give back what was typed.
+                let _ = Fields::from_request(request, &app).await;
+                return error.into_response();
+            }
             super::errand::guard((action, path), own, request, app).await
         });
         let handler = handler.layer(axum::Extension(Declared(action)));

@@ -91,6 +91,7 @@ pub struct Visit {
     pub request_id: String,
     /// Whether a write came from a page of ours, as far as the browser says.
     pub(super) own_page: bool,
+    pub(super) notices: super::retired::Standing,
     cookies: Shared<HeaderMap>,
     sent: Arc<Mutex<Option<Sent>>>,
     pub(super) errand_form: Arc<std::sync::OnceLock<super::errand::Form>>,
@@ -130,6 +131,14 @@ impl Visit {
     pub fn resident(&self) -> Result<ResidentId> {
         let signed = self.signed.as_ref().ok_or(Error::SignIn)?;
         Ok(signed.resident.as_ref().ok_or(Error::Forbidden)?.id)
+    }
+
+    /// The phone by which a resident is signed in, so that no form asks for it again (domain: AF2). Empty for a helper and for a visitor.
+    pub async fn own_phone(&self) -> Result<String> {
+        let Ok(Some(_)) = self.own_resident() else { return Ok(String::new()) };
+        let id = self.account()?;
+        let account = self.app.db().read(self.county.id, move |tx| store::people::account::get(tx, id)).await?;
+        Ok(account.phone.unwrap_or_default())
     }
 
     /// Whether somebody with these standings may do `action` there; for showing a button, not for guarding.
@@ -397,12 +406,20 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
         Some(token) if !path.starts_with("/assets/") => session::load(app, county.id, token, started, today).await,
         _ => Ok(None),
     };
+    let notices = if loaded.is_ok() && !path.starts_with("/assets/") {
+        app.notices().of(app, county.id, started).await
+    } else {
+        Arc::default()
+    };
     // The stamp is taken before anything is read: a write in between makes the page stale at once and not later.
     let may_be_kept = matches!(loaded, Ok(None)) && method == Method::GET && kept.0.contains(route.as_str());
     let stamp = if may_be_kept { app.db().stamp().await } else { None };
     let keep = stamp.map(|stamp| {
         let place = cookie(headers, "place").unwrap_or_default();
-        (Cache::key(county.id, &here, (lang, look, theme), today, place, packed), stamp)
+        let mut key = Cache::key(county.id, &here, (lang, look, theme), today, place, packed);
+        // The notices can be some seconds older than the stamp; a page with the old ones must not outlive them.
+        key.extend(notices.iter().map(|one| format!("\n{}", one.id)));
+        (key, stamp)
     });
     if let Some((key, stamp)) = &keep {
         let found = app.cache().get(key, stamp);
@@ -428,6 +445,7 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
         request_id: request_id.clone(),
         cookies: Shared::new(headers.clone()),
         own_page: from == From::Here,
+        notices,
         sent: Arc::default(),
         errand_form: Arc::default(),
         token: None,

@@ -48,6 +48,7 @@ struct OperatorPage {
     f: Fields,
     done: Option<String>,
     version: String,
+    unused: usize,
     waiting: i64,
     failed: i64,
     late: Option<String>,
@@ -70,8 +71,8 @@ fn moment(visit: &Visit, at: civic::time::Timestamp) -> String {
 
 async fn show(visit: Visit, fields: Fields) -> Result<Response> {
     visit.may_anywhere()?;
-    let now = visit.now;
-    let (open, given_up, backups, unsealed) = visit
+    let (now, today, county) = (visit.now, visit.today, visit.county.clone());
+    let (open, given_up, backups, unsealed, unused) = visit
         .app
         .db()
         .read(visit.county.id, move |tx| {
@@ -80,6 +81,7 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
                 jobs::given_up(tx, JOBS_MAX)?,
                 backup::last(tx, BACKUPS_MAX)?,
                 record::entry::unsealed_since(tx)?,
+                crate::retirement::proposed(tx, &county, today)?.len(),
             ))
         })
         .await?;
@@ -104,6 +106,7 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
             .find(|word| *word == fields.value("done"))
             .map(|word| w.t(&format!("operator-done-{word}"))),
         version: format!("Wugong {}, {engine}", env!("CARGO_PKG_VERSION")),
+        unused,
         waiting: open.waiting,
         failed: open.failed,
         late: late(open.late),

@@ -8,6 +8,7 @@ pub(crate) mod notification;
 pub mod organisation;
 pub mod place;
 pub mod practice_base;
+mod quiet_hours;
 mod roll;
 mod sign_in;
 mod standing;
@@ -23,6 +24,7 @@ pub fn routes() -> Vec<Route> {
     routes.extend(helper::routes());
     routes.extend(notification::routes());
     routes.extend(mine::routes());
+    routes.extend(quiet_hours::routes());
     routes.extend(roll::routes());
     routes.extend(standing::routes());
     routes.extend(organisation::routes());

@@ -1,7 +1,7 @@
 //! Thanks: written by the committee, shown when whoever is thanked agrees, gone with one press.
 
 use crate::evaluate::{About, about};
-use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, W, cut, once};
+use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, W, cut, once, once_quiet};
 use crate::people::notification::tell;
 use crate::people::place::brand;
 use askama::Template;
@@ -19,7 +19,7 @@ use store::Tx;
 use store::decide::matter;
 use store::people::county::County;
 use store::people::{place, resident};
-use store::share::honour;
+use store::share::{honour, honour_pause};
 
 /// Thanks on one page of a board.
 const LINES_MAX: u32 = 20;
@@ -33,6 +33,7 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/m/{number}/honour/{id}/remove", Action::WriteCase, remove),
         Route::get("/p/{code}/honours", Action::ReadPublic, board).kept(),
         Route::get("/mine/honours", Action::OwnThings, mine),
+        Route::post("/mine/honours/allow", Action::OwnThings, mine_allow),
         Route::post("/mine/honours/{id}/agree", Action::OwnThings, mine_agree),
         Route::post("/mine/honours/{id}/remove", Action::OwnThings, mine_remove),
     ]
@@ -80,6 +81,8 @@ struct FormPage {
     title: String,
     there: Vec<HonourView>,
     wholes: Vec<(String, String)>,
+    /// Whether new thanks can be written.
+    runs: bool,
 }
 
 impl FormPage {
@@ -106,6 +109,7 @@ async fn page(visit: &Visit, about: &About, f: Fields, at: Option<HonourId>) -> 
         f,
         at: at.map_or_else(|| "f".to_owned(), |id| id.to_string()),
         fresh: fresh(visit),
+        runs: visit.runs(civic::retirement::Function::Honour),
         v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
     }))
 }
@@ -126,7 +130,7 @@ fn named(tx: &mut Tx<'_>, about: &About, typed: &str, today: Day) -> Result<Opti
     let Ok(name) = text::line(typed, law::NAME_MAX) else { return Ok(None) };
     let village = village_of(&about.line).map(|place| place.id).ok_or_else(|| refused(HonourRefusal::Nobody))?;
     match resident::of_name(tx, village, today, &name)?.as_slice() {
-        [one] => Ok(Some(*one)),
+        [one] => law::may_ask(honour_pause::get(tx, *one)?, today).map(|()| Some(*one)).map_err(refused),
         [] => Err(refused(HonourRefusal::Nobody)),
         _ => Err(refused(HonourRefusal::Several)),
     }
@@ -198,6 +202,9 @@ where
 
 fn moved(tx: &mut Tx<'_>, after: &Honour, verb: Verb, actor: Actor, visit: &Visit) -> Result<Entry> {
     let after = if after.state == HonourState::Ended {
+        if let Some(who) = honour::get(tx, after.id)?.resident {
+            honour_pause::put(tx, who, visit.today.period_end(law::PAUSE_DAYS))?;
+        }
         honour::end(tx, after)?
     } else {
         honour::change(tx, after)?;
@@ -228,6 +235,7 @@ struct MinePage {
     v: View,
     f: Fields,
     there: Vec<HonourView>,
+    pause: Option<String>,
 }
 
 async fn mine_page(visit: &Visit, f: Fields) -> Result<Page<MinePage>> {
@@ -244,7 +252,12 @@ async fn mine_page(visit: &Visit, f: Fields) -> Result<Page<MinePage>> {
             ..view(&line.honour, &w, today, "/mine/honours", "agree")
         })
         .collect();
-    Ok(Page(MinePage { there, f, v: View::new(visit) }))
+    let pause = match who {
+        None => None,
+        Some(who) => visit.app.db().read(visit.county.id, move |tx| honour_pause::get(tx, who)).await?,
+    };
+    let pause = pause.map(|until| w.t1("honour-pause", "day", w.full_day(&until)));
+    Ok(Page(MinePage { there, pause, f, v: View::new(visit) }))
 }
 
 async fn mine(visit: Visit) -> Result<Response> {
@@ -286,6 +299,17 @@ async fn mine_agree(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<R
 
 async fn mine_remove(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     mine_step(&visit, &id, f, Verb::Erase, |one| one.removed().refuse()).await
+}
+
+/// The resident ends the pause and may be asked again.
+async fn mine_allow(visit: Visit, f: Fields) -> Result<Response> {
+    visit.may(&[], Visibility::Public)?;
+    let who = visit.own_resident()?.ok_or(Error::Hidden)?;
+    once_quiet(&visit, &f, store::Quiet::Preference, move |tx| {
+        honour_pause::erase(tx, who)?;
+        Ok("/mine/honours".to_owned())
+    })
+    .await
 }
 
 struct LineView {

@@ -88,7 +88,8 @@ struct GatePage {
 }
 
 async fn show(visit: Visit, Path((number, stage)): Path<(String, String)>) -> Result<Response> {
-    let f = Fields::empty(&visit.app);
+    let name = visit.signed.as_ref().and_then(|signed| signed.shown_name.clone());
+    let f = Fields::empty(&visit.app).with("name", name.unwrap_or_default());
     page(&visit, &number, &stage, f).await
 }
 

@@ -456,3 +456,16 @@ pub fn erase(tx: &mut Tx<'_>, one: &Contribution) -> Result<Contribution> {
     }
     Ok(Contribution { version: gone.version + 1, ..gone })
 }
+
+/// Kind and name of the account that a project's latest money went to.
+pub fn last_account(tx: &mut Tx<'_>, project: ProjectId) -> Result<Option<(String, String)>> {
+    tx.optional(
+        sql!(
+            "SELECT account_kind, account_name FROM contribution
+             WHERE county_id = $1 AND project_id = $2 AND kind = 'cash' AND state IN ('entered', 'confirmed')
+                 AND account_kind IS NOT NULL AND account_name IS NOT NULL
+             ORDER BY given_on DESC, id DESC LIMIT 1"
+        ),
+        args![project],
+    )
+}

@@ -18,6 +18,11 @@ pub struct About {
     pub texts: String,
 }
 
+/// The hosts in the address of a PostgreSQL database, as its driver reads them. Connects to nothing.
+pub fn hosts(url: &str) -> crate::Result<Vec<String>> {
+    Ok(Address::parse(url)?.hosts())
+}
+
 /// Asks the database at that address.
 pub fn about(url: &str) -> Outcome<About> {
     if url.starts_with("postgres://") || url.starts_with("postgresql://") {

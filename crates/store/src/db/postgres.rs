@@ -318,6 +318,16 @@ pub(super) struct Address {
 }
 
 impl Address {
+    /// Every host that the driver may connect to over the network.
+    pub(super) fn hosts(&self) -> Vec<String> {
+        let named = self.config.get_hosts().iter().filter_map(|host| match host {
+            postgres::config::Host::Tcp(name) => Some(name.clone()),
+            #[cfg(unix)]
+            postgres::config::Host::Unix(_) => None,
+        });
+        named.chain(self.config.get_hostaddrs().iter().map(ToString::to_string)).collect()
+    }
+
     /// Reads `postgres://...`. `sslmode` and `sslrootcert` are read here: the driver knows neither the checking modes nor the file.
     pub(super) fn parse(url: &str) -> Result<Self> {
         let (base, query) = url.split_once('?').unwrap_or((url, ""));

@@ -58,6 +58,10 @@ pub fn put(tx: &mut Tx<'_>, account: &Account) -> Result<()> {
 
 /// Writes a changed account over the version that was read.
 pub fn change(tx: &mut Tx<'_>, account: &Account) -> Result<()> {
+    // Quiet hours belong to the phone and go with it, in whatever way the account is closed.
+    if account.phone.is_none() {
+        super::quiet_hours::erase(tx, account.id)?;
+    }
     tx.change(
         sql!(
             "UPDATE account SET login = $3, name = $4, phone = $5, password = $6, place_id = $7, state = $8, closed_on = $9,

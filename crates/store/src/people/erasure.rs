@@ -105,6 +105,7 @@ fn off_the_roll(tx: &mut Tx<'_>, id: ResidentId, deed: &mut Deed<'_>) -> Result<
     }
     let gone = person.erased();
     resident::erase(tx, &gone, deed.now)?;
+    crate::share::honour_pause::erase(tx, id)?;
     erase_salts(tx, Noun::Resident, id.uuid())?;
     roll_import::erase_salt(tx, Noun::Resident, id.uuid())?;
     entries.push(Entry::of(&gone, Verb::Erase, deed.actor, deed.now, deed.chance));

@@ -16,6 +16,7 @@ pub mod password_link;
 pub mod phone_code;
 pub mod place;
 pub mod practice_base;
+pub mod quiet_hours;
 pub mod resident;
 pub mod roll_import;
 pub mod session;

@@ -161,6 +161,7 @@ pub(super) fn checks() -> Vec<Check> {
         crate::programme::checks(),
         crate::wording::checks(),
         crate::rules::checks(),
+        crate::retirement::checks(),
         super::dossier::checks(),
     ];
     rooms.into_iter().flatten().collect()

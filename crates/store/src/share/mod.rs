@@ -3,6 +3,7 @@
 pub mod benefit;
 pub mod case;
 pub mod honour;
+pub mod honour_pause;
 
 use crate::check;
 use crate::record::verify::Check;

@@ -366,6 +366,11 @@ impl Village {
             self.worker.turn(&mut self.last).unwrap();
             while self.worker.jobs(&self.sent).unwrap() != Round::default() {}
             for promise in self.promises.iter_mut().filter(|promise| promise.met.is_none() && promise.at <= now) {
+                // At night a message waits for the morning, unless it would expire first.
+                let night = !(7 * 60 + 15..21 * 60).contains(&(now / MINUTE + 8 * 60).rem_euclid(24 * 60));
+                if night && matches!(promise.seen, Seen::Messages(_)) && promise.until - now > 3 * 60 * MINUTE {
+                    continue;
+                }
                 promise.met = Some(now < promise.until);
             }
         }

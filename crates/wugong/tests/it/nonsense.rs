@@ -239,6 +239,14 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     thanks.set("words", "帮着抬石头").send().is(303);
     pages.extend([keeper.get(&honour).ok(), resident.get("/mine/honours").ok()]);
 
+    let declines = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "南巷8号"), "柳南八"));
+    crate::honour::written(&keeper, &number, ("resident", "柳南八", "帮着抬石头"));
+    pages.push(declines.get("/mine/honours").ok().form_ending("/remove").send().follow().ok());
+
+    // A notice that can be called off.
+    crate::harm_retirement::notice(town, "practice_base", 90).send().is(303);
+    pages.push(who("/operator").get("/operator/retirements").ok());
+
     // Needs: one to be answered, one whose answer somebody has to bring, and a slip that looks like a matter.
     let sorted = |what: &str| {
         let form = crate::need::filled(&town.visitor(), what, "村口").set("reply", "phone").set("phone", "13900007777");
@@ -278,7 +286,7 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
 }
 
 /// Every form by its route; one route may have several kinds of it.
-fn forms(town: &Town, ways: &[Way]) -> BTreeMap<&'static str, Vec<Form>> {
+pub fn forms(town: &Town, ways: &[Way]) -> BTreeMap<&'static str, Vec<Form>> {
     let routes: Vec<&'static str> = ways.iter().filter(|way| !way.get).map(|way| way.route).collect();
     let mut found: BTreeMap<&'static str, BTreeMap<String, Form>> = BTreeMap::new();
     let mut take = |page: &Page| {

@@ -113,6 +113,7 @@ const ALONE: &[(&str, &[&str])] = &[
         &["/conversations/{id}", "/conversations/{id}/result.json", "/conversations/{id}/map.svg"],
     ),
     ("says how programs read", &["/open"]),
+    ("notices about the site itself", &["/retirements"]),
     ("looks through what the lists have", &["/search"]),
     ("reckons what somebody types", &["/awards"]),
     ("sums of what the lists have, as a file too", &["/p/{code}/overview", "/coverage"]),

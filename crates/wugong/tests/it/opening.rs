@@ -122,7 +122,7 @@ fn the_operator_sees_jobs_backups_and_slow_pages_and_lets_a_job_be_done_again() 
         std::fs::create_dir_all(town.data.join(File::NAME)).unwrap();
         for _ in 0..store::jobs::ATTEMPTS_MAX {
             worker.jobs(&File::new(&town.data)).unwrap();
-            town.wait_minutes(180);
+            town.wait_minutes(60);
         }
         let officer = town.staff(Post::County, town.root);
         let page = officer.get("/operator").ok();

@@ -253,6 +253,8 @@ enum Kind {
 pub struct Form {
     visitor: Visitor,
     page_path: String,
+    /// The page on which it stands.
+    pub page: Arc<Page>,
     /// Where it sends to.
     pub action: String,
     post: bool,
@@ -453,6 +455,7 @@ impl Form {
 
 fn forms(page: &Page) -> Vec<Form> {
     let mut found: Vec<Form> = Vec::new();
+    let whole = Arc::new(page.clone());
     let mut open = false;
     let mut area: Option<(String, String)> = None;
     let mut select: Option<String> = None;
@@ -463,6 +466,7 @@ fn forms(page: &Page) -> Vec<Form> {
                 found.push(Form {
                     visitor: page.visitor.clone(),
                     page_path: page.path.clone(),
+                    page: whole.clone(),
                     action: tag.get("action").filter(|a| !a.is_empty()).unwrap_or(&page.path).to_owned(),
                     post: tag.get("method").is_some_and(|m| m.eq_ignore_ascii_case("post")),
                     multipart: tag.get("enctype").is_some_and(|e| e == "multipart/form-data"),

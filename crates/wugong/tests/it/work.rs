@@ -108,7 +108,7 @@ fn a_message_that_no_gateway_takes_is_given_up_where_the_operator_sees_it() {
         send(town, "13900001234");
         for _ in 0..store::jobs::ATTEMPTS_MAX {
             assert_eq!(worker.jobs(&port).unwrap(), Round { done: 0, failed: 1 });
-            town.wait_minutes(120);
+            town.wait_minutes(60);
         }
         assert_eq!(worker.jobs(&port).unwrap(), Round::default());
         let [(state, _, payload, problem)] = &jobs(town)[..] else { panic!("one job") };
@@ -123,7 +123,7 @@ fn a_gateway_that_sends_us_elsewhere_is_not_followed() {
     let (other, asked_there) = gateway(&["200 OK"]);
     let answer: &'static str = Box::leak(format!("302 Found\r\nlocation: {other}").into_boxed_str());
     let (url, _) = gateway(Box::leak(vec![answer].into_boxed_slice()));
-    let message = Message { to: "13900001234".into(), text: TEXT.into(), answer: None, until: None };
+    let message = Message { to: "13900001234".into(), text: TEXT.into(), answer: None, until: None, at_once: false };
     let refused = Gateway::new(&url, "hush").send(JobId::from(uuid::Uuid::from_u128(1)), &message);
     assert!(refused.is_err(), "{refused:?}");
     assert!(asked_there.lock().unwrap().is_empty());
@@ -186,7 +186,7 @@ fn several_workers_send_every_message_once() {
 fn a_message_of_the_demo_stands_in_its_file_once() {
     let town = Town::on_sqlite();
     let port = File::new(&town.data);
-    let message = Message { to: "13900001234".into(), text: TEXT.into(), answer: None, until: None };
+    let message = Message { to: "13900001234".into(), text: TEXT.into(), answer: None, until: None, at_once: false };
     for n in [1, 1, 2] {
         port.send(JobId::from(uuid::Uuid::from_u128(n)), &message).unwrap();
     }

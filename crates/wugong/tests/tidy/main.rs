@@ -13,6 +13,7 @@
 mod dependencies;
 mod few;
 mod forbidden;
+mod limits;
 mod prose;
 mod retention;
 mod rooms;

@@ -108,7 +108,12 @@ pub(super) async fn new_form(visit: Visit, Path(id): Path<String>, f: Fields) ->
         return Ok(see_other(&format!("/projects/{}/award", id_of(&id)?)));
     };
     let people = f.value("people").to_owned();
-    new_page(&visit, &asked, Fields::empty(&visit.app).with_text("people", people)).ok()
+    let (mut known, project) = (Fields::empty(&visit.app).with_text("people", people), id_of(&id)?);
+    let last = visit.app.db().read(visit.county.id, move |tx| store::build::contribution::last_account(tx, project));
+    if let Some((kind, name)) = last.await? {
+        known = known.with("account", kind).with("account_name", name);
+    }
+    new_page(&visit, &asked, known).ok()
 }
 
 /// Claims.

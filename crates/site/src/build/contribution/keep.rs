@@ -152,15 +152,18 @@ fn enter_page(visit: &Visit, loaded: &Loaded, kind: GiftKind, f: Fields) -> Page
     })
 }
 
+/// A form with today and with the account that the project's money went to last time (domain: AF2).
+async fn known(visit: &Visit, project: civic::id::ProjectId) -> Result<Fields> {
+    let last = visit.app.db().read(visit.county.id, move |tx| contribution::last_account(tx, project)).await?;
+    let (kind, name) = last.unwrap_or_else(|| (FundAccount::Collective.as_str().to_owned(), String::new()));
+    Ok(Fields::empty(&visit.app).with("day", visit.today.to_string()).with("account", kind).with("account_name", name))
+}
+
 /// The form for what came on paper or by word of mouth.
 pub(super) async fn enter_form(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let (loaded, _) = of_project(&visit, &id).await?;
     let kind = GiftKind::parse(asked.value("kind")).unwrap_or(GiftKind::Cash);
-    let f = Fields::empty(&visit.app)
-        .with("kind", kind.as_str())
-        .with("stage", "arrived")
-        .with("day", visit.today.to_string())
-        .with("account", FundAccount::Collective.as_str());
+    let f = known(&visit, loaded.project.id).await?.with("kind", kind.as_str()).with("stage", "arrived");
     enter_page(&visit, &loaded, kind, f).ok()
 }
 
@@ -367,9 +370,7 @@ fn gift_page(visit: &Visit, case: &Case, f: Fields) -> Page<GiftPage> {
 /// One gift, for those who keep the book.
 pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let case = case(&visit, &id).await?;
-    let f = Fields::empty(&visit.app)
-        .with("day", visit.today.to_string())
-        .with("account", FundAccount::Collective.as_str());
+    let f = known(&visit, case.shown.contribution.project).await?;
     gift_page(&visit, &case, f).ok()
 }
 

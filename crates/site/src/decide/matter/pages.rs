@@ -383,7 +383,10 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
         talk: (!visit.could(Action::PrepareTopic, &path) && visit.could(Action::HoldTalk, &path))
             .then(|| format!("/talks/new?matter={number}")),
         dossier: visit.could(Action::ReadRecord, &path).then(|| format!("/m/{number}/dossier")),
-        later: later(&loaded.matter, &number, &w, |action| visit.could(action, &path)),
+        later: later(&loaded.matter, &number, &w, |action| visit.could(action, &path))
+            .into_iter()
+            .filter(|(href, _)| visit.leads_on(href))
+            .collect(),
         merged_note,
         owed,
         number,

@@ -221,6 +221,7 @@ async fn open(visit: Visit, fields: Fields, help: bool) -> Result<Response> {
     let f = Fields::empty(&visit.app)
         .with("reply", if matches!(raiser, Raiser::Own(_)) { ReplyChannel::Site } else { ReplyChannel::Slip }.as_str())
         .with("who", Who::Named.as_str())
+        .with("phone", if help { String::new() } else { visit.own_phone().await? })
         .with("via", RaisedVia::Visit.as_str());
     let f = if kind.opinion {
         f.with("as", OPINION).with("about", kind.about.as_str()).with("where", kind.said(&visit.w()))

@@ -85,7 +85,10 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
                 }
             })
             .collect(),
-        enter: visit.could(Action::KeepFacility, &path).then(|| format!("{}/facility", brand.href)),
+        enter: visit
+            .could(Action::KeepFacility, &path)
+            .then(|| format!("{}/facility", brand.href))
+            .filter(|href| visit.leads_on(href)),
         kind,
         state,
         at,

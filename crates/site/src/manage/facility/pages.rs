@@ -242,8 +242,8 @@ pub(super) async fn show(visit: Visit, Path(number): Path<String>, fields: Field
         rosters: around.rosters.iter().map(roster_link).collect(),
         back: back(&around, &w, today),
         edit: keeps.then(|| format!("{href}/edit")),
-        convention: (keeps && !gone).then(|| format!("{href}/convention")),
-        roster: (keeps && !gone).then(|| format!("{href}/roster")),
+        convention: (keeps && !gone).then(|| format!("{href}/convention")).filter(|href| visit.leads_on(href)),
+        roster: (keeps && !gone).then(|| format!("{href}/roster")).filter(|href| visit.leads_on(href)),
         v: loaded.view(&visit),
     };
     Page(page).ok()

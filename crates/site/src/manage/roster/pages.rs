@@ -154,7 +154,7 @@ fn roster_page(visit: &Visit, case: &Case, f: Fields, note: Option<String>) -> P
         sign_in: visit.signed.is_none().then(|| format!("/sign-in?back=%2Frosters%2F{id}")),
         keeps,
         print: format!("/rosters/{id}/print"),
-        more: (keeps && open).then(|| format!("/rosters/{id}/slots")),
+        more: (keeps && open).then(|| format!("/rosters/{id}/slots")).filter(|href| visit.leads_on(href)),
         close: (keeps && open).then(|| format!("/rosters/{id}/close")),
         note,
         f,

@@ -33,6 +33,8 @@ const NEEDS_MAX: u32 = 1000;
 /// Everything that is kept of the person who is signed in.
 struct Kept {
     account: Account,
+    quiet_hours: civic::people::quiet_hours::QuietHours,
+    honour_pause: Option<Day>,
     resident: Option<Resident>,
     memberships: Vec<MembershipView>,
     consents: Vec<Given>,
@@ -71,9 +73,12 @@ async fn load(visit: &Visit) -> Result<Kept> {
         .db()
         .read(visit.county.id, move |tx| {
             let account = account::get(tx, id)?;
+            let quiet_hours = store::people::quiet_hours::get(tx, id)?;
             let Some(who) = who else {
                 return Ok(Kept {
                     account,
+                    quiet_hours,
+                    honour_pause: None,
                     resident: None,
                     memberships: Vec::new(),
                     consents: Vec::new(),
@@ -101,6 +106,8 @@ async fn load(visit: &Visit) -> Result<Kept> {
             }
             Ok::<_, Error>(Kept {
                 account,
+                quiet_hours,
+                honour_pause: store::share::honour_pause::get(tx, who)?,
                 resident: Some(resident::get(tx, who)?),
                 memberships,
                 consents: consent::of_resident(tx, who)?,
@@ -171,6 +178,10 @@ fn rows(visit: &Visit, kept: &Kept) -> Vec<(String, String)> {
     row("data-sign-in", w.token(kept.account.kind));
     if let Some(phone) = &kept.account.phone {
         row("data-phone", phone.clone());
+        row("quiet-title", crate::people::quiet_hours::in_words(kept.quiet_hours, &w));
+    }
+    if let Some(until) = &kept.honour_pause {
+        row("mine-honours", w.t1("honour-pause", "day", w.full_day(until)));
     }
     if let Some(name) = &kept.account.name {
         row("data-account-name", name.clone());
@@ -312,6 +323,8 @@ pub(super) async fn export(visit: Visit, fields: Fields) -> Result<Response> {
         let json = serde_json::json!({
             "county": visit.county.name,
             "taken_on": visit.today.to_string(),
+            "quiet_hours": kept.account.phone.as_ref().map(|_| kept.quiet_hours.hours()),
+            "honour_pause_until": kept.honour_pause.map(|day| day.to_string()),
             "resident": kept.resident.as_ref().map(|r| serde_json::json!({ "name": r.name, "adult_from": r.adult_from.to_string() })),
             "memberships": kept.memberships.iter().map(|m| serde_json::json!({
                 "kind": m.kind, "place": m.place, "household": m.household, "from": m.from.to_string(),

@@ -181,7 +181,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         next,
         register: format!("/organisations?at={}", loaded.code()),
         keep: keeps.then(|| format!("/organisations/{id}/keep")),
-        activity: keeps.then(|| format!("/organisations/{id}/activity")),
+        activity: keeps.then(|| format!("/organisations/{id}/activity")).filter(|href| visit.leads_on(href)),
         v: loaded.view(&visit),
     };
     Page(page).ok()

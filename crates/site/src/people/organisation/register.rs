@@ -146,7 +146,10 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
             })
             .collect(),
         lines: lines.iter().map(|line| line_view(line, &w)).collect(),
-        new: visit.could(Action::KeepOrganisation, &path).then(|| format!("/organisations/new?at={at}")),
+        new: visit
+            .could(Action::KeepOrganisation, &path)
+            .then(|| format!("/organisations/new?at={at}"))
+            .filter(|href| visit.leads_on(href)),
         coverage: format!("/coverage?at={at}"),
         at,
         v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),

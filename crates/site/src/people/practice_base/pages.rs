@@ -67,7 +67,10 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
                 text: w.list(&[&line.place_name, &w.token(line.base.theme), &w.token(line.base.state)]),
             })
             .collect(),
-        new: visit.could(Action::KeepOrganisation, &path).then(|| format!("/bases/new?at={at}")),
+        new: visit
+            .could(Action::KeepOrganisation, &path)
+            .then(|| format!("/bases/new?at={at}"))
+            .filter(|href| visit.leads_on(href)),
         here,
         v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
     };

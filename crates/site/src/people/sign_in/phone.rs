@@ -90,7 +90,7 @@ pub(super) async fn send(visit: Visit, mut fields: Fields) -> Result<Response> {
                     phone_code::put(tx, &kept)?;
                     let text = own.w().t2("sign-in-message", "code", &code, "minutes", CODE_SECONDS / 60);
                     let until = own.now.plus_seconds(CODE_SECONDS);
-                    messages::send_until(tx, until, &number, &text, own.now, &mut chance)?;
+                    messages::send_code(tx, until, &number, &text, own.now, &mut chance)?;
                     Sent::Code(code)
                 }
             };

@@ -130,7 +130,10 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
             format!("{here}&after={}.{}", one.published, one.id)
         }),
         here,
-        new: visit.could(Action::Announce, &anywhere).then(|| "/announcements/new".to_owned()),
+        new: visit
+            .could(Action::Announce, &anywhere)
+            .then(|| "/announcements/new".to_owned())
+            .filter(|href| visit.leads_on(href)),
         v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
     };
     Page(page).ok()

@@ -80,7 +80,10 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
             .map(|last| format!("/programmes?after={}.{}", last.programme.from, last.programme.id)),
         open: open.iter().map(|line| line_view(line, &w, today)).collect(),
         closed: closed.iter().map(|line| line_view(line, &w, today)).collect(),
-        new: visit.could(Action::KeepProgramme, &anywhere).then(|| "/programmes/new".to_owned()),
+        new: visit
+            .could(Action::KeepProgramme, &anywhere)
+            .then(|| "/programmes/new".to_owned())
+            .filter(|href| visit.leads_on(href)),
         v: View::new(&visit),
     };
     Page(page).ok()
@@ -216,7 +219,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         road: road.into_iter().map(|(_, _, month)| month).collect(),
         here: format!("/programmes/{id}"),
         keep: keeps.then(|| format!("/programmes/{id}/keep")),
-        task: keeps.then(|| format!("/programmes/{id}/task")),
+        task: keeps.then(|| format!("/programmes/{id}/task")).filter(|href| visit.leads_on(href)),
         v: loaded.view(&visit),
     };
     Page(page).ok()

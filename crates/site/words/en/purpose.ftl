@@ -1,0 +1,13 @@
+download-for = Purpose of the download: { $purpose }
+download-purpose-roll = to check the roll. Do not use it otherwise or pass it to another body.
+download-purpose-roll-members = to check who may take part in a meeting. Do not use it otherwise or pass it to another body.
+download-purpose-needs = to handle and answer these needs. Do not use it otherwise or pass it to another body.
+download-purpose-work = to plan the work that waits. Do not use it to assess a person.
+download-purpose-standings = to check who holds which post. Do not use it otherwise.
+download-purpose-projects-gifts = to check the book and write receipts. Do not use it to press anybody to give.
+download-purpose-openings = to audit access to personal data. Do not use it to assess a person.
+download-purpose-record = to check that the record was not altered. Do not use it otherwise.
+download-purpose-m-dossier = to audit and archive this matter. Do not use it otherwise.
+download-purpose-mine-data = for you to keep or take elsewhere.
+gateway-account = The county's message provider gets the number and the text. We use it only for sign-in codes and to tell the person about their own affairs.
+gateway-answer = If you choose a text message, the county's message provider gets the number and the text, only to send this answer.

@@ -1,0 +1,13 @@
+download-for = 下载的用途：{ $purpose }
+download-purpose-roll = 核对户册。不得另作他用，不得交给别的单位。
+download-purpose-roll-members = 核对开会该到的人。不得另作他用，不得交给别的单位。
+download-purpose-needs = 办理和答复这些事。不得另作他用，不得交给别的单位。
+download-purpose-work = 安排待办的事。不得用来考核个人。
+download-purpose-standings = 核对谁任什么职务。不得另作他用。
+download-purpose-projects-gifts = 对账、开收据。不得用来催人出钱出工。
+download-purpose-openings = 检查个人信息有没有被乱看。不得用来考核个人。
+download-purpose-record = 核对记录有没有被改过。不得另作他用。
+download-purpose-m-dossier = 审计和存档。不得另作他用。
+download-purpose-mine-data = 给您自己留底，或带到别处用。
+gateway-account = 短信由县里委托的短信公司代发，它会拿到手机号和短信内容。只用来发验证码，和告诉本人跟自己有关的事。
+gateway-answer = 选了短信，县里委托的短信公司会拿到手机号和短信内容，只用来发这件事的答复。

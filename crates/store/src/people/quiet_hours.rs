@@ -1,0 +1,46 @@
+//! The quiet hours that people chose for their phones.
+
+use crate::{Error, Result, Tx, args, sql};
+use civic::id::AccountId;
+use civic::people::quiet_hours::QuietHours;
+
+/// The hours of an account: its own, or the default.
+pub fn get(tx: &mut Tx<'_>, account: AccountId) -> Result<QuietHours> {
+    let row: Option<(i64, i64)> = tx.optional(
+        sql!("SELECT from_hour, until_hour FROM quiet_hours WHERE county_id = $1 AND account_id = $2 LIMIT 1"),
+        args![account],
+    )?;
+    let Some((from, until)) = row else { return Ok(QuietHours::default()) };
+    QuietHours::new(from, until).map_err(|_| Error::Corrupt {
+        table: "quiet_hours",
+        column: "until_hour".to_owned(),
+        id: account.to_string(),
+    })
+}
+
+/// The hours of a phone. A number without an account has the default.
+pub fn of_phone(tx: &mut Tx<'_>, phone: &str) -> Result<QuietHours> {
+    match super::account::by_phone(tx, phone)? {
+        Some(account) => get(tx, account.id),
+        None => Ok(QuietHours::default()),
+    }
+}
+
+/// Sets the hours of an account.
+pub fn put(tx: &mut Tx<'_>, account: AccountId, hours: QuietHours) -> Result<()> {
+    let (from, until) = hours.hours();
+    tx.run(
+        sql!(
+            "INSERT INTO quiet_hours (county_id, account_id, from_hour, until_hour) VALUES ($1, $2, $3, $4)
+             ON CONFLICT (county_id, account_id) DO UPDATE SET from_hour = excluded.from_hour, until_hour = excluded.until_hour"
+        ),
+        args![account, from, until],
+    )?;
+    Ok(())
+}
+
+/// Deletes the hours of an account.
+pub fn erase(tx: &mut Tx<'_>, account: AccountId) -> Result<()> {
+    tx.run(sql!("DELETE FROM quiet_hours WHERE county_id = $1 AND account_id = $2"), args![account])?;
+    Ok(())
+}

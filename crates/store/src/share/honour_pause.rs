@@ -1,0 +1,37 @@
+//! The time in which a resident who declined public thanks is not asked again (domain: E7).
+
+use crate::{Result, Tx, args, sql};
+use civic::id::ResidentId;
+use civic::time::Day;
+
+/// The last day of a resident's pause.
+pub fn get(tx: &mut Tx<'_>, who: ResidentId) -> Result<Option<Day>> {
+    let row: Option<(Day,)> = tx.optional(
+        sql!("SELECT until_on FROM honour_pause WHERE county_id = $1 AND resident_id = $2 LIMIT 1"),
+        args![who],
+    )?;
+    Ok(row.map(|(until,)| until))
+}
+
+/// Begins or prolongs a pause.
+pub fn put(tx: &mut Tx<'_>, who: ResidentId, until: Day) -> Result<()> {
+    tx.run(
+        sql!(
+            "INSERT INTO honour_pause (county_id, resident_id, until_on) VALUES ($1, $2, $3)
+             ON CONFLICT (county_id, resident_id) DO UPDATE SET until_on = excluded.until_on"
+        ),
+        args![who, until],
+    )?;
+    Ok(())
+}
+
+/// Deletes a resident's pause.
+pub fn erase(tx: &mut Tx<'_>, who: ResidentId) -> Result<()> {
+    tx.run(sql!("DELETE FROM honour_pause WHERE county_id = $1 AND resident_id = $2"), args![who])?;
+    Ok(())
+}
+
+/// Deletes the pauses that ended before `today`.
+pub fn forget(tx: &mut Tx<'_>, today: Day) -> Result<u64> {
+    tx.run(sql!("DELETE FROM honour_pause WHERE county_id = $1 AND until_on < $2"), args![today])
+}
