@@ -3,7 +3,7 @@
 //! After the last day nothing new begins. Work under way is finished, and everything published stays readable. Complaints, objections and a
 //! person's own data are no [`Function`], so nobody can retire them. See `docs/decisions/0151-retirement.md`.
 
-use crate::id::{MatterId, RetirementId};
+use crate::id::{MatterId, PlaceId, RetirementId};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
 use crate::time::Day;
@@ -67,6 +67,8 @@ impl Function {
 pub struct Retirement {
     /// Its id.
     pub id: RetirementId,
+    /// The place of the office that gave notice.
+    pub place: PlaceId,
     /// What ends.
     pub function: Function,
     /// Why.
@@ -142,7 +144,7 @@ impl Refuse for RetirementRefusal {
 
 /// Gives notice. `standing` are the county's notices that were not called off.
 pub fn announce(
-    id: RetirementId,
+    (id, place): (RetirementId, PlaceId),
     function: Function,
     until: Day,
     (reason, alternative): (&str, &str),
@@ -161,6 +163,7 @@ pub fn announce(
     let alternative = faults.take(text::block(alternative, TEXT_MAX).map_err(TextFault::at("alternative")));
     faults.finish(reason.zip(alternative).map(|(reason, alternative)| Retirement {
         id,
+        place,
         function,
         reason,
         alternative,
@@ -205,6 +208,7 @@ impl Recorded for Retirement {
     }
     fn facts(&self, sheet: &mut Sheet<'_>) {
         sheet.token("function", self.function);
+        sheet.id("place", self.place);
         sheet.text("reason", &self.reason);
         sheet.text("alternative", &self.alternative);
         sheet.day("announced_on", self.announced_on);

@@ -110,11 +110,11 @@ async fn announce(visit: Visit, mut f: Fields) -> Result<Response> {
     let (function, until) = (f.token::<Function>("function", &w), f.day("until", &w));
     let [reason, alternative] = ["reason", "alternative"].map(|name| f.block(name, law::TEXT_MAX, &w));
     if let (Some(function), Some(until), Some(reason), Some(alternative)) = (function, until, reason, alternative) {
-        let own = visit.clone();
+        let (own, place) = (visit.clone(), visit.place_of_post().ok_or(Error::Forbidden)?);
         let written = once(&visit, &f, move |tx| {
             let mut chance = own.app.chance();
             let (id, standing) = (RetirementId::fresh(own.now, &mut chance), retirement::standing(tx)?);
-            let one = law::announce(id, function, until, (&reason, &alternative), &standing, own.today)
+            let one = law::announce((id, place), function, until, (&reason, &alternative), &standing, own.today)
                 .map_err(|faults| Error::faults(&faults))?;
             retirement::put(tx, &one)?;
             let entry = Entry::of(&one, Verb::Post, actor, own.now, &mut chance);

@@ -12,6 +12,7 @@ impl FromRow for Retirement {
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         Ok(Self {
             id: row.get()?,
+            place: row.get()?,
             function: row.token()?,
             reason: row.get()?,
             alternative: row.get()?,
@@ -32,10 +33,21 @@ pub(crate) fn checks() -> Vec<Check> {
 pub fn put(tx: &mut Tx<'_>, one: &Retirement) -> Result<()> {
     tx.run(
         sql!(
-            "INSERT INTO retirement (county_id, id, kind, reason, alternative, announced_on, until_on, called_off_on, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)"
+            "INSERT INTO retirement (county_id, id, place_id, kind, reason, alternative,
+                 announced_on, until_on, called_off_on, version)
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
         ),
-        args![one.id, one.function.as_str(), one.reason.as_str(), one.alternative.as_str(), one.announced_on, one.until, one.called_off_on, one.version],
+        args![
+            one.id,
+            one.place,
+            one.function.as_str(),
+            one.reason.as_str(),
+            one.alternative.as_str(),
+            one.announced_on,
+            one.until,
+            one.called_off_on,
+            one.version
+        ],
     )?;
     Ok(())
 }
@@ -52,7 +64,7 @@ pub fn change(tx: &mut Tx<'_>, one: &Retirement) -> Result<()> {
 pub fn get(tx: &mut Tx<'_>, id: RetirementId) -> Result<Retirement> {
     tx.one(
         sql!(
-            "SELECT id, kind, reason, alternative, announced_on, until_on, called_off_on, version FROM retirement
+            "SELECT id, place_id, kind, reason, alternative, announced_on, until_on, called_off_on, version FROM retirement
              WHERE county_id = $1 AND id = $2"
         ),
         args![id],
@@ -63,7 +75,7 @@ pub fn get(tx: &mut Tx<'_>, id: RetirementId) -> Result<Retirement> {
 pub fn standing(tx: &mut Tx<'_>) -> Result<Vec<Retirement>> {
     tx.all(
         sql!(
-            "SELECT id, kind, reason, alternative, announced_on, until_on, called_off_on, version FROM retirement
+            "SELECT id, place_id, kind, reason, alternative, announced_on, until_on, called_off_on, version FROM retirement
              WHERE county_id = $1 AND called_off_on IS NULL ORDER BY until_on, id LIMIT 50"
         ),
         &[],
@@ -74,7 +86,7 @@ pub fn standing(tx: &mut Tx<'_>) -> Result<Vec<Retirement>> {
 pub fn called_off(tx: &mut Tx<'_>, since: Day) -> Result<Vec<Retirement>> {
     tx.all(
         sql!(
-            "SELECT id, kind, reason, alternative, announced_on, until_on, called_off_on, version FROM retirement
+            "SELECT id, place_id, kind, reason, alternative, announced_on, until_on, called_off_on, version FROM retirement
              WHERE county_id = $1 AND called_off_on >= $2 ORDER BY called_off_on DESC, id DESC LIMIT 50"
         ),
         args![since],

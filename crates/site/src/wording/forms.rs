@@ -222,6 +222,7 @@ pub const PUBLIC: &[Form] = &[
     },
     Form { routes: "/m/{number}/case/publish", stored: Stored::Draft(Noun::Case), ..FORM },
     Form { routes: "/m/{number}/honour", pages: "share/honour-form", public: "words", signed: "name", ..FORM },
+    Form { routes: "/operator/retirements", pages: "retirement/keep", public: "reason alternative", ..FORM },
 ];
 
 /// The routes that publish no text. A resident's statement or pledge is checked when an officer shows or confirms it.
@@ -238,6 +239,7 @@ pub const PRIVATE_ROUTES: &str = "
     /meetings/{id}/close /meetings/{id}/freeze /meetings/{id}/motion/{motion}/recuse
     /meetings/{id}/motion/{motion}/withdraw /mine/consent /mine/erase /mine/gifts/{id}/name
     /mine/gifts/{id}/take-back /mine/honours/{id}/agree /mine/honours/{id}/remove /mine/name
+    /mine/honours/allow /mine/quiet /operator/retirements/call-off
     /mine/texts/answer /mine/texts/drop /need /need/help /needs/alike /needs/answers /needs/{id}/arrived
     /needs/{id}/merge /operator/again /organisations/{id}/move /panels/{id}/draw /panels/{id}/gone
     /panels/{id}/join /panels/{id}/leave /panels/{id}/lists /panels/{id}/put-off /panels/{id}/volunteer

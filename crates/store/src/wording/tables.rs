@@ -61,6 +61,7 @@ pub(super) static TABLES: &[Table] = tables! {
     ShouldBuild people::should_build::get, "should_build" "id" fixed []: "reason";
     PracticeBase people::practice_base::get, "practice_base" "id" versioned []: "name" "services" "results";
     RulePack crate::rules::get, "rule_activation" "id" fixed []: "reason";
+    Retirement crate::retirement::get, "retirement" "id" versioned []: "reason" "alternative";
     Matter decide::matter::get, "matter" "id" versioned []: "title";
     Need decide::need::get, "need" "id" versioned []: "public_text" "referred_to" "reply" "reason";
     Topic decide::topic::get, "topic" "id" versioned []: "title" "background" "affected" "reason";
