@@ -58,6 +58,7 @@ const PUBLIC: &[Noun] = &[
     Noun::Project,
     Noun::Rectification,
     Noun::Resolution,
+    Noun::Retirement,
     Noun::Roll,
     Noun::RollImport,
     Noun::Roster,

@@ -82,7 +82,9 @@ impl Scope {
 
     /// Whether it covers an entry that names no matter.
     fn covers(&self, entry: &Entry) -> bool {
-        if matches!(entry.noun, Noun::County | Noun::RulePack | Noun::Anchor) || self.has(entry.noun_id) {
+        if matches!(entry.noun, Noun::County | Noun::RulePack | Noun::Retirement | Noun::Anchor)
+            || self.has(entry.noun_id)
+        {
             return true;
         }
         let facts: Json = serde_json::from_str(&entry.facts).unwrap_or_default();
