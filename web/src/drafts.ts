@@ -85,7 +85,8 @@ function follow(form: HTMLFormElement, store: Storage): void {
     const texts: Record<string, string> = {};
     for (const area of areas) if (area.value !== "" && area.value.length <= LONGEST) texts[area.name] = area.value;
     try {
-      if (Object.keys(texts).length === 0) store.removeItem(key);
+      // A complaint is not kept: its text would come back in a form that is addressed to the village.
+      if (Object.keys(texts).length === 0 || form.querySelector("[data-no-draft]:checked")) store.removeItem(key);
       else store.setItem(key, JSON.stringify({ texts, at: Date.now(), sent } satisfies Draft));
     } catch {
       // A full store only means that this text is not kept; typing goes on.

@@ -68,6 +68,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     122 "0122_conversation"
     123 "0123_county_lists"
     124 "0124_panel_change"
+    130 "0130_complaint"
     135 "0135_errand"
     136 "0136_poll_paper"
     140 "0140_withheld"

@@ -137,6 +137,15 @@ impl Answer {
         !matches!(self.state, AnswerState::Waiting | AnswerState::Failed)
     }
 
+    /// The number of its need, while a handler has to call: the raiser asked for a call, or the message failed.
+    pub fn number_to_call<'n>(&self, need: &'n Need) -> Option<&'n str> {
+        let due = matches!(
+            (self.channel, self.state),
+            (ReplyChannel::Phone, AnswerState::Waiting) | (_, AnswerState::Failed)
+        );
+        need.phone.as_deref().filter(|_| due && !need.waits())
+    }
+
     /// The network took the message.
     pub fn sent(&self, today: Day) -> Result<Self, AnswerRefusal> {
         self.transmitted(AnswerState::Sent, today)

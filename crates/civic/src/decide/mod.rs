@@ -4,6 +4,7 @@ pub mod answer;
 pub mod attendance;
 pub mod caster;
 pub mod code;
+pub mod complaint;
 pub mod conversation;
 pub mod convocation;
 pub mod matter;

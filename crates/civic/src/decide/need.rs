@@ -4,6 +4,7 @@
 
 use crate::decide::answer::ReplyChannel;
 use crate::decide::code::{PublicNumber, SlipCode};
+use crate::decide::complaint::{Desk, handed_on};
 use crate::decide::matter::{Category, Matter, MatterRefusal, PlanState};
 use crate::id::{AccountId, ConsentId, FileId, MatterId, NeedId, PlaceId, ResidentId};
 use crate::people::consent::Consent;
@@ -194,6 +195,12 @@ pub struct Need {
     pub adoption: Option<Adoption>,
     /// Why not.
     pub reason: Option<String>,
+    /// The office that reads and answers it.
+    pub desk: Desk,
+    /// The day on which it was passed up to that desk; `None` if it was raised there.
+    pub passed: Option<Day>,
+    /// The day on which a private case was handed to the body in `referred_to`.
+    pub handed: Option<Day>,
     /// The version read; the store compares and raises it.
     pub version: i64,
 }
@@ -243,6 +250,21 @@ pub enum NeedRefusal {
     AdoptionMissing,
     /// It is not done, and nobody said why.
     ReasonMissing,
+    /// The form does not say whom it is about.
+    DeskMissing,
+    /// The answer to a complaint is not carried round by people of the village.
+    ReplyCarried,
+    /// It cannot be passed to that desk.
+    NotPassed,
+    /// A private case goes to mediation or the legal channel and nowhere else.
+    NeverPublic,
+    /// The day of a hand-over lies before the need or in the future.
+    HandedDay {
+        /// The first day that can be.
+        from: Day,
+        /// The last.
+        until: Day,
+    },
 }
 
 impl From<TextFault> for NeedRefusal {
@@ -260,7 +282,9 @@ impl Refuse for NeedRefusal {
     fn kind(&self) -> Kind {
         match self {
             Self::Matter(refusal) => refusal.kind(),
-            Self::OtherMatter | Self::State { .. } | Self::NotSorted | Self::AlreadyAnswered => Kind::Conflict,
+            Self::OtherMatter | Self::State { .. } | Self::NotSorted | Self::AlreadyAnswered | Self::NotPassed => {
+                Kind::Conflict
+            }
             _ => Kind::Invalid,
         }
     }
@@ -283,13 +307,20 @@ impl Refuse for NeedRefusal {
             Self::ReferredToMissing => "refusal-need-referred-to-missing",
             Self::AdoptionMissing => "refusal-need-adoption-missing",
             Self::ReasonMissing => "refusal-need-reason-missing",
+            Self::DeskMissing => "refusal-need-desk-missing",
+            Self::ReplyCarried => "refusal-need-reply-carried",
+            Self::NotPassed => "refusal-need-not-passed",
+            Self::NeverPublic => "refusal-need-never-public",
+            Self::HandedDay { .. } => "refusal-need-handed-day",
         }
     }
     fn values(&self) -> Vec<(&'static str, Value)> {
         match self {
             Self::Text(fault) => fault.values(),
             Self::Matter(refusal) => refusal.values(),
-            Self::RaisedDay { from, until } => vec![("from", Value::Day(*from)), ("until", Value::Day(*until))],
+            Self::RaisedDay { from, until } | Self::HandedDay { from, until } => {
+                vec![("from", Value::Day(*from)), ("until", Value::Day(*until))]
+            }
             Self::State { at } => vec![("at", Value::Word(at.key()))],
             _ => Vec::new(),
         }
@@ -301,7 +332,10 @@ impl Refuse for NeedRefusal {
             Self::NothingSaid => Some("what"),
             Self::NameMissing | Self::ReplyUnnamed => Some("name"),
             Self::Phone => Some("phone"),
-            Self::ReplyOnSite => Some("reply"),
+            Self::ReplyOnSite | Self::ReplyCarried => Some("reply"),
+            Self::DeskMissing | Self::NotPassed => Some("desk"),
+            Self::NeverPublic => Some("sorting"),
+            Self::HandedDay { .. } => Some("handed"),
             Self::NoConsent => Some("helped"),
             Self::RaisedDay { .. } => Some("raised"),
             Self::ReferredToMissing => Some("referred_to"),
@@ -315,6 +349,8 @@ impl Refuse for NeedRefusal {
 /// What comes in when somebody raises a need: texts as they were typed, the rest chosen.
 #[derive(Clone, Debug)]
 pub struct Intake<'a> {
+    /// The office that is to read it.
+    pub desk: Desk,
     /// The words.
     pub what: &'a str,
     /// The voice, if it was spoken.
@@ -391,7 +427,10 @@ pub fn raise(
     if intake.reply == ReplyChannel::Site && resident.is_none() {
         faults.add(NeedRefusal::ReplyOnSite);
     }
-    if intake.reply == ReplyChannel::PrintedList && unnamed {
+    let complaint = intake.desk != Desk::Village;
+    if intake.reply == ReplyChannel::PrintedList && complaint {
+        faults.add(NeedRefusal::ReplyCarried);
+    } else if intake.reply == ReplyChannel::PrintedList && unnamed {
         faults.add(NeedRefusal::ReplyUnnamed);
     }
     let (helper, consent) = match intake.help {
@@ -427,13 +466,13 @@ pub fn raise(
             who: intake.who,
             name: name?,
             resident,
-            show_surname: intake.show_surname && !unnamed,
+            show_surname: intake.show_surname && !unnamed && !complaint,
             helper,
             consent,
             reply_channel: intake.reply,
             phone: phone?,
             affected: intake.affected,
-            same_as: intake.same_as,
+            same_as: intake.same_as.filter(|_| !complaint),
             state: NeedState::Raised,
             due,
             sorting: None,
@@ -446,6 +485,9 @@ pub fn raise(
             reply: None,
             adoption: None,
             reason: None,
+            desk: intake.desk,
+            passed: None,
+            handed: None,
             version: 1,
         })
     })();
@@ -469,6 +511,8 @@ pub struct SortForm<'a> {
     pub owner: AccountId,
     /// The office that it is handed on to.
     pub referred_to: &'a str,
+    /// The day of that hand-over, for mediation and the legal channel; `None` is today.
+    pub handed: Option<Day>,
 }
 
 /// Sorts a need, and its matter with it. `number` is the fresh public number; a need that is never public gets none even if one is
@@ -489,7 +533,12 @@ pub fn sort(
     }
     let referred_to =
         faults.take(text::line_or_none(form.referred_to, REFERRED_TO_MAX).map_err(TextFault::at("referred_to")));
-    if form.sorting == Sorting::Government && referred_to == Some(None) {
+    let private = !form.sorting.is_public();
+    if need.is_complaint() && !private {
+        faults.add(NeedRefusal::NeverPublic);
+    }
+    let handed = if private { faults.take(handed_on(need, form.handed.unwrap_or(today), today)) } else { None };
+    if (private || form.sorting == Sorting::Government) && referred_to == Some(None) {
         faults.add(NeedRefusal::ReferredToMissing);
     }
     let (matter, public_text) = if form.sorting.is_public() {
@@ -523,6 +572,7 @@ pub fn sort(
             pressing,
             owner: Some(form.owner),
             referred_to: referred_to?,
+            handed,
             public_text: public_text?,
             ..need.clone()
         };
@@ -562,7 +612,7 @@ pub fn answer(
     }
     let reply = faults.take(text::block(form.reply, REPLY_MAX).map_err(TextFault::at("reply")));
     let reason = faults.take(text::block_or_none(form.reason, REPLY_MAX).map_err(TextFault::at("reason")));
-    let asked = need.sorting.is_none_or(Sorting::is_public);
+    let asked = !need.is_private();
     let adoption = form.adoption.filter(|_| asked);
     match (asked, adoption, &reason) {
         (true, None, _) => faults.add(NeedRefusal::AdoptionMissing),
@@ -630,8 +680,12 @@ pub struct Public<'a> {
     pub sorting: Option<Sorting>,
     /// The office that it was handed on to.
     pub referred_to: Option<&'a str>,
-    /// How many households it is about, as the raiser guesses.
+    /// How many households it is about. Only beside a surname, like `via` and `helped`: in a hamlet each of them narrows the author down.
     pub affected: Option<Affected>,
+    /// How it was raised.
+    pub via: Option<RaisedVia>,
+    /// Whether the page may say that a helper entered it.
+    pub helped: bool,
     /// The reply clock.
     pub clock: Clock,
     /// The answer.
@@ -681,7 +735,9 @@ impl Need {
             text: self.public_text.as_deref(),
             sorting: self.sorting,
             referred_to: self.referred_to.as_deref(),
-            affected: self.affected,
+            affected: self.affected.filter(|_| self.show_surname),
+            via: self.show_surname.then_some(self.via),
+            helped: self.show_surname && self.helper.is_some(),
             clock: self.clock(today),
             reply: self.reply.as_deref(),
             adoption: self.adoption,
@@ -692,6 +748,7 @@ impl Need {
     /// Whether it was sorted as something that everybody may see, or merged into something that is.
     fn is_public(&self) -> bool {
         match self.sorting {
+            _ if self.is_complaint() => false,
             Some(sorting) => sorting.is_public(),
             None => matches!(self.state, NeedState::Merged | NeedState::Answered),
         }
@@ -700,6 +757,7 @@ impl Need {
     /// Its state after its matter was merged into another ([`crate::decide::matter::merge`]). One that has its answer keeps it.
     pub fn merged(&self) -> Result<Self, NeedRefusal> {
         match self.state {
+            _ if self.is_complaint() => Err(NeedRefusal::NeverPublic),
             NeedState::Raised | NeedState::Sorted => Ok(Self { state: NeedState::Merged, ..self.clone() }),
             NeedState::Answered | NeedState::Merged => Ok(self.clone()),
             NeedState::Withdrawn => Err(NeedRefusal::State { at: self.state }),
@@ -709,7 +767,7 @@ impl Need {
     /// Notes that the raiser takes it for the same thing as a public matter, while nobody has looked at it yet. `matter` is the living
     /// one.
     pub fn taken_for(&self, matter: &Matter) -> Result<Self, NeedRefusal> {
-        if self.state != NeedState::Raised {
+        if self.state != NeedState::Raised || self.is_complaint() {
             return Err(NeedRefusal::State { at: self.state });
         }
         if !matter.is_public() {
@@ -800,6 +858,14 @@ impl Recorded for Need {
         sheet.word("pressing", &token::join(&self.pressing));
         sheet.day_or_none("answered", self.answered);
         sheet.token_or_none("adoption", self.adoption);
+        // These are absent where they do not apply, so that entries from before they existed still match their rows.
+        if self.is_complaint() {
+            sheet.token("desk", self.desk);
+            sheet.day_or_none("passed", self.passed);
+        }
+        if let Some(day) = self.handed {
+            sheet.day("handed", day);
+        }
         sheet.text_or_none("what", self.what.as_deref());
         sheet.text_or_none("spot", self.spot.as_deref());
         sheet.text_or_none("name", self.name.as_deref());
@@ -864,6 +930,7 @@ pub(crate) mod tests {
     }
     fn intake() -> Intake<'static> {
         Intake {
+            desk: Desk::Village,
             what: "一下雨巷子就淹",
             audio: None,
             place: PlaceId::from(Uuid::from_u128(1000)),
@@ -899,6 +966,7 @@ pub(crate) mod tests {
             pressing: &[Pressing::Worry, Pressing::Urgent, Pressing::Worry],
             owner: account(3),
             referred_to: "",
+            handed: None,
         }
     }
     fn sorted(sorting: Sorting) -> (Need, Matter) {
@@ -1185,6 +1253,12 @@ pub(crate) mod tests {
                         .map_err(drop)
                 },
                 &|s| answer(&at(s), &public(1), &answer_form(), today()).map(|(need, _)| need.state).map_err(drop),
+                &|s| {
+                    let private = Need { sorting: Some(Sorting::Mediation), ..at(s) };
+                    let private = if s == NeedState::Withdrawn { private.erased() } else { private };
+                    let passed = crate::decide::complaint::pass(&private, Desk::Township, None, today());
+                    passed.ok().map(|need| need.state).filter(|to| *to != s).ok_or(())
+                },
                 // One that has its answer or was merged before stays as it is.
                 &|s| {
                     at(s).merged().map_err(drop).and_then(|need| if need.state == s { Err(()) } else { Ok(need.state) })

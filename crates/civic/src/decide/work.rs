@@ -13,6 +13,8 @@ tokens! {
         NeedAnswer = "need_answer",
         /// An answer has to be told or handed over.
         AnswerHand = "answer_hand",
+        /// A complaint waits for its answer, or for the call that tells it.
+        ComplaintAnswer = "complaint_answer",
         /// Somebody took a point that is not settled.
         PointSettle = "point_settle",
         /// A meeting is to be kept.
@@ -82,6 +84,7 @@ impl WorkKind {
     pub const fn action(self) -> Action {
         match self {
             Self::NeedSort | Self::NeedAnswer | Self::AnswerHand => Action::HandleNeeds,
+            Self::ComplaintAnswer => Action::HandleComplaints,
             Self::PointSettle => Action::HoldTalk,
             Self::MeetingKeep | Self::Certify => Action::KeepMeeting,
             Self::Resolve

@@ -14,6 +14,8 @@ tokens! {
         Resident = "resident",
         /// A need before it is public, in its raiser's words, with the way to reach the raiser.
         Need = "need",
+        /// A complaint. Its author sees this; the counts for auditors and supervision leave it out.
+        Complaint = "complaint",
         /// Who sits at a meeting or stands on its roll.
         Meeting = "meeting",
         /// Names and numbers for giving answers.

@@ -41,6 +41,8 @@ tokens! {
         ReadNeeds = "read_needs",
         /// Sort, merge, answer needs and log how an answer arrived.
         HandleNeeds = "handle_needs",
+        /// Read and answer complaints about the level below; read the register of private cases.
+        HandleComplaints = "handle_complaints",
         /// Keep a light meeting (yard meeting, evening talk): points and who takes them.
         HoldTalk = "hold_talk",
         /// Write topics and options, record prior steps.
@@ -396,6 +398,7 @@ pub const fn posts(action: Action) -> &'static [Post] {
         | Action::JoinConversation
         | Action::AskQuestion => &[],
         Action::HelpRaise => &[Post::Facilitator, Post::Committee],
+        Action::HandleComplaints => &[Post::Township, Post::County],
         Action::ReadNeeds => &[Post::Facilitator, Post::Committee, Post::Supervision],
         Action::HandleNeeds
         | Action::PrepareTopic

@@ -1,6 +1,7 @@
 //! Decide together.
 
 mod caster;
+pub mod complaint;
 pub mod conversation;
 pub mod matter;
 pub mod meeting;
@@ -23,6 +24,7 @@ pub fn routes() -> Vec<Route> {
     routes.extend(meeting::routes());
     routes.extend(talk::routes());
     routes.extend(need::routes());
+    routes.extend(complaint::routes());
     routes.extend(resolution::routes());
     routes.extend(posting::routes());
     routes.extend(objection::routes());

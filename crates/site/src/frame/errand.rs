@@ -7,12 +7,14 @@ use crate::people::notification::tell_once;
 use axum::extract::{FromRequest, Request};
 use axum::http::{Method, StatusCode};
 use axum::response::{IntoResponse, Response};
+use civic::decide::complaint::Desk;
 use civic::id::ResidentId;
 use civic::people::consent::{Consent, ConsentRefusal};
 use civic::people::errand::Errand;
 use civic::people::notification::Deed;
 use civic::people::standing::{Action, Visibility};
 use civic::record::{Entry, Verb};
+use civic::token::Token;
 use std::sync::Arc;
 use store::people::{consent, session};
 use store::{Quiet, Tx};
@@ -103,11 +105,24 @@ async fn refuse(visit: &Visit, request: Request, why: ConsentRefusal) -> Result<
 pub(super) struct Form {
     key: String,
     who: String,
+    desk: Option<Desk>,
 }
 
 impl Form {
     pub(super) fn of(fields: &Fields) -> Self {
-        Self { key: fields.value("form").to_owned(), who: fields.value("who").to_owned() }
+        Self {
+            key: fields.value("form").to_owned(),
+            who: fields.value("who").to_owned(),
+            desk: Desk::parse(fields.value("desk")),
+        }
+    }
+}
+
+impl Visit {
+    /// Whether a helper sent a complaint with this request. The path counts too, so that the field changes nothing on another form.
+    pub(crate) fn helped_complain(&self) -> bool {
+        let desk = self.errand_form.get().and_then(|form| form.desk);
+        self.path == "/need/help" && desk.is_some_and(|desk| desk != Desk::Village)
     }
 }
 

@@ -249,6 +249,7 @@ fn staff_nav(visit: &Visit, w: &W) -> Vec<NavLink> {
     let links = [
         ("/work", "nav-work", Action::ReadWork),
         ("/needs", "nav-needs", Action::ReadNeeds),
+        ("/complaints", "nav-complaints", Action::HandleComplaints),
         ("/meetings", "nav-meetings", Action::ReadPublic),
         ("/helper", "nav-helper", Action::HelpRaise),
         ("/roll", "nav-roll", Action::ReadRoll),

@@ -33,6 +33,14 @@ const NOBODY: &[&str] = &[
 /// Routes whose action is about things and whose page names somebody all the same.
 const SOMEBODY: &[(&str, Opened)] = &[
     ("/projects/{id}/gifts", Opened::Gift),
+    ("/complaints/{id}", Opened::Complaint),
+    ("/complaints/{id}/voice", Opened::Complaint),
+    ("/complaints/{id}/note", Opened::Complaint),
+    ("/complaints/{id}/hand-over", Opened::Complaint),
+    ("/complaints/{id}/answer", Opened::Complaint),
+    ("/complaints/{id}/arrived", Opened::Complaint),
+    ("/complaints/{id}/pass", Opened::Complaint),
+    ("/needs/{id}/note", Opened::Need),
     ("/gifts/{id}", Opened::Gift),
     ("/faults/{id}", Opened::Fault),
     ("/faults/{id}/photo", Opened::Fault),

@@ -239,6 +239,8 @@ pub const PRIVATE_ROUTES: &str = "
     /meetings/{id}/close /meetings/{id}/freeze /meetings/{id}/motion/{motion}/recuse
     /meetings/{id}/motion/{motion}/withdraw /mine/consent /mine/erase /mine/gifts/{id}/name
     /mine/gifts/{id}/take-back /mine/honours/{id}/agree /mine/honours/{id}/remove /mine/name
+    /complaints/{id}/answer /complaints/{id}/arrived /complaints/{id}/hand-over /complaints/{id}/pass
+    /complaints/{id}/take /needs/{id}/hand-over /needs/{id}/pass /s/{code}/pass
     /mine/honours/allow /mine/quiet /operator/retirements/call-off
     /mine/texts/answer /mine/texts/drop /need /need/help /needs/alike /needs/answers /needs/{id}/arrived
     /needs/{id}/merge /operator/again /organisations/{id}/move /panels/{id}/draw /panels/{id}/gone
@@ -261,6 +263,7 @@ pub const PRIVATE_ROUTES: &str = "
 
 /// The text fields of those routes, by the beginning of the path of their templates.
 pub const PRIVATE_FIELDS: &[(&str, &str)] = &[
+    ("decide/complaint/", "referred_to reply"),
     ("decide/conversation/answer", "text"),
     ("decide/need/form", "what where name phone"),
     ("decide/need/look-up", "code"),

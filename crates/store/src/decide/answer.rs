@@ -53,10 +53,18 @@ pub fn put(tx: &mut Tx<'_>, answer: &Answer) -> Result<()> {
 pub fn change(tx: &mut Tx<'_>, answer: &Answer) -> Result<()> {
     tx.change(
         sql!(
-            "UPDATE answer SET state = $3, day = $4, by_id = $5, version = version + 1
+            "UPDATE answer SET state = $3, day = $4, by_id = $5, channel = $7, answered_on = $8, version = version + 1
              WHERE county_id = $1 AND id = $2 AND version = $6"
         ),
-        args![answer.id, answer.state.as_str(), answer.day, answer.by, answer.version],
+        args![
+            answer.id,
+            answer.state.as_str(),
+            answer.day,
+            answer.by,
+            answer.version,
+            answer.channel.as_str(),
+            answer.answered
+        ],
     )
 }
 
@@ -115,12 +123,12 @@ pub fn waiting(tx: &mut Tx<'_>, place: PlaceId, after: Option<AnswerId>, rows_ma
                  n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
                  n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
                  n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
-                 n.adoption, n.reason, n.version, p.name, l.title, l.number
+                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version, p.name, l.title, l.number
              FROM answer a JOIN need n ON n.county_id = a.county_id AND n.id = a.need_id
                  JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
                  JOIN matter l ON l.county_id = m.county_id AND l.id = COALESCE(m.merged_into, m.id)
-             WHERE a.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2)
+             WHERE a.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
                  AND (a.state = $3 OR (a.state = $4 AND (a.channel <> $5 OR n.phone IS NULL)))
                  AND a.channel = n.reply_channel AND a.id > $6
              ORDER BY a.id LIMIT $7"

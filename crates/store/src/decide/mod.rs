@@ -3,6 +3,7 @@
 pub mod answer;
 pub mod attendance;
 pub mod caster;
+pub mod complaint;
 pub mod conversation;
 pub mod convocation;
 pub mod correction;

@@ -7,7 +7,7 @@ use crate::record::entry::{erase_salt, erase_salts};
 use crate::{Error, FromRow, Reader, Result, Tx, args, files, sql};
 use civic::decide::code::SlipCode;
 use civic::decide::need::{Due, Need, NeedState, Sorting};
-use civic::id::{AccountId, Chance, MatterId, NeedId, PlaceId, ResidentId};
+use civic::id::{Chance, MatterId, NeedId, PlaceId, ResidentId};
 use civic::people::consent::{Consent, ConsentKind};
 use civic::record::{Entry, Noun, Verb};
 use civic::time::Day;
@@ -72,6 +72,9 @@ impl FromRow for Need {
             reply: row.get()?,
             adoption: row.token_or_none()?,
             reason: row.get()?,
+            desk: row.token()?,
+            passed: row.get()?,
+            handed: row.get()?,
             version: row.get()?,
         })
     }
@@ -84,9 +87,9 @@ pub fn put(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
         sql!(
             "INSERT INTO need (county_id, id, matter_id, place_id, township_id, village_id, code, via, raised_on, what, audio_id, spot,
                  who, name, resident_id, show_surname, helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on,
-                 due_rule, pressing, version)
+                 due_rule, pressing, version, desk)
              VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24,
-                 $25, $26, $27)"
+                 $25, $26, $27, $28)"
         ),
         args![
             need.id,
@@ -114,7 +117,8 @@ pub fn put(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
             need.due.as_ref().map(|d| d.day),
             need.due.as_ref().map(|d| d.rule.as_str()),
             token::join(&need.pressing),
-            need.version
+            need.version,
+            need.desk.as_str()
         ],
     )?;
     crate::search::need_changed(tx, need)
@@ -127,7 +131,8 @@ pub fn change(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
             "UPDATE need SET what = $3, audio_id = $4, spot = $5, who = $6, name = $7, resident_id = $8, show_surname = $9,
                  helper_id = $10, consent_id = $11, reply_channel = $12, phone = $13, state = $14, sorting = $15, sorted_on = $16,
                  pressing = $17, owner_id = $18, referred_to = $19, public_text = $20, answered_on = $21, reply = $22,
-                 adoption = $23, reason = $24, same_as_id = $25, version = version + 1
+                 adoption = $23, reason = $24, same_as_id = $25, desk = $27, passed_on = $28, handed_on = $29, due_on = $30,
+                 due_rule = $31, version = version + 1
              WHERE county_id = $1 AND id = $2 AND version = $26"
         ),
         args![
@@ -155,7 +160,12 @@ pub fn change(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
             need.adoption.map(Token::as_str),
             need.reason.as_deref(),
             need.same_as,
-            need.version
+            need.version,
+            need.desk.as_str(),
+            need.passed,
+            need.handed,
+            need.due.as_ref().map(|d| d.day),
+            need.due.as_ref().map(|d| d.rule.as_str())
         ],
     )?;
     crate::search::need_changed(tx, need)
@@ -167,11 +177,17 @@ pub fn get(tx: &mut Tx<'_>, id: NeedId) -> Result<Need> {
         sql!(
             "SELECT id, matter_id, place_id, code, via, raised_on, what, audio_id, spot, who, name, resident_id, show_surname,
                  helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on, due_rule, sorting, sorted_on,
-                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, version
+                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, desk, passed_on, handed_on, version
              FROM need WHERE county_id = $1 AND id = $2"
         ),
         args![id],
     )
+}
+
+/// A need by its id, for the pages of the village. A complaint is missing there.
+pub fn at_village(tx: &mut Tx<'_>, id: NeedId) -> Result<Need> {
+    let need = get(tx, id)?;
+    if need.is_complaint() { Err(Error::Missing) } else { Ok(need) }
 }
 
 /// A need by the code on its slip.
@@ -180,7 +196,7 @@ pub fn by_code(tx: &mut Tx<'_>, code: SlipCode) -> Result<Need> {
         sql!(
             "SELECT id, matter_id, place_id, code, via, raised_on, what, audio_id, spot, who, name, resident_id, show_surname,
                  helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on, due_rule, sorting, sorted_on,
-                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, version
+                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, desk, passed_on, handed_on, version
              FROM need WHERE county_id = $1 AND code = $2"
         ),
         args![code.digits()],
@@ -194,7 +210,7 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Need>> {
             "SELECT n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
                  n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
                  n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
-                 n.adoption, n.reason, n.version
+                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version
              FROM need n JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
              WHERE n.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY n.raised_on, n.id LIMIT 500"
         ),
@@ -208,23 +224,10 @@ pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, after: Option<NeedId>,
         sql!(
             "SELECT id, matter_id, place_id, code, via, raised_on, what, audio_id, spot, who, name, resident_id, show_surname,
                  helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on, due_rule, sorting, sorted_on,
-                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, version
+                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, desk, passed_on, handed_on, version
              FROM need WHERE county_id = $1 AND resident_id = $2 AND id < $3 ORDER BY id DESC LIMIT $4"
         ),
         args![resident, after.map_or(Uuid::max(), |id| id.uuid()), rows_max],
-    )
-}
-
-/// The needs that a helper entered, newest first, after the need `after`.
-pub fn of_helper(tx: &mut Tx<'_>, helper: AccountId, after: Option<NeedId>, rows_max: u32) -> Result<Vec<Need>> {
-    tx.all(
-        sql!(
-            "SELECT id, matter_id, place_id, code, via, raised_on, what, audio_id, spot, who, name, resident_id, show_surname,
-                 helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on, due_rule, sorting, sorted_on,
-                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, version
-             FROM need WHERE county_id = $1 AND helper_id = $2 AND id < $3 ORDER BY id DESC LIMIT $4"
-        ),
-        args![helper, after.map_or(Uuid::max(), |id| id.uuid()), rows_max],
     )
 }
 
@@ -282,10 +285,10 @@ pub fn waiting(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<&Need>, rows_ma
             "SELECT n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
                  n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
                  n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
-                 n.adoption, n.reason, n.version, p.name, m.title, m.number
+                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version, p.name, m.title, m.number
              FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
-             WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2)
+             WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
                  AND CAST($3 AS TEXT) LIKE '%,' || n.state || ',%' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
                  AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel'))
                  AND (COALESCE(n.due_on, '9999'), n.id) > ($6, $7)
@@ -310,10 +313,10 @@ pub fn ended(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<NeedId>, rows_max
             "SELECT n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
                  n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
                  n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
-                 n.adoption, n.reason, n.version, p.name, m.title, m.number
+                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version, p.name, m.title, m.number
              FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
-             WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2)
+             WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
                  AND CAST($3 AS TEXT) LIKE '%,' || n.state || ',%' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
                  AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel')) AND n.id < $6
              ORDER BY n.id DESC LIMIT $7"
@@ -352,7 +355,7 @@ pub fn tally(tx: &mut Tx<'_>, place: PlaceId, private: bool, today: Day) -> Resu
     tx.all(
         sql!(
             "SELECT n.state, COUNT(*), CAST(SUM(CASE WHEN n.due_on < $3 THEN 1 ELSE 0 END) AS BIGINT) FROM need n
-             WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2)
+             WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
                  AND ($4 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel'))
              GROUP BY n.state ORDER BY n.state LIMIT 10"
         ),
@@ -366,7 +369,7 @@ pub fn raised_with(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Need>> {
         sql!(
             "SELECT id, matter_id, place_id, code, via, raised_on, what, audio_id, spot, who, name, resident_id, show_surname,
                  helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on, due_rule, sorting, sorted_on,
-                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, version
+                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, desk, passed_on, handed_on, version
              FROM need WHERE county_id = $1 AND matter_id = $2 ORDER BY raised_on, id LIMIT 500"
         ),
         args![matter],

@@ -169,16 +169,28 @@ pub fn list(tx: &mut Tx<'_>, asked: &Asked) -> Result<(Counts, Vec<Line>)> {
             "WITH work AS (
                  SELECT 'need_sort' AS kind, n.id AS id, n.id AS of_id, n.due_on AS due_on, n.raised_on AS since_on, n.matter_id AS matter_id,
                      n.place_id AS place_id, CAST(NULL AS TEXT) AS title
-                 FROM need n WHERE n.county_id = $1 AND n.state = 'raised'
+                 FROM need n WHERE n.county_id = $1 AND n.state = 'raised' AND n.desk = 'village'
                  UNION ALL
                  SELECT 'need_answer', n.id, n.id, n.due_on, COALESCE(n.sorted_on, n.raised_on), n.matter_id, n.place_id, CAST(NULL AS TEXT)
-                 FROM need n WHERE n.county_id = $1 AND n.state IN ('sorted', 'merged')
+                 FROM need n WHERE n.county_id = $1 AND n.state IN ('sorted', 'merged') AND n.desk = 'village'
                      AND ($2 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel'))
                  UNION ALL
                  SELECT 'answer_hand', a.id, n.id, CAST(NULL AS TEXT), a.answered_on, n.matter_id, n.place_id, CAST(NULL AS TEXT)
                  FROM answer a JOIN need n ON n.county_id = a.county_id AND n.id = a.need_id
-                 WHERE a.county_id = $1 AND a.state IN ('waiting', 'failed') AND a.channel IN ('phone', 'printed_list')
+                 WHERE a.county_id = $1 AND a.state IN ('waiting', 'failed') AND a.channel IN ('phone', 'printed_list') AND n.desk = 'village'
                      AND ($2 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel'))
+                 UNION ALL
+                 SELECT 'complaint_answer', n.id, n.id, CASE WHEN n.state <> 'answered' THEN n.due_on END,
+                     COALESCE(n.answered_on, n.passed_on, n.raised_on), n.matter_id, v.id, CAST(NULL AS TEXT)
+                 FROM need n JOIN place v ON v.county_id = n.county_id AND v.id = n.village_id
+                     LEFT JOIN answer a ON a.county_id = n.county_id AND a.need_id = n.id
+                 WHERE n.county_id = $1 AND n.desk <> 'village' AND (n.state IN ('raised', 'sorted')
+                         OR (n.phone IS NOT NULL AND (a.state = 'failed' OR (a.state = 'waiting' AND a.channel = 'phone'))))
+                     AND EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $19 AND s.post = n.desk
+                         AND s.from_day <= $6 AND (s.until_day IS NULL OR s.until_day >= $6) AND s.place_id IN (v.id, v.township_id, v.root_id))
+                     AND NOT EXISTS (SELECT 1 FROM standing s JOIN place p ON p.county_id = s.county_id AND p.id = s.place_id
+                         WHERE s.county_id = $1 AND s.account_id = $19 AND (p.village_id = v.id OR p.id = v.township_id)
+                         AND (s.post IN ('committee', 'supervision', 'facilitator') OR (s.post = 'township' AND n.desk = 'county')))
                  UNION ALL
                  SELECT 'point_settle', q.id, g.id, q.due_on, g.held_on, q.matter_id, g.place_id, g.title
                  FROM point q JOIN meeting g ON g.county_id = q.county_id AND g.id = q.meeting_id

@@ -88,10 +88,11 @@ pub fn of_needs(tx: &mut Tx<'_>, resident: ResidentId, rows_max: u32) -> Result<
 }
 
 /// How often each kind was opened in each post from one day until another, both counted in, for auditors.
+/// Complaints are left out: a village's supervision committee reads these numbers too.
 pub fn counts(tx: &mut Tx<'_>, from: Day, until: Day) -> Result<Vec<(String, String, i64)>> {
     tx.all(
         sql!(
-            "SELECT kind, post, CAST(SUM(times) AS BIGINT) FROM opening WHERE county_id = $1 AND day >= $2 AND day <= $3
+            "SELECT kind, post, CAST(SUM(times) AS BIGINT) FROM opening WHERE county_id = $1 AND day >= $2 AND day <= $3 AND kind <> 'complaint'
              GROUP BY kind, post ORDER BY kind, post LIMIT 200"
         ),
         args![from, until],

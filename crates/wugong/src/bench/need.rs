@@ -5,6 +5,7 @@ use super::load::{Rate, moment};
 use crate::installation::{self, Unforeseen};
 use anyhow::{Context, Result};
 use civic::decide::answer::ReplyChannel;
+use civic::decide::complaint::Desk;
 use civic::decide::need::{Due, Intake, RaisedVia, Who};
 use civic::decide::{matter as matters, need as needs};
 use civic::id::{Chance, CountyId, MatterId, NeedId, PlaceId};
@@ -56,6 +57,7 @@ pub fn one(
     let fresh = matters::raise(MatterId::fresh(now, chance), own.id, today);
     let slip = need::fresh_code(tx, chance)?;
     let intake = Intake {
+        desk: Desk::Village,
         what,
         audio: None,
         place: line.first().map_or(own.id, |place| place.id),

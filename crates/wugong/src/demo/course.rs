@@ -11,6 +11,7 @@ use super::world::{Hamlet, Holder, Township, Village, World};
 use anyhow::{Context, Result};
 use civic::decide::answer::{self, Answer, AnswerState, ReplyChannel};
 use civic::decide::code::SlipCode;
+use civic::decide::complaint::Desk;
 use civic::decide::matter::{self, Category, Matter, PlanState};
 use civic::decide::meeting::{self, Meeting, TalkForm};
 use civic::decide::need::{
@@ -276,6 +277,7 @@ impl<'w> Course<'w> {
             _ => None,
         };
         let intake = Intake {
+            desk: Desk::Village,
             what: if audio.is_some() && said == Said::Site { "" } else { words },
             audio,
             place: self.hamlet.place.id,
@@ -312,7 +314,7 @@ impl<'w> Course<'w> {
             (false, Some((account, _))) => Actor { account: Some(account), post: None },
             (false, None) => Actor::NOBODY,
         };
-        book.put(matter, Verb::Create, actor, at);
+        book.put(matter, Verb::Create, Actor::NOBODY, at);
         book.put(&need, Verb::Create, actor, at);
         let mut consents: Vec<Consent> = fresh.into_iter().collect();
         if need.show_surname {
@@ -391,11 +393,14 @@ impl<'w> Course<'w> {
         };
         let referred_to = match sorting {
             Sorting::Government => office(self.story.category),
+            Sorting::Mediation => "村人民调解委员会",
+            Sorting::LegalChannel => "镇综治中心",
             _ => "",
         };
         let own = [self.story.category];
         let categories: &[Category] = if sorting.is_public() { &own } else { &[] };
         let form = SortForm {
+            handed: None,
             sorting,
             title: &self.story.title,
             public_text: &public_text,

@@ -10,6 +10,7 @@
 
 mod book;
 mod build;
+mod complaint;
 mod corpus;
 mod course;
 mod disclosure;
@@ -156,6 +157,7 @@ fn compose(
     world.organisations = ground::organisations(&mut book, &world)?;
     programme::announce(&mut book, &world)?;
     network::weave(&mut book, &world)?;
+    let complaints = complaint::raise(&mut book, &world)?;
     if let Some(unit) = book.unit(true) {
         write(world.county, unit)?;
     }
@@ -164,7 +166,7 @@ fn compose(
         villages: world.townships.iter().map(|town| town.villages.len()).sum(),
         households,
         residents,
-        matters: teller.made,
+        matters: teller.made + complaints,
         entries: book.entries(),
         tour: teller.tour.context("the flooded lane")?,
     })

@@ -106,7 +106,7 @@ fn anybody_asks_and_everybody_reads_the_answer_without_a_name() {
         town.visitor().get(&page).ok().says("已超2天");
         town.visitor().get("/p/429990101201").ok().says("1个问题超期没答");
         officer.get("/work?tab=over").ok().says("答复关于通知的问题").click("周三停水一天").ok().says("我是柳桂香");
-        let case = officer.get(&page).ok().click("去办").ok().says("13900000001");
+        let case = officer.get(&page).ok().click("去办").ok().hides("13900000001");
         let form = case.form_ending(case.path.trim_start_matches("/questions"));
         assert_eq!(form.value("public_text"), Some("我是柳桂香，我家几时来水"));
         form.clone().set("answer", "").send().is(422).says("这里要写");

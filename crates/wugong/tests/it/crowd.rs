@@ -361,6 +361,10 @@ impl<'t> Crowd<'t> {
     fn form(&self, page: &Page, lot: &mut Lot) -> Option<Form> {
         let mut forms: Vec<Form> = page.forms().into_iter().filter(|f| f.writes() && is_own(&f.action)).collect();
         let ends = |form: &Form, end: &str| form.action.ends_with(end);
+        // A need that is passed up leaves the village, and the crowd needs most of them.
+        if lot.percent(90) {
+            forms.retain(|f| !ends(f, "/pass"));
+        }
         if forms.iter().any(|f| ends(f, "/attend")) && lot.percent(85) {
             forms.retain(|f| ends(f, "/attend"));
         } else if forms.iter().any(|f| ends(f, "/count")) && lot.percent(80) {
@@ -710,6 +714,7 @@ fn fill(mut form: Form, lot: &mut Lot, there: &There, today: &str, day: &dyn Fn(
             "item" => "general",
             "ballot_mode" => "hands",
             "sorting" => lot.word(&["project", "self_governance", "project", "at_once", "mediation"]),
+            "desk" => "village",
             "reply" => lot.word(&["slip", "slip", "slip", "phone"]),
             _ => "",
         };
@@ -753,7 +758,7 @@ fn fill(mut form: Form, lot: &mut Lot, there: &There, today: &str, day: &dyn Fn(
                 number = day(4 + i32::try_from(lot.below(3)).unwrap());
                 &number
             }
-            "notice_on" | "posted_on" | "received_on" | "on" | "day" | "raised" | "answered_on" => today,
+            "notice_on" | "posted_on" | "received_on" | "on" | "day" | "raised" | "handed" | "answered_on" => today,
             "due_on" | "due_on_0" => {
                 number = day(5);
                 &number
@@ -939,7 +944,7 @@ const NEVER: &[(&str, &str)] = &[
     ),
     (
         "an answer that nobody is told of, or news without an answer",
-        "SELECT COUNT(*) FROM need n WHERE n.county_id = $1 AND (n.answered_on IS NOT NULL)
+        "SELECT COUNT(*) FROM need n WHERE n.county_id = $1 AND n.passed_on IS NULL AND (n.answered_on IS NOT NULL)
          <> EXISTS (SELECT 1 FROM answer a WHERE a.county_id = n.county_id AND a.need_id = n.id)",
     ),
     (

@@ -29,6 +29,7 @@ mod disclosure;
 mod dossier;
 mod frame;
 mod harm_ballot;
+mod harm_complaint;
 mod harm_few;
 mod harm_helper;
 mod harm_limits;

@@ -29,6 +29,10 @@ enum Who {
     Staff,
     /// These posts, where their standing reaches the thing.
     Here(&'static [Post]),
+    /// As `Here`, and for every other post of the place it is not there.
+    Only(&'static [Post]),
+    /// As `Anywhere`, and for everybody else it is not there. The write itself asks whose case it is.
+    Above(&'static [Post]),
     /// These posts, where they are held in the county itself: the thing is the county's own.
     Root(&'static [Post]),
     /// Residents of the place.
@@ -372,10 +376,23 @@ const TABLE: &[Row] = &[
     private(post("/needs/{id}/merge", Who::Here(&[Post::Committee]))),
     private(post("/needs/{id}/answer", Who::Here(&[Post::Committee]))),
     private(post("/needs/{id}/arrived", Who::Here(&[Post::Committee]))),
+    private(post("/needs/{id}/pass", Who::Here(&[Post::Facilitator, Post::Committee, Post::Supervision]))),
+    private(post("/needs/{id}/hand-over", Who::Here(&[Post::Committee]))),
+    private(get("/needs/{id}/note", Who::Only(&[Post::Committee]))),
+    get("/complaints", Who::Anywhere(&[Post::Township, Post::County])),
+    post("/complaints/{id}/take", Who::Anywhere(&[Post::Township, Post::County])),
+    private(get("/complaints/{id}", Who::Only(&[Post::Township]))),
+    private(get("/complaints/{id}/voice", Who::Only(&[Post::Township]))),
+    private(get("/complaints/{id}/note", Who::Only(&[Post::Township]))),
+    private(post("/complaints/{id}/hand-over", Who::Above(&[Post::Township, Post::County]))),
+    private(post("/complaints/{id}/answer", Who::Above(&[Post::Township, Post::County]))),
+    private(post("/complaints/{id}/arrived", Who::Above(&[Post::Township, Post::County]))),
+    private(post("/complaints/{id}/pass", Who::Above(&[Post::Township, Post::County]))),
     get("/look-up", Who::Anybody),
     post("/look-up", Who::Anybody),
     get("/s/{code}", Who::Anybody),
     get("/s/{code}/slip", Who::Anybody),
+    post("/s/{code}/pass", Who::Anybody),
     post("/s/{code}/same", Who::Anybody),
     post("/s/{code}/withdraw", Who::Anybody),
     // The room of a meeting: names are for who keeps it
@@ -584,7 +601,9 @@ pub fn pages_of_residents() -> impl Iterator<Item = (&'static str, bool)> {
     TABLE.iter().filter(|row| row.method == "GET").filter_map(|row| match row.who {
         Who::Anybody => Some((row.path, false)),
         Who::SignedIn => Some((row.path, true)),
-        Who::Staff | Who::Neighbour | Who::Here(_) | Who::Root(_) | Who::Anywhere(_) => None,
+        Who::Staff | Who::Neighbour | Who::Here(_) | Who::Root(_) | Who::Anywhere(_) | Who::Only(_) | Who::Above(_) => {
+            None
+        }
     })
 }
 
@@ -626,7 +645,7 @@ pub fn ways(town: &Town, scene: &Scene) -> Vec<Way> {
             {
                 of(&[Post::Committee])
             }
-            Who::Here(posts) | Who::Anywhere(posts) => of(posts),
+            Who::Here(posts) | Who::Anywhere(posts) | Who::Only(posts) | Who::Above(posts) => of(posts),
         };
         for draft in [false, true] {
             if (draft && row.drafts) || (!draft && !row.private) {
@@ -691,6 +710,8 @@ pub struct Scene {
     meeting: String,
     meeting_draft: String,
     need: String,
+    complaint: String,
+    handed: String,
     officer: String,
     standing: String,
     hamlet: String,
@@ -855,6 +876,8 @@ impl Scene {
             representative,
             slip: format!("/s/{}", code.digits()),
             need: format!("/needs/{need}"),
+            complaint: crate::harm_complaint::at_township(town).id.to_string(),
+            handed: crate::harm_complaint::at_village(town, "mediation").id.to_string(),
             officer: officer.to_string(),
             standing: town.read(move |tx| store::people::standing::all_of_account(tx, officer))[0].id.to_string(),
             hamlet: town.hamlet.to_string(),
@@ -903,6 +926,8 @@ impl Scene {
             (meeting, true) if meeting.starts_with("/meetings/{id}") => {
                 meeting.replace("/meetings/{id}", &self.meeting_draft)
             }
+            ("/needs/{id}/note", true) => format!("/needs/{}/note", self.handed),
+            (path, _) if path.starts_with("/complaints/{id}") => path.replace("{id}", &self.complaint),
             (need, true) if need.starts_with("/needs/{id}") => need.replace("/needs/{id}", &self.need),
             (slip, false) if slip.starts_with("/s/{code}") => slip.replace("/s/{code}", &self.slip),
             ("/staff-link/{token}", false) => self.staff_link.clone(),
@@ -1166,11 +1191,13 @@ fn may(row: &Row, asking: &Asking) -> bool {
         Who::SignedIn => asking.signed_in,
         Who::Neighbour => asking.name == "a resident there",
         Who::Staff => asking.post.is_some(),
-        Who::Here(posts) => asking.post.is_some_and(|(post, reaches)| reaches && posts.contains(&post)),
+        Who::Here(posts) | Who::Only(posts) => {
+            asking.post.is_some_and(|(post, reaches)| reaches && posts.contains(&post))
+        }
         Who::Root(posts) => {
             asking.name.ends_with("in the county above") && asking.post.is_some_and(|(post, _)| posts.contains(&post))
         }
-        Who::Anywhere(posts) => asking.post.is_some_and(|(post, _)| posts.contains(&post)),
+        Who::Anywhere(posts) | Who::Above(posts) => asking.post.is_some_and(|(post, _)| posts.contains(&post)),
     }
 }
 
@@ -1187,7 +1214,9 @@ fn breach(row: &Row, draft: bool, asking: &Asking, page: &Page) -> Option<&'stat
         }
         (false, false, "GET") => (status == 303 && sign_in, "the way to the sign-in"),
         (false, false, _) => (status == 401, "401"),
-        (false, true, _) if (draft && !knows) || matches!(row.who, Who::Staff) => (status == 404, "404"),
+        (false, true, _) if (draft && !knows) || matches!(row.who, Who::Staff | Who::Only(_) | Who::Above(_)) => {
+            (status == 404, "404")
+        }
         (false, true, _) => (status == 403, "403"),
     };
     (!fits).then_some(expected)

@@ -67,10 +67,10 @@ fn anybody_raises_something_without_account_or_script_and_sees_it_by_the_slip() 
     on_both(|town| {
         let visitor = town.visitor();
         let form = visitor.get("/p/429990101201-H01").ok().click("反映第一件事").ok();
-        form.clone().says("村委会在4月17日前答复").says("只用来办这件事");
+        form.clone().says("4月17日前答复").says("只用来办这件事");
         let asked = form.form("/need").asks().join(" ");
         assert_eq!(
-            asked, "what where say name show_surname reply phone affected",
+            asked, "desk what where say name show_surname reply phone affected",
             "five things and what belongs to them"
         );
 
@@ -382,7 +382,7 @@ fn where_no_rule_asks_for_an_answer_there_is_no_clock() {
     on_both(|town| {
         town.at("2025-12-30 9:00");
         let visitor = town.visitor();
-        visitor.get(HERE).ok().hides("村委会在");
+        visitor.get(HERE).ok().hides("日前答复");
         let sent = filled(&visitor, "沟堵了", "西巷口").send();
         assert_eq!(row(town, code_of(&sent)).due, None);
         sent.follow().ok().hides("还有");
@@ -447,6 +447,8 @@ fn a_helper_asks_for_five_things_and_is_done_within_twelve_taps() {
                 "affected" => Some("whom it is about"),
                 // Consent is asked of the person and not of the form; what is otherwise than usual lies folded up.
                 "helped" => None,
+                // The address of the form; it comes ticked.
+                "desk" => None,
                 "via" | "raised" => {
                     let html = page.html();
                     let (before, after) = html.split_once(&format!("name=\"{name}\"")).unwrap();

@@ -201,9 +201,15 @@ fn what_goes_to_mediation_or_the_legal_channel_is_never_public() {
             let code = code_of(&form.send());
             let need = row(town, code);
             page_of(&facilitator, &need).ok().says("滴水檐沟");
-            let form = page_of(&committee, &need).form_ending("/sort").set("sorting", way).set("title", "占沟");
+            let form = page_of(&committee, &need)
+                .form_ending("/sort")
+                .set("sorting", way)
+                .set("referred_to", "镇司法所")
+                .set("title", "占沟");
             form.set("public_text", "隔壁占沟").send().is(303).follow().ok().says("这件不公开");
-            // Afterwards it is the committee's alone.
+            // In the village only the committee reads it. The township sees that it exists.
+            let register = town.staff(Post::Township, town.township).get("/complaints").ok().hides("滴水檐沟");
+            assert_eq!(register.text().matches("移交给镇司法所").count(), at + 1);
             page_of(&facilitator, &need).is(404);
             facilitator.get("/needs?tab=taken").ok().hides("滴水檐沟");
             committee.get("/needs?tab=taken").ok().says("滴水檐沟");

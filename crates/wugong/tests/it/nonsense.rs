@@ -258,6 +258,11 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     crate::need_work::answer(&keeper, &answered, "明天换。").is(303);
     pages.extend([&waits, &answered].map(|need| keeper.get(&format!("/needs/{}", need.id)).ok()));
     pages.push(keeper.get("/needs/answers").ok());
+    let private = crate::harm_complaint::at_village(town, "legal_channel");
+    pages.push(keeper.get(&format!("/needs/{}", private.id)).ok());
+    let complaint =
+        who("/complaints/{id}").get(&format!("/complaints/{}", crate::harm_complaint::at_township(town).id));
+    pages.push(complaint.form_ending("/answer").set("reply", "在查。").send().follow().ok());
     let topic = number_in("/m/{number}/prepare");
     pages.push(town.visitor().get(&format!("{}?sent=1&alike={topic}", way("/s/{code}").path)).ok());
 

@@ -12,13 +12,13 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
         let visitor = town.visitor();
         let page = visitor.get(&format!("/m/{number}")).ok();
-        let form = page.click("提意见").ok().says("答复是公开的").says("要说的就是他们本人").form("/need");
+        let form = page.click("提意见").ok().says("答复是公开的").says("村里看不到").form("/need");
         assert_eq!(
             form.value("where"),
             Some(format!("事项 {number}").as_str()),
             "what it is about stands there already"
         );
-        let sent = form.set("what", "这件事拖了半年没人说一声").send().is(303);
+        let sent = form.set("desk", "village").set("what", "这件事拖了半年没人说一声").send().is(303);
         sent.follow().ok().says("收到了").says("还有5天");
 
         let need = row(town, code_of(&sent));

@@ -3,6 +3,7 @@
 
 use crate::town::Town;
 use civic::decide::code::{PublicNumber, SlipCode};
+use civic::decide::complaint::Desk;
 use civic::decide::meeting::{self, Meeting, MeetingState};
 use civic::decide::motion::{self, BallotMode, Count, Counting, Motion, Tally, Wording};
 use civic::decide::need::{self, Affected, Intake, RaisedVia, SortForm, Sorting, Who};
@@ -40,6 +41,7 @@ impl Town {
         let raised = matter::raise(self.id(), place, today);
         let code = SlipCode::fresh(&mut self.chance());
         let intake = Intake {
+            desk: Desk::Village,
             what: "一下雨巷子就淹",
             audio: None,
             place,
@@ -61,6 +63,7 @@ impl Town {
         let number = PublicNumber { abbreviation: Abbreviation::parse("ZX").unwrap(), year: today.year(), serial };
         let shown = number.to_string();
         let form = SortForm {
+            handed: None,
             sorting: Sorting::SelfGovernance,
             title: "西巷水泥路",
             public_text: PUBLIC_TEXT,

@@ -347,7 +347,7 @@ fn a_phone_is_noted_shared_by_a_family_and_replaced() {
             visitor.get(&format!("/roll/person/{who}")).form_ending("/phone").set("phone", phone).send()
         };
         note(old, "12").is(422).says("这不是手机号");
-        note(old, "１３９ 0000 1234").is(303).follow().says("现在用13900001234登录");
+        note(old, "１３９ 0000 1234").is(303).follow().says("现在用139 **** 1234登录");
         note(young, PHONE).is(303);
         note(young, PHONE).is(422).says("本来就归这个人用");
         let serves = |phone: &'static str| {

@@ -86,7 +86,12 @@ fn what_is_not_public_is_never_found_and_what_went_under_another_matter_no_more(
         look(&visitor, &[("q", "檐沟")]).ok().says("没有找到");
         let need = row(town, code);
         let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/sort");
-        form.set("sorting", "mediation").set("title", "檐沟").set("public_text", "檐沟").send().is(303);
+        form.set("sorting", "mediation")
+            .set("referred_to", "调委会")
+            .set("title", "檐沟")
+            .set("public_text", "檐沟")
+            .send()
+            .is(303);
         for who in [&visitor, &committee] {
             look(who, &[("q", "檐沟")]).ok().says("没有找到").hides("滴水");
         }

@@ -489,10 +489,10 @@ fn events(loaded: &Loaded, said: Say<'_>) -> Vec<Event> {
         let text = public.text.map(str::to_owned).or_else(|| loaded.matter.title.clone()).unwrap_or_default();
         let merged = loaded.under.iter().any(|m| m.id == one.matter);
         let mut details = Vec::new();
-        if one.helper.is_some() {
+        if public.helped {
             details.push(Detail::Text(w.t("matter-raised-with-help")));
         }
-        details.push(Detail::Text(w.t1("matter-raised-via", "via", w.token(one.via))));
+        details.extend(public.via.map(|via| Detail::Text(w.t1("matter-raised-via", "via", w.token(via)))));
         if let Some(affected) = public.affected {
             details.push(Detail::Text(w.t1("matter-affected", "who", w.token(affected))));
         }

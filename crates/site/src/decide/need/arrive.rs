@@ -6,7 +6,7 @@ use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, W, cut, once}
 use crate::people::place::brand;
 use askama::Template;
 use axum::response::Response;
-use civic::decide::answer::{AnswerState, ReplyChannel};
+use civic::decide::answer::AnswerState;
 use civic::id::AnswerId;
 use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
@@ -30,7 +30,8 @@ struct RowView {
     answered: String,
 }
 
-fn row(line: &answer::Line, w: &W, today: Day) -> RowView {
+/// One line. `calls` says whether the reader makes the calls; a sheet that is carried round never shows a number.
+fn row(line: &answer::Line, calls: bool, w: &W, today: Day) -> RowView {
     let need = &line.need;
     // What is nobody else's business is told face to face and stands on no paper that is carried round.
     let open = need.sorting.is_none_or(|sorting| sorting.is_public());
@@ -47,7 +48,7 @@ fn row(line: &answer::Line, w: &W, today: Day) -> RowView {
         reply: said(&need.reply).unwrap_or_else(|| w.t("answers-face-to-face")),
         reason: said(&need.reason),
         channel: w.token(line.answer.channel),
-        phone: need.phone.clone().filter(|_| line.answer.channel != ReplyChannel::PrintedList),
+        phone: line.answer.number_to_call(need).filter(|_| calls).map(str::to_owned),
         failed: line.answer.state == AnswerState::Failed,
         answered: w.day(&line.answer.answered, &today),
     }
@@ -98,7 +99,7 @@ async fn page(
     Ok(Page(AnswersPage {
         f,
         note,
-        rows: lines.iter().map(|line| row(line, &w, today)).collect(),
+        rows: lines.iter().map(|line| row(line, ground.private, &w, today)).collect(),
         next,
         back: format!("/needs?v={code}"),
         print: format!("/needs/answers/print?v={code}"),
@@ -138,7 +139,7 @@ pub(super) async fn paper(visit: Visit, fields: Fields) -> Result<Response> {
         back: format!("/needs/answers?v={code}"),
         place: brand.name.clone(),
         day: w.full_day(&today),
-        rows: lines.iter().map(|line| row(line, &w, today)).collect(),
+        rows: lines.iter().map(|line| row(line, false, &w, today)).collect(),
         v,
     };
     Page(page).ok()
@@ -168,7 +169,7 @@ pub(super) async fn tick(visit: Visit, fields: Fields) -> Result<Response> {
         let mut entries = Vec::new();
         for id in &ids {
             let one = answer::get(tx, *id)?;
-            let raised_at = need::get(tx, one.need)?.place;
+            let raised_at = need::at_village(tx, one.need)?.place;
             let path = place::path(tx, raised_at)?;
             if !own.could(Action::HandleNeeds, &path) {
                 return Err(Error::Hidden);

@@ -3,8 +3,10 @@
 use super::intake::{Alike, living_by_number, look_alikes};
 use super::slip::{AnswerView, ClockView, answer_view, clock_view, rule_view};
 use super::voice;
+use crate::decide::complaint::hand_over;
+use crate::decide::complaint::pass::{self, DeskView};
 use crate::frame::{
-    Answer as Refused, Error, Fields, Lang, Once, OrRefuse, Page, Result, View, Visit, W, address, offload, once,
+    Answer as Refused, Error, Fields, Lang, Once, OrRefuse, Page, Result, View, Visit, W, address, once,
 };
 use crate::people::place::brand;
 use askama::Template;
@@ -77,7 +79,7 @@ async fn load(visit: &Visit, id: NeedId) -> Result<Loaded> {
         .app
         .db()
         .read(visit.county.id, move |tx| {
-            let need = need::get(tx, id)?;
+            let need = need::at_village(tx, id)?;
             let own = matter::get(tx, need.matter)?;
             let living = matter::living(tx, need.matter)?;
             let line = place::line(tx, need.place)?;
@@ -120,8 +122,7 @@ fn can_merge(own: &Matter) -> bool {
 fn guard(visit: &Visit, loaded: &Loaded) -> Result<Option<Post>> {
     let path = loaded.path();
     let post = visit.may(&path, Visibility::Draft)?;
-    let private = loaded.need.sorting.is_some_and(|sorting| !sorting.is_public());
-    if private && !visit.could(Action::HandleNeeds, &path) {
+    if loaded.need.is_private() && !visit.could(Action::HandleNeeds, &path) {
         return Err(Error::Hidden);
     }
     Ok(post)
@@ -169,6 +170,13 @@ struct NeedPage {
     asks_adoption: bool,
     together: usize,
     arrive: Option<Fields>,
+    phone: Option<String>,
+    pass: Fields,
+    desks: Vec<DeskView>,
+    hand: Option<Fields>,
+    handed: Option<String>,
+    prints: bool,
+    ways: Vec<(String, String)>,
     sortings: Vec<(String, String)>,
     categories: Vec<(&'static str, String)>,
     pressings: Vec<(&'static str, String)>,
@@ -182,6 +190,8 @@ enum Part {
     Merge,
     Reply,
     Arrive,
+    Pass,
+    Hand,
 }
 
 fn options<T: Token>(w: &W) -> Vec<(String, String)> {
@@ -206,8 +216,7 @@ fn facts(loaded: &Loaded, w: &W, today: Day) -> Vec<(String, String)> {
     add("who", Some(need.name.clone().unwrap_or_else(|| w.token(need.who))));
     add("helper", loaded.helper.clone());
     add("raised", Some(w.list(&[&w.day(&need.raised, &today), &w.token(need.via)])));
-    let channel = w.token(need.reply_channel);
-    add("channel", Some(w.list(&[&channel, need.phone.as_deref().unwrap_or_default()])));
+    add("channel", Some(w.token(need.reply_channel)));
     add("affected", need.affected.map(|a| w.token(a)));
     add("surname", need.show_surname.then(|| w.t("needs-surname-yes")));
     let about: Vec<String> = loaded.own.categories.iter().map(|c| w.token(*c)).collect();
@@ -235,7 +244,7 @@ fn page(visit: &Visit, loaded: &Loaded, shown: Option<(Part, Fields)>, note: Opt
             }),
         })
     };
-    let private = need.sorting.is_some_and(|sorting| !sorting.is_public());
+    let private = need.is_private();
     let matter = living.number.as_ref().map(|number| MatterView {
         href: format!("/m/{number}"),
         title: living.title.clone().unwrap_or_default(),
@@ -276,6 +285,17 @@ fn page(visit: &Visit, loaded: &Loaded, shown: Option<(Part, Fields)>, note: Opt
         asks_adoption: !private,
         together: loaded.together,
         arrive: part(Part::Arrive, waits.is_some()),
+        phone: waits.and_then(|one| one.number_to_call(need)).filter(|_| handles).map(str::to_owned),
+        // Every reader may pass it up: the handler may be the person it is about.
+        pass: match &shown {
+            Some((Part::Pass, f)) => f.clone(),
+            _ => Fields::empty(&visit.app),
+        },
+        desks: pass::choices(need.desks_above(), line, &w),
+        hand: part(Part::Hand, private),
+        handed: hand_over::said(need, &w, today),
+        prints: need.handed.is_some(),
+        ways: hand_over::ways(&w),
         sortings: options::<Sorting>(&w),
         categories: boxes::<Category>(&w),
         pressings: boxes::<Pressing>(&w),
@@ -306,7 +326,8 @@ fn id_of(id: &str) -> Result<NeedId> {
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
     let loaded = load(&visit, id_of(&id)?).await?;
     guard(&visit, &loaded)?;
-    let done = ["sorted", "merged", "answered", "arrived"].into_iter().find(|word| *word == fields.value("done"));
+    let done =
+        ["sorted", "merged", "answered", "arrived", "handed"].into_iter().find(|word| *word == fields.value("done"));
     let note = done.map(|word| visit.w().t(&format!("needs-done-{word}")));
     whole(&visit, &loaded, None, note, StatusCode::OK).await
 }
@@ -315,16 +336,13 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, fields: Fields) -
 pub(super) async fn listen(visit: Visit, Path(id): Path<String>, headers: HeaderMap) -> Result<Response> {
     let loaded = load(&visit, id_of(&id)?).await?;
     guard(&visit, &loaded)?;
-    let audio = loaded.need.audio.ok_or(Error::Hidden)?;
-    let file = visit.app.db().read(visit.county.id, move |tx| Ok::<_, Error>(files::get(tx, audio)?)).await?;
-    let folder = visit.app.setup().files.clone();
-    let bytes = offload(move || folder.read(&file.digest)).await?;
-    Ok(voice::answer(&headers, &file.media_type, bytes))
+    voice::serve(&visit, loaded.need.audio, &headers).await
 }
 
 /// Shows the page again with what is wrong, or the error by itself where the form is not there any more.
 async fn again(visit: &Visit, id: NeedId, part: Part, fields: &Fields, error: Error) -> Result<Response> {
     let loaded = load(visit, id).await?;
+    guard(visit, &loaded)?;
     let mut f = fields.clone();
     f.take(error.clone(), "form", &visit.w(), &visit.today)?;
     let page = page(visit, &loaded, Some((part, f.clone())), None)?;
@@ -333,6 +351,8 @@ async fn again(visit: &Visit, id: NeedId, part: Part, fields: &Fields, error: Er
         Part::Merge => page.0.merge.is_some(),
         Part::Reply => page.0.reply.is_some(),
         Part::Arrive => page.0.arrive.is_some(),
+        Part::Pass => !page.0.desks.is_empty(),
+        Part::Hand => page.0.hand.is_some(),
     };
     if !there {
         return Err(error);
@@ -348,7 +368,7 @@ pub(crate) fn fresh_number(tx: &mut Tx<'_>, line: &[Place], today: Day) -> Resul
 }
 
 /// Every fault beside its field; where it is too late for the whole form, that alone.
-fn told(faults: &[NeedRefusal]) -> Error {
+pub(crate) fn told(faults: &[NeedRefusal]) -> Error {
     match faults.iter().find(|fault| fault.kind() == Kind::Conflict) {
         Some(late) => Error::refused(late),
         None => Error::faults(faults),
@@ -377,9 +397,9 @@ pub(super) async fn sort(visit: Visit, Path(id): Path<String>, fields: Fields) -
     };
     let owner = visit.account()?;
     let (app, actor, now, today) = (visit.app.clone(), visit.actor(post), visit.now, visit.today);
-    let typed = fields.clone();
+    let (typed, handed) = (fields.clone(), hand_over::day(&visit, &loaded.need, &fields));
     let done = once(&visit, &fields, move |tx| {
-        let need = need::get(tx, id)?;
+        let need = need::at_village(tx, id)?;
         let own = matter::get(tx, need.matter)?;
         let line = place::line(tx, need.place)?;
         let number = if sorting.is_public() { fresh_number(tx, &line, today)? } else { None };
@@ -392,6 +412,7 @@ pub(super) async fn sort(visit: Visit, Path(id): Path<String>, fields: Fields) -
             pressing: &pressing,
             owner,
             referred_to: typed.value("referred_to"),
+            handed: Some(handed.clone()?),
         };
         let (need, own) = sorted(&need, &own, &form, number, today).map_err(|faults| told(&faults))?;
         need::change(tx, &need)?;
@@ -411,6 +432,52 @@ pub(super) async fn sort(visit: Visit, Path(id): Path<String>, fields: Fields) -
         Err(error @ (Error::Refused(_) | Error::Faults(_))) => again(&visit, id, Part::Sort, &fields, error).await,
         done => done,
     }
+}
+
+/// Passes a need to the township or the county. The desk is checked inside the write, so that a form sent twice gets its first answer.
+pub(super) async fn pass_up(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
+    let id = id_of(&id)?;
+    let read = move |tx: &mut Tx<'_>| need::get(tx, id).and_then(|need| place::path(tx, need.place));
+    let path = visit.app.db().read(visit.county.id, read).await?;
+    let actor = visit.actor(visit.may(&path, Visibility::Draft)?);
+    let (own, typed, rules) = (visit.clone(), fields.clone(), visit.app.rules(visit.county.id).await?);
+    let done = once(&visit, &fields, move |tx| {
+        let need = need::at_village(tx, id)?;
+        if need.is_private() && !own.could(Action::HandleNeeds, &path) {
+            return Err(Error::Hidden);
+        }
+        let entries = pass::write(tx, &own, &rules, &need, pass::chosen(&typed)?, actor)?;
+        Ok(Once { entries, to: "/needs?done=passed".to_owned() })
+    })
+    .await;
+    match done {
+        Err(error @ (Error::Refused(_) | Error::Faults(_))) => again(&visit, id, Part::Pass, &fields, error).await,
+        done => done,
+    }
+}
+
+/// Notes a further hand-over of a private case, or the one that an old case lacks.
+pub(super) async fn hand(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
+    let id = id_of(&id)?;
+    guard(&visit, &load(&visit, id).await?)?;
+    let (own, typed) = (visit.clone(), fields.clone());
+    let done = once(&visit, &fields, move |tx| {
+        let need = need::at_village(tx, id)?;
+        Ok(Once { entries: hand_over::write(tx, &own, &need, &typed)?, to: format!("/needs/{id}?done=handed") })
+    })
+    .await;
+    match done {
+        Err(error @ (Error::Refused(_) | Error::Faults(_))) => again(&visit, id, Part::Hand, &fields, error).await,
+        done => done,
+    }
+}
+
+/// The hand-over note of a private case.
+pub(super) async fn note(visit: Visit, Path(id): Path<String>) -> Result<Response> {
+    visit.account()?;
+    let loaded = load(&visit, id_of(&id)?).await?;
+    guard(&visit, &loaded).map_err(|_| Error::Hidden)?;
+    hand_over::note(&visit, &loaded.need, &loaded.line, format!("/needs/{}", loaded.need.id))
 }
 
 /// Puts a matter and everything under it under another one, and writes it. Answers the entries.
@@ -460,7 +527,7 @@ pub(super) async fn merge(visit: Visit, Path(id): Path<String>, fields: Fields) 
     };
     let (own, app, actor, now) = (visit.clone(), visit.app.clone(), visit.actor(post), visit.now);
     let done = once(&visit, &fields, move |tx| {
-        let need = need::get(tx, id)?;
+        let need = need::at_village(tx, id)?;
         let into = living_by_number(tx, &number)?.ok_or_else(|| not_there("need-number-unknown"))?;
         // Who handles needs in one village puts nothing into another's.
         let there = place::path(tx, into.place)?;
@@ -509,7 +576,7 @@ pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) 
     let zh = visit.app.words(Lang::Zh);
     let typed = fields.clone();
     let done = once(&visit, &fields, move |tx| {
-        let asked = need::get(tx, id)?;
+        let asked = need::at_village(tx, id)?;
         let mut matter = matter::living(tx, asked.matter)?;
         let before = matter.plan;
         let form = AnswerForm {
@@ -563,6 +630,7 @@ pub(super) async fn arrive(visit: Visit, Path(id): Path<String>, fields: Fields)
     let (by, actor) = (visit.account()?, visit.actor(post));
     let (app, now, today, handed) = (visit.app.clone(), visit.now, visit.today, fields.is("how", "handed"));
     let done = once(&visit, &fields, move |tx| {
+        need::at_village(tx, id)?;
         let one = answer::of_need(tx, id)?.ok_or(Error::Hidden)?;
         let entries = brought(tx, &one, handed, by, day, today, actor, now, &mut app.chance())?;
         Ok(Once { entries, to: format!("/needs/{id}?done=arrived") })
@@ -576,7 +644,7 @@ pub(super) async fn arrive(visit: Visit, Path(id): Path<String>, fields: Fields)
 
 /// Writes that somebody told or handed over an answer. The phone number has done its service with it.
 #[expect(clippy::too_many_arguments, reason = "who, how, when and by which clock: each is another thing")]
-pub(super) fn brought(
+pub(crate) fn brought(
     tx: &mut Tx<'_>,
     one: &Answer,
     handed: bool,

@@ -2,12 +2,14 @@
 
 use super::slip::may_move;
 use super::voice::{self, Kept, Taken};
+use crate::decide::complaint::pass::{self, DeskView};
 use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, once_told, see_other};
 use crate::people::place::{Brand, brand};
 use askama::Template;
 use axum::response::Response;
 use civic::decide::answer::ReplyChannel;
 use civic::decide::code::{PublicNumber, SlipCode};
+use civic::decide::complaint::Desk;
 use civic::decide::matter::{self as matters, Category, Matter};
 use civic::decide::need::{
     self as needs, Affected, Due, Intake, Need, NeedRefusal, NeedState, RaisedVia, WHAT_MAX, Who,
@@ -173,7 +175,7 @@ async fn ground(visit: &Visit, code: PlaceCode) -> Result<Ground> {
 }
 
 /// The last day of answer by the rule in force, counted from the day of entry.
-fn due(rules: &Rules, path: &[PlaceId], today: Day) -> Option<Due> {
+pub(crate) fn due(rules: &Rules, path: &[PlaceId], today: Day) -> Option<Due> {
     let force = rules.on(path, today);
     let reply = force.reply()?;
     Some(Due { day: force.owed_by(today, reply.value), rule: reply.rule.to_string() })
@@ -226,7 +228,8 @@ async fn open(visit: Visit, fields: Fields, help: bool) -> Result<Response> {
     let f = if kind.opinion {
         f.with("as", OPINION).with("about", kind.about.as_str()).with("where", kind.said(&visit.w()))
     } else {
-        f
+        // Most needs are about things. An opinion is often about people, so its form presumes no answer.
+        f.with("desk", Desk::Village.as_str())
     };
     page(&visit, &raiser, &ground, f, None, None).ok()
 }
@@ -328,6 +331,7 @@ struct FormPage {
     title: String,
     opinion: bool,
     what_label: String,
+    desks: Vec<DeskView>,
     /// The opinions that were answered in public.
     answered: String,
     at: String,
@@ -391,6 +395,7 @@ fn page(
         action: raiser.path(),
         title: w.t(title_key(raiser, kind.opinion)),
         opinion: kind.opinion,
+        desks: pass::choices(Desk::ALL, &ground.line, &w),
         what_label: w.t(if kind.opinion { "need-opinion-what" } else { "need-what" }),
         answered: format!("/p/{village}/matters?category={}", Category::Affairs.as_str()),
         change: format!("{}?under={village}{}", raiser.path(), kind.query()),
@@ -505,6 +510,7 @@ fn clipped(text: &str) -> String {
 /// What came with the form, in one piece that can be tried before and in the transaction.
 #[derive(Clone, Debug)]
 struct Draft {
+    desk: Desk,
     place: PlaceId,
     /// What it is about, where the form said so.
     category: Option<Category>,
@@ -574,6 +580,7 @@ impl Draft {
             Agreed::Standing(consent) | Agreed::Fresh(consent) => Some(consent),
         };
         let intake = Intake {
+            desk: self.desk,
             what: &self.what,
             audio,
             place: self.place,
@@ -717,6 +724,9 @@ fn draft(
         None if surname(&typed) == typed => (Some(Who::Surname), typed),
         None => (Some(Who::Named), typed),
     };
+    // A form from before the question existed has neither field. It told its author that the village reads it.
+    let asked = f.is("asks", "desk") || !f.value("desk").is_empty();
+    let desk = if asked { f.token::<Desk>("desk", w) } else { None }.unwrap_or(Desk::Village);
     let reply = f.token::<ReplyChannel>("reply", w);
     let helper = raiser.helper();
     let (via, raised) = match helper {
@@ -727,6 +737,7 @@ fn draft(
         }
     };
     Some(Draft {
+        desk,
         place: ground.line.first()?.id,
         category: f.is("as", OPINION).then_some(Category::Affairs),
         what: f.value("what").to_owned(),
@@ -804,7 +815,8 @@ async fn write(visit: &Visit, fields: &Fields, draft: Draft, post: Option<Post>,
         matter::put(tx, &matter, now)?;
         need::put(tx, &one)?;
         let mut entries = vec![
-            Entry::of(&matter, Verb::Create, actor, now, &mut chance),
+            // The matter may become public. A post in its first entry would tell that a helper wrote for the author.
+            Entry::of(&matter, Verb::Create, Actor::NOBODY, now, &mut chance),
             Entry::of(&one, Verb::Create, actor, now, &mut chance),
         ];
         let for_need = |kind, id: ConsentId| {

@@ -4,12 +4,12 @@ mod arrive;
 mod handle;
 mod intake;
 mod slip;
-mod voice;
+pub(super) mod voice;
 mod work;
 
-pub(crate) use handle::fresh_number;
-pub(crate) use intake::opinion_link;
-pub(crate) use slip::{Whose, whose};
+pub(crate) use handle::{brought, fresh_number, told};
+pub(crate) use intake::{due, opinion_link};
+pub(crate) use slip::{AnswerView, ClockView, Whose, answer_view, clock_view, whose};
 
 use crate::frame::Route;
 use civic::people::standing::Action;
@@ -32,10 +32,14 @@ pub fn routes() -> Vec<Route> {
         Route::post("/needs/{id}/merge", Action::HandleNeeds, handle::merge),
         Route::post("/needs/{id}/answer", Action::HandleNeeds, handle::reply),
         Route::post("/needs/{id}/arrived", Action::HandleNeeds, handle::arrive),
+        Route::post("/needs/{id}/pass", Action::ReadNeeds, handle::pass_up),
+        Route::post("/needs/{id}/hand-over", Action::HandleNeeds, handle::hand),
+        Route::get("/needs/{id}/note", Action::ReadNeeds, handle::note),
         Route::get("/look-up", Action::ReadPublic, slip::look_up),
         Route::post("/look-up", Action::ReadPublic, slip::look),
         Route::get("/s/{code}", Action::ReadPublic, slip::show),
         Route::get("/s/{code}/slip", Action::ReadPublic, slip::paper),
+        Route::post("/s/{code}/pass", Action::RaiseNeed, slip::pass_up),
         Route::post("/s/{code}/same", Action::RaiseNeed, slip::same),
         Route::post("/s/{code}/withdraw", Action::RaiseNeed, slip::withdraw),
     ]

@@ -1,6 +1,8 @@
 //! What who holds a slip sees and may do, and the way there by typing its code.
 
 use super::intake::{Alike, living_by_number};
+use crate::decide::complaint::pass::{self, DeskView};
+use crate::decide::complaint::{hand_over, held, office};
 use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, address, once, see_other};
 use crate::people::place::brand;
 use askama::Template;
@@ -22,7 +24,7 @@ use store::manage::inspection;
 use store::people::erasure::{self, Deed};
 use store::people::place;
 use store::programme::question;
-use store::{Quiet, limit};
+use store::{Quiet, Tx, limit};
 
 /// Codes without a need behind them that one address may try within [`WINDOW_MS`]; afterwards it waits. With eleven random digits a
 /// code is not guessed at this pace.
@@ -110,7 +112,7 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
                 None => None,
             };
             let mut like = Vec::new();
-            if need.state == NeedState::Raised && same.is_none() {
+            if need.state == NeedState::Raised && same.is_none() && !need.is_complaint() {
                 for number in &alikes {
                     like.extend(living_by_number(tx, number)?);
                 }
@@ -123,13 +125,41 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
 
 /// The clock of a need in words: by when, how long still, and whether the day is past.
 #[derive(Clone, Debug)]
-pub(super) struct ClockView {
-    pub(super) text: String,
-    pub(super) left: String,
-    pub(super) over: bool,
+pub(crate) struct ClockView {
+    pub(crate) text: String,
+    pub(crate) left: String,
+    pub(crate) over: bool,
 }
 
-pub(super) fn clock_view(need: &Need, w: &W, today: Day) -> Option<ClockView> {
+/// The sentence that says which desk owes the answer by that day.
+fn owed(need: &Need, day: String, w: &W) -> String {
+    if need.is_complaint() {
+        w.t2("complaint-due", "desk", w.token(need.desk), "day", day)
+    } else {
+        w.t1("place-answer-due", "day", day)
+    }
+}
+
+/// Whether the code opens nothing for this reader ([`Need::slip_is_receipt`]). The author, signed in, still sees everything.
+fn receipt_only(visit: &Visit, need: &Need) -> bool {
+    let own = visit.own_resident().ok().flatten();
+    need.slip_is_receipt() && (own.is_none() || own != need.resident)
+}
+
+/// The code of a slip with which the reader may change its need.
+async fn in_hand(visit: &Visit, typed: &str) -> Result<SlipCode> {
+    let code = SlipCode::parse(typed).map_err(|_| Error::Hidden)?;
+    visit.may(&[], Visibility::Public)?;
+    (whose(visit, code).await? == Some(Whose::Need)).then_some(code).ok_or(Error::Hidden)
+}
+
+/// The need behind such a code, read inside the write that changes it.
+fn to_change(tx: &mut Tx<'_>, visit: &Visit, code: SlipCode) -> Result<Need> {
+    let need = need::by_code(tx, code)?;
+    if receipt_only(visit, &need) { Err(Error::Forbidden) } else { Ok(need) }
+}
+
+pub(crate) fn clock_view(need: &Need, w: &W, today: Day) -> Option<ClockView> {
     let due = need.due.as_ref()?;
     let (left, over) = match need.clock(today) {
         Clock::Left(0) => (w.t("need-clock-today"), false),
@@ -137,7 +167,7 @@ pub(super) fn clock_view(need: &Need, w: &W, today: Day) -> Option<ClockView> {
         Clock::Overdue(days) => (w.t1("days-over", "n", days), true),
         Clock::None | Clock::Answered(_) | Clock::Withdrawn => return None,
     };
-    let text = w.t1("place-answer-due", "day", w.day(&due.day, &today));
+    let text = owed(need, w.day(&due.day, &today), w);
     Some(ClockView { text, left, over })
 }
 
@@ -155,15 +185,15 @@ pub(super) fn may_move(text: String, moves: bool, w: &W) -> String {
 }
 
 /// An answer as its raiser reads it.
-pub(super) struct AnswerView {
-    pub(super) day: String,
-    pub(super) reply: String,
-    pub(super) adoption: Option<String>,
-    pub(super) reason: Option<String>,
-    pub(super) brought: Option<String>,
+pub(crate) struct AnswerView {
+    pub(crate) day: String,
+    pub(crate) reply: String,
+    pub(crate) adoption: Option<String>,
+    pub(crate) reason: Option<String>,
+    pub(crate) brought: Option<String>,
 }
 
-pub(super) fn answer_view(need: &Need, answer: Option<&Answer>, w: &W, today: Day) -> Option<AnswerView> {
+pub(crate) fn answer_view(need: &Need, answer: Option<&Answer>, w: &W, today: Day) -> Option<AnswerView> {
     let day = need.answered?;
     let brought = answer.and_then(|one| {
         let day = one.day?;
@@ -205,7 +235,14 @@ struct SlipPage {
     same: Option<String>,
     alikes: Vec<Alike>,
     form: Fields,
-    back: Option<Fields>,
+    /// The values of the forms that take it back or pass it up.
+    back: Fields,
+    withdraws: bool,
+    href: String,
+    desks: Vec<DeskView>,
+    handed: Option<String>,
+    /// The complaint's own page, for an officer to whom the author brings the slip.
+    case: Option<String>,
 }
 
 pub(super) async fn show(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<Response> {
@@ -240,11 +277,30 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
             number,
         })
     });
-    let note = [("sent", "need-sent"), ("same", "need-same-noted"), ("gone", "need-withdrawn")]
-        .into_iter()
-        .find(|(word, _)| fields.is(word, "1"))
-        .map(|(_, key)| w.t(key));
-    let raised = need.state == NeedState::Raised;
+    let note = [
+        ("sent", "need-sent"),
+        ("same", "need-same-noted"),
+        ("gone", "need-withdrawn"),
+        ("passed", "needs-done-passed"),
+    ]
+    .into_iter()
+    .find(|(word, _)| fields.is(word, "1"))
+    .map(|(_, key)| w.t(key));
+    let open = !receipt_only(visit, &need);
+    let raised = open && need.state == NeedState::Raised;
+    let (id, own) = (need.id, visit.clone());
+    let case = if need.is_complaint() {
+        visit.app.db().read(visit.county.id, move |tx| held(tx, &own, id)).await?
+    } else {
+        None
+    };
+    let text = if !open {
+        w.t1("complaint-slip-receipt", "office", office(need.desk, &line, &w))
+    } else if need.is_complaint() && need.waits() {
+        w.t1("complaint-slip-waits", "office", office(need.desk, &line, &w))
+    } else {
+        w.t(&format!("need-slip-{}", civic::token::Token::as_str(need.state)))
+    };
     // Who finds a slip learns from it which village it is of, and no more than that.
     let brand = brand(village_of(&line));
     let status = if back.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
@@ -255,16 +311,21 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
         digits: code.digits(),
         code: code.to_string(),
         raised: w.day(&need.raised, &today),
-        state: w.token(need.state),
-        text: w.t(&format!("need-slip-{}", civic::token::Token::as_str(need.state))),
-        clock: clock_view(&need, &w, today),
+        state: w.token(if open { need.state } else { NeedState::Raised }),
+        text,
+        clock: clock_view(&need, &w, today).filter(|_| open),
         rule: rule_view(&need, &rules, &w).filter(|_| need.waits()),
-        answer: answer_view(&need, answer.as_ref(), &w, today),
+        answer: answer_view(&need, answer.as_ref(), &w, today).filter(|_| open),
+        handed: hand_over::said(&need, &w, today).filter(|_| open),
+        desks: pass::choices(if open { need.desks_above() } else { &[] }, &line, &w),
+        href: format!("/s/{}", code.digits()),
+        case: case.map(|need| format!("/complaints/{}", need.id)),
+        withdraws: raised,
         matter,
         same: same.and_then(|matter| matter.title).filter(|_| raised),
         alikes: alikes.iter().filter_map(|matter| Alike::new(matter, &w, false)).collect(),
         form: Fields::empty(&visit.app),
-        back: raised.then(|| back.unwrap_or_else(|| Fields::empty(&visit.app))),
+        back: back.unwrap_or_else(|| Fields::empty(&visit.app)),
         v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
     };
     Page(page).with_status(status)
@@ -291,7 +352,7 @@ struct PaperPage {
     village: String,
     raised: String,
     due: Option<String>,
-    site: String,
+    how: String,
 }
 
 /// The slip on paper: a receipt on whatever paper is in the printer.
@@ -302,6 +363,14 @@ pub(super) async fn paper(visit: Visit, Path(code): Path<String>) -> Result<Resp
     let w = visit.w();
     let brand = brand(village_of(&line));
     let base = visit.app.setup().base_url.as_str();
+    let (site, office) = (base.split_once("://").map_or(base, |(_, rest)| rest), office(need.desk, &line, &w));
+    let how = if need.slip_is_receipt() {
+        w.t1("complaint-slip-receipt", "office", office)
+    } else if need.is_complaint() {
+        w.t2("complaint-slip-how", "site", site, "office", office)
+    } else {
+        w.t1("need-slip-how", "site", site)
+    };
     let v = View::new(&visit).at(&brand.name, &brand.above, &brand.href).sheet("sheet ticket");
     let page = PaperPage {
         back: format!("/s/{}", code.digits()),
@@ -309,8 +378,8 @@ pub(super) async fn paper(visit: Visit, Path(code): Path<String>) -> Result<Resp
         code: code.to_string(),
         village: brand.name.clone(),
         raised: w.full_day(&need.raised),
-        due: need.due.as_ref().map(|due| w.t1("place-answer-due", "day", w.full_day(&due.day))),
-        site: base.split_once("://").map_or(base, |(_, rest)| rest).to_owned(),
+        due: need.due.as_ref().map(|due| owed(&need, w.full_day(&due.day), &w)),
+        how,
         v,
     };
     Page(page).ok()
@@ -318,17 +387,13 @@ pub(super) async fn paper(visit: Visit, Path(code): Path<String>) -> Result<Resp
 
 /// Notes that the raiser takes it for the same thing as a public matter.
 pub(super) async fn same(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<Response> {
-    let code = SlipCode::parse(&code).map_err(|_| Error::Hidden)?;
-    visit.may(&[], Visibility::Public)?;
-    if load(&visit, code, Vec::new()).await?.is_none() {
-        return Err(Error::Hidden);
-    }
+    let code = in_hand(&visit, &code).await?;
     let Ok(number) = PublicNumber::parse(fields.value("same")) else {
         return Ok(see_other(&format!("/s/{}", code.digits())));
     };
     let (app, now) = (visit.app.clone(), visit.now);
-    once(&visit, &fields, move |tx| {
-        let old = need::by_code(tx, code)?;
+    once(&visit.nobody(), &fields, move |tx| {
+        let old = to_change(tx, &visit, code)?;
         let other = living_by_number(tx, &number)?.ok_or(Error::Hidden)?;
         let said = old.taken_for(&other).refuse()?;
         need::change(tx, &said)?;
@@ -339,21 +404,32 @@ pub(super) async fn same(visit: Visit, Path(code): Path<String>, fields: Fields)
     .await
 }
 
+/// Passes a need to the township or the county, at the wish of its author.
+pub(super) async fn pass_up(visit: Visit, Path(code): Path<String>, mut fields: Fields) -> Result<Response> {
+    let code = in_hand(&visit, &code).await?;
+    let Some(to) = fields.token("desk", &visit.w()) else {
+        return page(&visit, code, &Fields::default(), Some(fields)).await;
+    };
+    let rules = visit.app.rules(visit.county.id).await?;
+    once(&visit.nobody(), &fields, move |tx| {
+        let old = to_change(tx, &visit, code)?;
+        let entries = pass::write(tx, &visit, &rules, &old, to, Actor::NOBODY)?;
+        Ok(Once { entries, to: format!("/s/{}?passed=1", code.digits()) })
+    })
+    .await
+}
+
 /// Takes a need back that nobody has looked at.
 pub(super) async fn withdraw(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<Response> {
-    let code = SlipCode::parse(&code).map_err(|_| Error::Hidden)?;
-    visit.may(&[], Visibility::Public)?;
-    if load(&visit, code, Vec::new()).await?.is_none() {
-        return Err(Error::Hidden);
-    }
+    let code = in_hand(&visit, &code).await?;
     if !fields.is("sure", "1") {
         let mut f = fields.clone();
         f.wrong("sure", visit.w().t("need-withdraw-unsure"));
         return page(&visit, code, &Fields::default(), Some(f)).await;
     }
     let (app, now, today) = (visit.app.clone(), visit.now, visit.today);
-    once(&visit, &fields, move |tx| {
-        let old = need::by_code(tx, code)?;
+    once(&visit.nobody(), &fields, move |tx| {
+        let old = to_change(tx, &visit, code)?;
         old.withdrawn().refuse()?;
         let mut chance = app.chance();
         let mut deed = Deed { today, now, actor: Actor::NOBODY, chance: &mut chance };

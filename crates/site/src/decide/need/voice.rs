@@ -4,8 +4,9 @@ use crate::frame::{Error, Fields, Result, Visit, offload};
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use civic::hex::{hex, unhex_exact};
+use civic::id::FileId;
 use paper::PaperError;
-use store::{Quiet, limit};
+use store::{Quiet, files, limit};
 
 /// Uploads of one address or account within [`WINDOW_MS`] whose form need not be right yet: each lies on the disk until it is swept.
 const UPLOADS_MAX: i64 = 30;
@@ -87,12 +88,21 @@ pub(super) async fn take(visit: &Visit, fields: &Fields) -> Result<Taken> {
 }
 
 /// Whether browsers play it. Others of the kinds that we keep are offered as a download.
-pub(super) fn plays(media_type: &str) -> bool {
+pub(crate) fn plays(media_type: &str) -> bool {
     !matches!(media_type, "audio/amr" | "audio/amr-wb" | "audio/3gpp")
 }
 
+/// Sends the voice note of a need. The caller has asked the guard.
+pub(crate) async fn serve(visit: &Visit, audio: Option<FileId>, headers: &HeaderMap) -> Result<Response> {
+    let audio = audio.ok_or(Error::Hidden)?;
+    let file = visit.app.db().read(visit.county.id, move |tx| Ok::<_, Error>(files::get(tx, audio)?)).await?;
+    let folder = visit.app.setup().files.clone();
+    let bytes = offload(move || folder.read(&file.digest)).await?;
+    Ok(answer(headers, &file.media_type, bytes))
+}
+
 /// The bytes of a voice note as an answer. Some browsers play a sound only from a server that gives out parts of it (RFC 9110 §14).
-pub(super) fn answer(headers: &HeaderMap, media_type: &str, bytes: Vec<u8>) -> Response {
+fn answer(headers: &HeaderMap, media_type: &str, bytes: Vec<u8>) -> Response {
     let disposition = if plays(media_type) { "inline" } else { "attachment; filename=\"voice\"" };
     let len = bytes.len();
     let part = headers.get(header::RANGE).and_then(|v| v.to_str().ok()).and_then(|v| range(v, len));

@@ -126,6 +126,7 @@ struct RowView {
 #[template(path = "decide/need/list.html")]
 struct ListPage {
     v: View,
+    passed: bool,
     place: String,
     tab: &'static str,
     tabs: Vec<TabView>,
@@ -194,7 +195,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
             let which = Which { place, states: tab.states(), sorting, private };
             let lines = if tab.waits() {
                 let after = match after {
-                    Some(id) => Some(need::get(tx, id)?),
+                    Some(id) => Some(need::at_village(tx, id)?),
                     None => None,
                 };
                 need::waiting(tx, &which, after.as_ref(), rows_max)?
@@ -222,6 +223,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
     let shown = Sorting::ALL.iter().filter(|s| s.is_public() || private);
     sortings.extend(shown.map(|s| option(s.as_str(), w.token(*s))));
     let page = ListPage {
+        passed: fields.is("done", "passed"),
         place: code.to_string(),
         tab: tab.word(),
         tabs: TABS

@@ -198,6 +198,7 @@ fn href(line: &Line, mine: bool, visit: &Visit, path: &[PlaceId]) -> Option<Stri
             Some(format!("/needs/{of}"))
         }
         WorkKind::PointSettle | WorkKind::MeetingKeep => Some(format!("/meetings/{of}")),
+        WorkKind::ComplaintAnswer => Some(format!("/complaints/{of}")),
         WorkKind::PostingEnd => Some(format!("/postings/{of}")),
         WorkKind::TextClear => Some(format!("/clearances/{of}")),
         WorkKind::TextSend => Some("/mine/texts".to_owned()),

@@ -370,7 +370,8 @@ pub(super) async fn export(visit: Visit, fields: Fields) -> Result<Response> {
             })).collect::<Vec<_>>(),
             "needs": kept.needs.iter().map(|n| serde_json::json!({
                 "code": n.code.digits(), "raised": n.raised.to_string(), "what": n.what, "spot": n.spot, "name": n.name,
-                "phone": n.phone, "state": n.state.as_str(), "reply": n.reply,
+                "phone": n.phone, "state": n.state.as_str(), "reply": n.reply, "desk": n.desk.as_str(),
+                "referred_to": n.referred_to, "handed": n.handed.map(|day| day.to_string()), "passed": n.passed.map(|day| day.to_string()),
             })).collect::<Vec<_>>(),
         });
         let text = serde_json::to_string_pretty(&json).map_err(|e| Error::Broken(e.to_string()))?;

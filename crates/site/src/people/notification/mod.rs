@@ -46,7 +46,8 @@ pub fn tell_once(
     let Some((name, home)) = signed::name_and_home(tx, who, today)? else { return Ok(sent) };
     let phones: Vec<_> =
         account::of_resident(tx, who, today)?.into_iter().filter_map(|one| Some((one.id, one.phone?))).collect();
-    let printed = phones.is_empty() || notification::phone_is_new(tx, who, today)?;
+    // People of the village carry printed notes, so a note would tell them who complained.
+    let printed = !visit.helped_complain() && (phones.is_empty() || notification::phone_is_new(tx, who, today)?);
     let print_at = match home.first().filter(|_| printed) {
         Some(home) => village_of(&place::line(tx, *home)?).map(|village| village.id),
         None => None,

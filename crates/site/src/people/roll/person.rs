@@ -147,7 +147,7 @@ fn page(visit: &Visit, person: &Person, f: Fields, done: Option<String>) -> Pers
         name: if person.resident.name.is_empty() { w.t("roll-erased") } else { person.resident.name.clone() },
         age: age(&w, &person.resident, visit.today),
         memberships,
-        phone: person.accounts.iter().find_map(|a| a.phone.clone()),
+        phone: person.accounts.iter().find_map(|a| a.phone.as_deref().map(crate::people::sign_in::masked)),
         card,
         card_open: person.cards.iter().any(|c| c.state == CardState::Issued && visit.today <= c.until),
         keeps: visit.could(Action::KeepRoll, &person.path()) && !person.resident.name.is_empty(),

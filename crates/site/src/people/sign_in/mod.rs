@@ -8,6 +8,8 @@ mod phone;
 mod staff;
 mod who;
 
+pub(super) use phone::masked;
+
 use crate::frame::{
     Error, Fields, Page, Result, Route, SENT, Sent, View, Visit, begin_session, end_session, own_path, see_other,
     signed_in_page, with_session,

@@ -249,7 +249,7 @@ fn answer_page(visit: &Visit, case: &Case, f: Fields) -> Page<AnswerPage> {
         left: due.map(|due| w.t1(if over { "days-over" } else { "days-left" }, "n", today.until(due).abs())),
         over,
         waits,
-        phone: one.phone.clone(),
+        phone: one.phone.clone().filter(|_| one.state == QuestionState::Answered),
         tell: (one.state == QuestionState::Answered && one.phone.is_some())
             .then(|| format!("/questions/{}/told", one.id)),
         answer: one.answer.clone(),

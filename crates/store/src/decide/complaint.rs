@@ -1,0 +1,80 @@
+//! The register of private cases, as an officer of a township or the county may know them.
+
+use crate::{FromRow, Reader, Result, Tx, args, sql};
+use civic::decide::need::Need;
+use civic::id::{AccountId, NeedId, PlaceId};
+use civic::time::Day;
+use uuid::Uuid;
+
+/// A case in the register.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// The need.
+    pub need: Need,
+    /// The name of its village.
+    pub village_name: String,
+    /// The name of its handler, once it has one.
+    pub owner_name: Option<String>,
+    /// Its village and the places above, innermost first.
+    pub path: Vec<PlaceId>,
+}
+
+impl FromRow for Line {
+    const TABLE: &'static str = "need";
+    fn from_row(row: &mut Reader<'_>) -> Result<Self> {
+        let (need, village_name, owner_name) = (Need::from_row(row)?, row.get()?, row.get()?);
+        let path: [Option<PlaceId>; 3] = [row.get()?, row.get()?, row.get()?];
+        Ok(Self { need, village_name, owner_name, path: path.into_iter().flatten().collect() })
+    }
+}
+
+/// The cases that `reader` may know of, newest first, after the case `after`.
+///
+/// The township does not know of the county's cases. An account that ever held a post which a case may be about does not know of that
+/// case, whatever else it holds. The work list has the same condition.
+pub fn register(
+    tx: &mut Tx<'_>,
+    reader: AccountId,
+    today: Day,
+    after: Option<(Day, NeedId)>,
+    rows_max: u32,
+) -> Result<Vec<Line>> {
+    let (day, id) = after.map_or(("9999".to_owned(), Uuid::max()), |(day, id)| (day.to_string(), id.uuid()));
+    lines(tx, reader, today, (day, id), None, rows_max)
+}
+
+/// One case, if it stands in the reader's [`register`].
+pub fn known(tx: &mut Tx<'_>, reader: AccountId, today: Day, id: NeedId) -> Result<Option<Line>> {
+    Ok(lines(tx, reader, today, ("9999".to_owned(), Uuid::max()), Some(id), 1)?.pop())
+}
+
+fn lines(
+    tx: &mut Tx<'_>,
+    reader: AccountId,
+    today: Day,
+    (day, id): (String, Uuid),
+    only: Option<NeedId>,
+    rows_max: u32,
+) -> Result<Vec<Line>> {
+    let (first, last) = only.map_or((Uuid::nil(), Uuid::max()), |id| (id.uuid(), id.uuid()));
+    tx.all(
+        sql!(
+            "SELECT n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
+                 n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
+                 n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
+                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version, v.name, a.name, v.id, v.township_id, v.root_id
+             FROM need n JOIN place v ON v.county_id = n.county_id AND v.id = n.village_id
+                 LEFT JOIN account a ON a.county_id = n.county_id AND a.id = n.owner_id
+             WHERE n.county_id = $1 AND (n.desk <> 'village' OR n.sorting IN ('mediation', 'legal_channel'))
+                 AND (n.raised_on, n.id) < ($4, $5) AND n.id >= $6 AND n.id <= $7
+                 AND EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $2
+                     AND s.from_day <= $3 AND (s.until_day IS NULL OR s.until_day >= $3) AND s.place_id IN (v.id, v.township_id, v.root_id)
+                     AND (s.post = 'county' OR (s.post = 'township' AND n.desk <> 'county')))
+                 AND NOT EXISTS (SELECT 1 FROM standing s JOIN place p ON p.county_id = s.county_id AND p.id = s.place_id
+                     WHERE s.county_id = $1 AND s.account_id = $2 AND (p.village_id = v.id OR p.id = v.township_id)
+                     AND (s.post IN ('committee', 'supervision', 'facilitator') OR (s.post = 'township' AND n.desk = 'county')))
+             ORDER BY n.raised_on DESC, n.id DESC LIMIT $8"
+        ),
+        args![reader, today, day, id, first, last, rows_max],
+    )
+}
