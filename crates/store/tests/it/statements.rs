@@ -137,6 +137,7 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT m.village_id, m.township_id, SUBSTR(", "the same"),
     ("SELECT p.village_id, p.township_id, ", "the same"),
     ("SELECT o.place_id, o.month, ", "places are some hundred rows, and their sums are found by key"),
+    ("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1", "the last row of the key"),
     ("INSERT INTO roll_row ", "the rows are in the statement"),
     ("SELECT COUNT(*) FROM (SELECT w.rowid FROM search_word ", "the index of words is asked, and each hit is one row"),
     ("SELECT t.kind, t.row_id, t.seat, ", "the same"),

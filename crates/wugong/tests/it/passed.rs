@@ -59,7 +59,7 @@ impl Town {
             same_as: None,
         };
         let first = need::raise(self.id(), &raised, code, &intake, None, now, today).unwrap();
-        let serial = u32::try_from(first.id.uuid().as_u128() % 900_000).unwrap() + 1;
+        let serial = u32::try_from(first.id.uuid().as_u64_pair().1 % 900_000).unwrap() + 1;
         let number = PublicNumber { abbreviation: Abbreviation::parse("ZX").unwrap(), year: today.year(), serial };
         let shown = number.to_string();
         let form = SortForm {

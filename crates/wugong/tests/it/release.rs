@@ -1,0 +1,76 @@
+//! Files that commit `673d950` wrote still open and verify, and its public links still answer.
+//!
+//! `release-0124/` holds one invented county with a sample of every noun: its backup, and in `published.zip` a dossier, the exported record,
+//! the certificates of a vote and of a panel, and a list of links. A vote, a survey and a conversation there ended with too few answers.
+
+use crate::crawl::Seen;
+use crate::harm_time::{TIMES, UNNAMED, none_shows};
+use crate::program::Place;
+use civic::time::Timestamp;
+use count::command::Command;
+use count::said::Lang;
+use std::io::Read;
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/release-0124");
+
+fn published(name: &str) -> Vec<u8> {
+    let mut zip = zip::ZipArchive::new(std::fs::File::open(format!("{FOLDER}/published.zip")).unwrap()).unwrap();
+    let mut bytes = Vec::new();
+    zip.by_name(name).unwrap().read_to_end(&mut bytes).unwrap();
+    bytes
+}
+
+#[track_caller]
+fn runs(place: &Place, args: &[&str]) {
+    let ended = place.run(args);
+    assert_eq!(ended.code, 0, "{args:?}: {ended:?}");
+}
+
+#[test]
+fn the_dossier_the_record_and_the_certificates_of_the_release_verify() {
+    let place = Place::new();
+    let [dossier, record] = ["dossier.zip", "record.jsonl"].map(|name| {
+        std::fs::write(place.file(name), published(name)).unwrap();
+        place.file(name)
+    });
+    runs(&place, &["verify", &record]);
+    runs(&place, &["verify", &dossier, "--record", &record]);
+    let vote = Command::typed(["verify", "result.json", "ballots.pb"]);
+    let panel = Command::typed(["verify", "book.json", "categories.csv", "respondents.csv"]);
+    for command in [vote, panel] {
+        let ended = command.unwrap().run(Lang::En, &|name: &str| Ok(published(name)));
+        assert_eq!(ended.code, 0, "{}{}", ended.out, ended.err);
+    }
+}
+
+#[test]
+fn a_backup_of_the_release_is_restored_without_what_must_not_lie_there() {
+    crate::trouble::on_empty("release", |engine, place, url| {
+        runs(place, &["restore", &format!("{FOLDER}/backup.zip"), "--database", url]);
+        runs(place, &["verify", "--database", url]);
+        let db = store::Db::open(&store::Options { url: url.to_owned(), threads: 1 }).unwrap();
+        let county = db.shared_now(false, store::people::county::all).unwrap().remove(0).id;
+        let times: Vec<(Timestamp,)> = db.read_now(county, |tx| tx.all(TIMES, &[])).unwrap();
+        assert!(!times.is_empty() && times.iter().all(|(at,)| *at == at.whole_hour()), "{engine}: {times:?}");
+        let matched =
+            "SELECT COUNT(*) FROM matter m JOIN objection o ON o.recorded_at = m.moved_at WHERE m.county_id = $1";
+        assert_eq!(db.read_now(county, move |tx| tx.number(matched, &[])), Ok(0), "{engine}");
+
+        let server = place.serve(&["serve", "--no-worker", "--database", url]);
+        let sql = "SELECT number FROM matter WHERE county_id = $1 AND number IS NOT NULL";
+        let numbers: Vec<(String,)> = db.read_now(county, move |tx| tx.all(sql, &[])).unwrap();
+        let matters = numbers
+            .iter()
+            .flat_map(|(n,)| [format!("/m/{n}"), format!("/m/{n}/feed.atom"), format!("/api/v1/matters/{n}")]);
+        let links = String::from_utf8(published("links.txt")).unwrap();
+        let open = |path: String| {
+            let (status, body) = server.get(&path);
+            assert_eq!(status, 200, "{engine}: {path}");
+            Seen { route: "", path, body }
+        };
+        let seen: Vec<Seen> = links.lines().map(str::to_owned).chain(matters).map(open).collect();
+        // The ids of these old rows hold the millisecond.
+        let unnamed: Vec<(uuid::Uuid,)> = db.read_now(county, |tx| tx.all(UNNAMED, &[])).unwrap();
+        none_shows(&seen, &unnamed.into_iter().map(|(id,)| id).collect::<Vec<_>>());
+    });
+}
