@@ -20,9 +20,6 @@ impl Chance for Seeded {
             *byte = (self.0 >> 33).to_le_bytes()[0];
         }
     }
-    fn serial(&mut self) -> u64 {
-        store::serial::next()
-    }
 }
 pub fn chance(seed: u64) -> Seeded {
     Seeded(seed)

@@ -187,7 +187,7 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
 
         // In a resident's name: she follows it under her own sign-in, and the helper does not.
         let elder = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "葛长山");
-        let ask = format!("/helper/{elder}");
+        let (own, ask) = (town.resident(elder), format!("/helper/{elder}"));
         helper.get(&ask).ok().form(&ask).set("agreed", "spoken").send().is(303);
         let supervision = town.staff(Post::Supervision, town.village);
         let form = helper.get("/need/help?at=429990101201-H01").ok().form("/need/help");
@@ -195,7 +195,37 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
         helper.get("/mine").hides(WORDS);
         supervision.get("/notifications").ok().hides("葛长山");
         helper.get(&slip(&need)).ok().says("凭号看不到进展和答复");
-        town.resident(elder).get("/mine").ok().click(WORDS).ok().says("乡镇应在");
+        own.get("/mine").ok().click(WORDS).ok().says("乡镇应在");
+        town.resident(elder).get(&slip(&need)).ok().says("凭号看不到进展和答复");
+    });
+}
+
+#[test]
+fn a_card_or_phone_that_the_chair_issues_afterwards_does_not_open_the_complaint() {
+    on_both(|town| {
+        let she = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "葛长山");
+        let by_card = || {
+            let visitor = town.visitor();
+            visitor.get("/sign-in?by=card").form("/sign-in/card").set("card", &town.card(she)).send().is(303);
+            visitor
+        };
+        let own = [town.resident(she), by_card()];
+        let need = sent(town, &filled(&own[0], WORDS, "鱼塘").set("desk", "township").set("who", "named"));
+        sent(town, &filled(&own[0], "路灯不亮", "西巷"));
+        town.staff(Post::Township, town.township).get(&case(&need)).ok();
+        crate::opening::write_down(town);
+        let opened = own[0].get("/mine/openings").ok().text();
+        for who in &own {
+            who.get("/mine").ok().says(WORDS);
+        }
+        for chair in [town.resident(she), by_card()] {
+            chair.get("/mine").ok().says("路灯不亮");
+            assert_ne!(chair.get("/mine/openings").ok().text(), opened);
+            for page in crate::crawl::everything(&chair, &["/mine".to_owned()], &[]) {
+                assert!(!page.body.contains(WORDS) && !page.body.contains(&need.code.digits()), "{}", page.path);
+            }
+        }
+        own[0].get("/mine").ok().says(WORDS);
     });
 }
 

@@ -1,5 +1,6 @@
 //! Complaints: needs that the township or the county holds, and the register of private cases.
 
+pub(crate) mod author;
 mod case;
 pub(super) mod hand_over;
 pub(super) mod pass;

@@ -35,6 +35,7 @@ const ALIKE_MAX: usize = 3;
 
 /// A need by its slip, with what stands around it.
 struct Loaded {
+    receipt_only: bool,
     need: Need,
     /// The matter that goes on.
     living: Matter,
@@ -99,6 +100,7 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
     if whose(visit, code).await? != Some(Whose::Need) {
         return Ok(None);
     }
+    let own = visit.clone();
     let loaded = visit
         .app
         .db()
@@ -117,7 +119,15 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
                     like.extend(living_by_number(tx, number)?);
                 }
             }
-            Ok::<_, Error>(Loaded { need, living, line, answer, same, alikes: like })
+            Ok::<_, Error>(Loaded {
+                receipt_only: receipt_only(tx, &own, &need)?,
+                need,
+                living,
+                line,
+                answer,
+                same,
+                alikes: like,
+            })
         })
         .await?;
     Ok(Some(loaded))
@@ -141,9 +151,11 @@ fn owed(need: &Need, day: String, w: &W) -> String {
 }
 
 /// Whether the code opens nothing for this reader ([`Need::slip_is_receipt`]). The author, signed in, still sees everything.
-fn receipt_only(visit: &Visit, need: &Need) -> bool {
-    let own = visit.own_resident().ok().flatten();
-    need.slip_is_receipt() && (own.is_none() || own != need.resident)
+fn receipt_only(tx: &mut Tx<'_>, visit: &Visit, need: &Need) -> Result<bool> {
+    match &visit.signed {
+        Some(signed) if need.slip_is_receipt() => Ok(!crate::decide::complaint::author::is(tx, signed, need)?),
+        _ => Ok(need.slip_is_receipt()),
+    }
 }
 
 /// The code of a slip with which the reader may change its need.
@@ -156,7 +168,7 @@ async fn in_hand(visit: &Visit, typed: &str) -> Result<SlipCode> {
 /// The need behind such a code, read inside the write that changes it.
 fn to_change(tx: &mut Tx<'_>, visit: &Visit, code: SlipCode) -> Result<Need> {
     let need = need::by_code(tx, code)?;
-    if receipt_only(visit, &need) { Err(Error::Forbidden) } else { Ok(need) }
+    if receipt_only(tx, visit, &need)? { Err(Error::Forbidden) } else { Ok(need) }
 }
 
 pub(crate) fn clock_view(need: &Need, w: &W, today: Day) -> Option<ClockView> {
@@ -266,7 +278,7 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
     };
     let rules = visit.app.rules(visit.county.id).await?;
     let today = visit.today;
-    let Loaded { need, living, line, answer, same, alikes } = loaded;
+    let Loaded { need, living, line, answer, same, alikes, receipt_only } = loaded;
     let seen = need.by_slip(&living, today);
     let matter = seen.matter.and_then(|matter| {
         let number = matter.number.as_ref()?.to_string();
@@ -286,7 +298,7 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
     .into_iter()
     .find(|(word, _)| fields.is(word, "1"))
     .map(|(_, key)| w.t(key));
-    let open = !receipt_only(visit, &need);
+    let open = !receipt_only;
     let raised = open && need.state == NeedState::Raised;
     let (id, own) = (need.id, visit.clone());
     let case = if need.is_complaint() {

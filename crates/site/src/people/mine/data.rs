@@ -1,6 +1,7 @@
 //! My data: seen whole, corrected, taken along, consents withdrawn, erased.
 
 use super::done;
+use crate::decide::complaint::author;
 use crate::frame::{Answer, Error, Fields, Once, Page, Result, View, Visit, download, end_session, once, see_other};
 use askama::Template;
 use axum::response::Response;
@@ -67,7 +68,7 @@ pub(super) fn person(visit: &Visit) -> Result<(AccountId, Option<ResidentId>)> {
 
 async fn load(visit: &Visit) -> Result<Kept> {
     let (id, who) = person(visit)?;
-    let w = visit.w();
+    let (w, signed) = (visit.w(), visit.signed.clone().ok_or(Error::SignIn)?);
     visit
         .app
         .db()
@@ -104,18 +105,21 @@ async fn load(visit: &Visit) -> Result<Kept> {
                     until: one.until,
                 });
             }
+            let (needs, hidden) = author::needs(tx, &signed, NEEDS_MAX)?;
+            let mut consents = consent::of_resident(tx, who)?;
+            consents.retain(|given| given.consent.need.is_none_or(|need| !hidden.contains(&need)));
             Ok::<_, Error>(Kept {
                 account,
                 quiet_hours,
                 honour_pause: store::share::honour_pause::get(tx, who)?,
                 resident: Some(resident::get(tx, who)?),
                 memberships,
-                consents: consent::of_resident(tx, who)?,
+                consents,
                 cards: card::of_resident(tx, who)?,
                 told: notification::of_resident(tx, who, NEEDS_MAX)?,
                 cast: store::decide::caster::of_resident(tx, who)?,
                 asked: name_request::get(tx, who)?,
-                needs: need::of_resident(tx, who, None, NEEDS_MAX)?,
+                needs,
                 gifts: contribution::of_resident(tx, who, None, NEEDS_MAX)?,
                 named: crate::wording::named(tx, who)?,
                 turns: roster::of_resident(tx, who)?,

@@ -4,13 +4,14 @@
 mod data;
 mod openings;
 
+use crate::decide::complaint::author;
 use crate::frame::{Error, Fields, Page, Result, Route, View, Visit, post_name};
 use askama::Template;
 use axum::response::Response;
 use civic::decide::need::NeedState;
 use civic::people::account::{AccountKind, AccountState};
 use civic::people::standing::{Action, Visibility};
-use store::decide::{need, poll_paper};
+use store::decide::poll_paper;
 use store::people::{account, notification, place};
 
 /// Needs on the page.
@@ -92,10 +93,7 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
             for standing in &own.standings {
                 posts.push((standing.clone(), place::get(tx, standing.place)?.name));
             }
-            let needs = match &own.resident {
-                Some(resident) => need::of_resident(tx, resident.id, None, NEEDS_MAX + 1)?,
-                None => Vec::new(),
-            };
+            let (needs, _) = author::needs(tx, &own, NEEDS_MAX + 1)?;
             let (told, asking) = match &own.resident {
                 Some(resident) => {
                     (notification::of_resident(tx, resident.id, TOLD_MAX)?, poll_paper::asking(tx, resident.id, today)?)

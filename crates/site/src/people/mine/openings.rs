@@ -1,10 +1,11 @@
 //! Who opened what is kept of the person: day, post and what, never a name.
 
 use super::data::person;
+use crate::decide::complaint::author;
 use crate::frame::{Error, Page, Result, View, Visit, post_name};
 use askama::Template;
 use axum::response::Response;
-use civic::people::opening::KEPT_DAYS;
+use civic::people::opening::{KEPT_DAYS, Opened};
 use civic::people::standing::Visibility;
 use std::collections::BTreeMap;
 use store::people::opening::{self, Seen};
@@ -31,6 +32,7 @@ struct OpeningsPage {
 pub(super) async fn show(visit: Visit) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let (_, who) = person(&visit)?;
+    let signed = visit.signed.clone().ok_or(Error::SignIn)?;
     let seen = match who {
         None => Vec::new(),
         Some(who) => {
@@ -39,6 +41,8 @@ pub(super) async fn show(visit: Visit) -> Result<Response> {
                 .db()
                 .read(visit.county.id, move |tx| {
                     let mut seen = opening::of_needs(tx, who, ROWS_MAX)?;
+                    let (_, hidden) = author::needs(tx, &signed, ROWS_MAX)?;
+                    seen.retain(|one| hidden.is_empty() || one.kind != Opened::Complaint);
                     seen.extend(opening::of_resident(tx, who, ROWS_MAX)?);
                     Ok::<_, Error>(seen)
                 })
