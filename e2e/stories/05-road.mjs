@@ -254,6 +254,7 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
     await says(p, t("award-ready"));
     await look(p);
     await link(p, "claim-by-this").first().click();
+    await field(p, "claim-account-name").fill("");
     await button(p, "claim-send").click();
     await refused(p);
     await look(p);

@@ -231,7 +231,7 @@ impl Worker {
             // Bounded units, one after the other, so that nobody waits behind a large one.
             loop {
                 let gone = self.db().write_now(county, move |tx| {
-                    let mut gone = store::form_key::forget(tx, now.plus_millis(-FORM_KEY_MS), SWEEP_ROWS)?;
+                    let mut gone = store::form_key::forget(tx, now.plus_millis(-FORM_KEY_MS).whole_day(), SWEEP_ROWS)?;
                     gone += store::form_key::forget_told(tx, now.plus_millis(-AGAIN_MS), SWEEP_ROWS)?;
                     gone += store::people::session::forget(tx, now)?;
                     gone +=

@@ -93,7 +93,7 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         more.send().is(422).says("要选按哪个决议用").hides("要写清楚怎么用");
         let chosen = who.get(&format!("{project}/account/new")).ok();
         let html = chosen.html();
-        let id = html.split("<option value=\"").find(|part| part.starts_with("0")).unwrap();
+        let id = html.split("<option value=\"").find(|part| part.starts_with(|c: char| c.is_ascii_hexdigit())).unwrap();
         let id = id.split('"').next().unwrap().to_owned();
         more.set("resolution", &id).send().is(303);
         supervision.get(&page).ok().form_ending("/check").send().is(303);

@@ -143,7 +143,7 @@ fn an_award_is_claimed_from_the_books_approved_by_another_and_paid_outside() {
         town.at("2026-07-01 9:00");
         let new = who.get(&format!("{project}/award")).ok().click("按这个办法申报").ok().says("75,000元，全算");
         let new = new.form_ending("/claim");
-        new.send().is(422).says("请选一个");
+        new.clone().forge("account", "").send().is(422).says("请选一个");
         let person = new.set("account", "collective").set("account_name", "6222021234567890");
         person.send().is(422).says("账号");
         let claim = claimed(&who, &project);

@@ -198,10 +198,16 @@ fn comparable(body: &str) -> String {
     }
     bytes.split_mut(|byte| !byte.is_ascii_hexdigit()).filter(|run| run.len() >= 16).for_each(|run| run.fill(b'_'));
     let text = String::from_utf8(bytes).unwrap();
-    // A workbook holds the real time of its making, and a QR code draws an id.
-    text.split('<')
-        .filter(|tag| !tag.starts_with("dcterms:") && !tag.starts_with("path fill=\"none\" stroke=\"#000\""))
-        .collect()
+    // A workbook holds the real time of its making, a QR code draws an id, and seals are printed in short groups.
+    let varies = |tag: &str| {
+        let seal = tag
+            .strip_prefix("span class=\"nb\">")
+            .is_some_and(|text| text.len() == 8 && u32::from_str_radix(text, 16).is_ok());
+        seal || ["dcterms:", "path fill=\"none\" stroke=\"#000\"", "p>记录号"]
+            .iter()
+            .any(|start| tag.starts_with(start))
+    };
+    text.split('<').filter(|tag| !varies(tag)).collect()
 }
 
 /// Where two bodies part, with some text around it.

@@ -288,7 +288,9 @@ fn a_convention_that_punishes_in_everyday_words_does_not_come_into_force() {
         unchecked(town, &draft.path, (sql, threat), store::manage::convention::get);
         draft.form_ending("/force").send().is(422).says(threat).says("行政处罚法");
         town.visitor().get(&facility).says("还没有公约");
-        who.get(draft.path.split("/edit").next().unwrap()).ok().hides("不罚款");
+        let lawful = crate::manage::draft(&who, &facility);
+        who.get(&lawful).ok().form_ending("/force").send().is(303);
+        town.visitor().get(lawful.split("/edit").next().unwrap()).ok().hides("不罚款");
     });
 }
 

@@ -612,7 +612,7 @@ impl Village {
                 let what = format!("a code is sent to {phone}");
                 let seen = Seen::Messages(phone.clone());
                 self.promises.push(Promise { what, from: now, at: now, until: now + 10 * MINUTE, met: None, seen });
-                let from = now + DAY;
+                let from = now + 10 * MINUTE;
                 let at = self.almanac.start(self.almanac.day(from) + 1);
                 self.within("a number to which a code was sent goes", (from, at), move |tx| {
                     let kept = "SELECT COUNT(*) FROM phone_code WHERE county_id = $1 AND phone = $2";

@@ -25,7 +25,7 @@ use store::people::activity;
 const BARE: [(&str, &str); 1] = [("/needs/alike", "the script asks it while somebody types")];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 15] = [
+const LATER: [(&str, &str); 17] = [
     ("/m/{number}/stages/{stage}/open", "once all that a stage asks for is there: pressed on the way to most things"),
     ("/defects/{id}/mended", "while something is still to be mended: pressed in the story of the acceptance"),
     ("/f/{number}/reopen", "while a facility is closed: pressed in its own story"),
@@ -39,6 +39,8 @@ const LATER: [(&str, &str); 15] = [
     ("/m/{number}/case/publish", "while a case is a draft: pressed before each case that others read"),
     ("/demo", "plays somebody of a county that was made for a demo, which this one is not"),
     ("/mine/consent", "by whoever agreed to something: pressed in the story of what is kept of a person"),
+    ("/mine/texts/answer", "by a resident whom a held text names: pressed in the stories of public texts"),
+    ("/mine/texts/drop", "by the author of a held text: pressed there as well"),
     ("/questions/{id}/told", "after an answer that somebody has to bring: pressed in the story of questions"),
     ("/standings/account/{account}/close", "when every post of an account is over: pressed in the story of posts"),
 ];

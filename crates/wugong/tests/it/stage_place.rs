@@ -78,7 +78,7 @@ fn in_the_fifth_anybody_says_whom_it_helped_and_who_is_thanked_says_yes() {
     on_both(|town| {
         let form = stage(&town.visitor(), "share").click("说说帮上了谁").ok().form("/need");
         assert_eq!(form.value("as"), Some("opinion"));
-        form.set("what", "东头三户也用上了，没有写").set("where", "西巷水泥路").send().is(303);
+        form.set("desk", "village").set("what", "东头三户也用上了，没有写").set("where", "西巷水泥路").send().is(303);
 
         let (passed, who) = (town.passed(Body::GroupMeeting, "2026-04-12", 35), committee(town));
         let own = neighbour(town);

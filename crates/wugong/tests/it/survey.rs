@@ -68,9 +68,9 @@ pub fn households(town: &Town, n: usize) -> Vec<Visitor> {
 
 /// Lets so many more people move to the hamlet, each into a house of their own in a new street.
 pub fn settle(town: &Town, n: usize) {
-    let street = town.id::<()>().to_string();
+    let street = town.id::<()>().uuid().as_u64_pair().1;
     for at in 1..=n {
-        let household = town.household(town.hamlet, &format!("{street}-{at}"));
+        let household = town.household(town.hamlet, &format!("{street:x}-{at}"));
         town.villager(town.hamlet, household, &format!("柳夏{at}"));
     }
 }

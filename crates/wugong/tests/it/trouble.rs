@@ -272,7 +272,7 @@ fn upgraded(engine: &str, place: &crate::program::Place, url: &str) {
     let number = |sql: &'static str| db.read_now(county, move |tx| tx.number(sql, &[])).unwrap();
     let count = || {
         [
-            number("SELECT COUNT(*) FROM entry WHERE county_id = $1"),
+            number("SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun <> 'anchor'"),
             number("SELECT COUNT(*) FROM need WHERE county_id = $1"),
             number("SELECT COUNT(*) FROM resident WHERE county_id = $1"),
             number("SELECT COUNT(*) FROM resolution WHERE county_id = $1"),
