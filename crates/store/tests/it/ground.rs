@@ -20,6 +20,16 @@ impl Chance for Seeded {
             *byte = (self.0 >> 33).to_le_bytes()[0];
         }
     }
+    fn serial(&mut self) -> u64 {
+        store::serial::next()
+    }
+}
+/// The same bytes without serial numbers.
+struct Uncounted(Seeded);
+impl Chance for Uncounted {
+    fn fill(&mut self, bytes: &mut [u8]) {
+        self.0.fill(bytes);
+    }
 }
 pub fn chance(seed: u64) -> Seeded {
     Seeded(seed)
@@ -116,7 +126,8 @@ pub fn postgres(url: &str) -> postgres::Client {
 
 fn ground(db: Db, name: &'static str, sqlite: Option<PathBuf>, postgres: Option<String>) -> Ground {
     store::migrate::migrate(&db, NOW).unwrap();
-    let county = CountyId::fresh(NOW, &mut chance(1));
+    // The same on both engines: the order of search hits depends on it.
+    let county = CountyId::fresh(NOW, &mut Uncounted(chance(1)));
     db.write_now(county, move |tx| {
         let row = County {
             id: county,
