@@ -223,7 +223,7 @@ fn a_small_hamlet_learns_it_before_it_asks_and_can_ask_the_village() {
         let (who, neighbours) = (committee(town), households(town, 10));
         town.villager(town.hamlet_2, town.household(town.hamlet_2, "石埠1号"), "石大山");
         let (small, large) = (judged(town, &who, town.hamlet_2), judged(town, &who, town.hamlet));
-        let forms: [(&str, &str, &[(&str, &str)]); 3] = [
+        let forms: [(_, _, &[_]); 3] = [
             ("survey", "answer", &[("agreed_by", "塆会"), ("agreed_on", "2026-04-01")]),
             (
                 "poll",
