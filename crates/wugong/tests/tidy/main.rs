@@ -18,6 +18,7 @@ mod prose;
 mod retention;
 mod rooms;
 mod sql;
+mod templates;
 mod text;
 mod tree;
 mod wording;
