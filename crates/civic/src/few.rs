@@ -13,7 +13,7 @@ pub enum Figure {
 }
 
 impl Figure {
-    /// The fewest people who hide each other (design: §4.6). Pages may name this number; only [`enough`] compares with it.
+    /// The fewest people who hide each other. Pages may name this number; only [`enough`] compares with it.
     pub const fn least(self) -> i64 {
         match self {
             Self::Answers => 10,

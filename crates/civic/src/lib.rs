@@ -4,8 +4,7 @@
 //!
 //! # To add a noun
 //! 1. Put it in `docs/words.md`, then make `src/<stage>/<noun>.rs` with the row as a struct (ids, enums, dates, integers,
-//!    texts: what the table will hold), its states as [`tokens!`] enums and its refusals as one enum that implements
-//!    [`refusal::Refuse`].
+//!    texts: what the table will hold), its states as [`tokens!`] enums and its refusals as one [`refusals!`] enum.
 //! 2. Write each change of state as a function that takes the facts and `now` and returns the changed noun or the refusal.
 //!    Cite the law or the rule at the line that applies it.
 //! 3. Implement [`record::Recorded`], so that every write of it can be told in the record and checked by a stranger.

@@ -1,5 +1,5 @@
 //! The overview of a county: what is counted of its townships and villages. Units and matters, never persons; each beside its own past
-//! and in the order of division codes, never in the order of results (domain: M43, AF7). It is no report to anybody above: those need
+//! and in the order of division codes, never in the order of results (limit AF7). It is no report to anybody above: those need
 //! a rule that says what, to whom, how often and on what basis (AF8), and there is none.
 
 use crate::time::Day;

@@ -3,6 +3,7 @@
 use crate::money::Fen;
 use crate::text::TextError;
 use crate::time::Day;
+use crate::token::Token;
 
 /// How a refusal is answered over HTTP.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,6 +51,132 @@ pub trait Refuse {
     fn rule(&self) -> Option<&str> {
         None
     }
+}
+
+/// Defines an enum of refusals and implements [`Refuse`] for it. The tests of this file give an example.
+///
+/// A variant reads `Name { fields } => Kind(key).field(..).values(..).rule(..)`. The last three are optional and keep this order.
+/// The expressions see the variant's fields by reference, so a tuple variant names its fields, too.
+///
+/// - `values(max, least = MIN)` fills the sentence from fields or expressions; see [`ToValue`].
+/// - `rule` takes a field of type `RuleRef` or `Option<RuleRef>`.
+/// - A variant under `wraps` answers as its inner refusal does, and gets a `From` impl.
+///   `where pattern => field(..)` replaces the form field of the inner refusals that match.
+#[macro_export]
+macro_rules! refusals {
+    (
+        $(#[$meta:meta])*
+        pub enum $name:ident {$(
+            $(#[$vmeta:meta])*
+            $variant:ident $({ $($named:ident: $nty:ty),* $(,)? })? $(( $($placed:ident: $pty:ty),* ))?
+                => $kind:ident($key:expr) $(.field($field:expr))? $(.values($($value:ident $(= $from:expr)?),*))? $(.rule($rule:expr))?,
+        )*}
+        $(wraps {$(
+            $(#[$wmeta:meta])*
+            $wrapper:ident($inner:ty) $(where $pattern:pat => field($instead:expr))?,
+        )*})?
+    ) => {
+        $(#[$meta])*
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        pub enum $name {
+            $($(#[$vmeta])* $variant $({ $($named: $nty),* })? $(( $($pty),* ))?,)*
+            $($($(#[$wmeta])* $wrapper($inner),)*)?
+        }
+
+        $($(impl From<$inner> for $name {
+            fn from(inner: $inner) -> Self { Self::$wrapper(inner) }
+        })*)?
+
+        #[allow(unused_variables, unreachable_patterns, reason = "each arm binds all fields, and `where _` hides the arm after it")]
+        impl $crate::refusal::Refuse for $name {
+            fn kind(&self) -> $crate::refusal::Kind {
+                match self {
+                    $(Self::$variant { .. } => $crate::refusal::Kind::$kind,)*
+                    $($(Self::$wrapper(inner) => inner.kind(),)*)?
+                }
+            }
+            fn key(&self) -> &'static str {
+                match self {
+                    $(Self::$variant $({ $($named),* })? $(( $($placed),* ))? => $key,)*
+                    $($(Self::$wrapper(inner) => inner.key(),)*)?
+                }
+            }
+            fn field(&self) -> Option<&'static str> {
+                match self {
+                    $(Self::$variant $({ $($named),* })? $(( $($placed),* ))? => None $(.or($field.into()))?,)*
+                    $($(
+                        $(Self::$wrapper($pattern) => $instead.into(),)?
+                        Self::$wrapper(inner) => inner.field(),
+                    )*)?
+                }
+            }
+            fn values(&self) -> Vec<(&'static str, $crate::refusal::Value)> {
+                match self {
+                    $(Self::$variant $({ $($named),* })? $(( $($placed),* ))? => $crate::refusal::filled(&[$($({
+                        use $crate::refusal::ToValue;
+                        $(let $value = &$from;)?
+                        (stringify!($value), $value.to_value())
+                    }),*)?]),)*
+                    $($(Self::$wrapper(inner) => inner.values(),)*)?
+                }
+            }
+            fn rule(&self) -> Option<&str> {
+                match self {
+                    $(Self::$variant $({ $($named),* })? $(( $($placed),* ))? => None $(.or($crate::refusal::rule_id($rule.into())))?,)*
+                    $($(Self::$wrapper(inner) => inner.rule(),)*)?
+                }
+            }
+        }
+    };
+}
+
+#[doc(hidden)]
+pub fn filled(values: &[(&'static str, Option<Value>)]) -> Vec<(&'static str, Value)> {
+    values.iter().filter_map(|(name, value)| Some((*name, value.clone()?))).collect()
+}
+
+#[doc(hidden)]
+pub fn rule_id(rule: Option<&crate::rules::RuleRef>) -> Option<&str> {
+    rule.map(|rule| rule.id.as_str())
+}
+
+/// A type that can fill the sentence of a refusal. A token is translated; a string is shown as it is.
+pub trait ToValue {
+    /// `None` leaves the value out.
+    fn to_value(&self) -> Option<Value>;
+}
+
+impl<T: Token> ToValue for T {
+    fn to_value(&self) -> Option<Value> {
+        Some(Value::Word(self.key()))
+    }
+}
+
+impl<T: ToValue> ToValue for Option<T> {
+    fn to_value(&self) -> Option<Value> {
+        self.as_ref()?.to_value()
+    }
+}
+
+macro_rules! to_value {
+    ($($($ty:ty),* => $make:expr;)*) => {$($(
+        impl ToValue for $ty {
+            fn to_value(&self) -> Option<Value> {
+                let make: fn(Self) -> Value = $make;
+                Some(make(self.to_owned()))
+            }
+        }
+    )*)*};
+}
+
+to_value! {
+    i8, u8, i16, u16, i32, u32 => |n| Value::Int(n.into());
+    usize => |n| Value::Int(i64::try_from(n).unwrap_or(i64::MAX));
+    i64 => Value::Int;
+    Day => Value::Day;
+    Fen => Value::Money;
+    String => Value::Text;
+    Value => |value| value;
 }
 
 /// A text of a form that is not taken, with the field that it was typed into. Nouns carry it in their own refusals.
@@ -120,5 +247,48 @@ impl<R> Faults<R> {
             Some(value) if self.0.is_empty() => Ok(value),
             _ => Err(self.0),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stage::Stage;
+
+    refusals! {
+        pub enum Inner {
+            Closed => Conflict("closed"),
+            TooMany { max: usize, stage: Option<Stage> } => Invalid("too-many").field("lines").values(max, stage, next = max + 1),
+        } wraps {
+            Text(TextFault),
+        }
+    }
+    refusals! {
+        pub enum Outer {
+            NotYours(field: &'static str) => Forbidden("not-yours").field(*field),
+        } wraps {
+            Inner(Inner) where Inner::TooMany { .. } => field(None),
+        }
+    }
+
+    fn said(refusal: impl Refuse) -> (Kind, &'static str, Option<&'static str>) {
+        (refusal.kind(), refusal.key(), refusal.field())
+    }
+
+    #[test]
+    fn a_variant_answers_as_its_line_says() {
+        assert_eq!(said(Inner::Closed), (Kind::Conflict, "closed", None));
+        assert_eq!(said(Outer::NotYours("place")), (Kind::Forbidden, "not-yours", Some("place")));
+        let values = |stage| Inner::TooMany { max: 3, stage }.values();
+        assert_eq!(values(None), [("max", Value::Int(3)), ("next", Value::Int(4))]);
+        assert!(values(Some(Stage::Build)).contains(&("stage", Value::Word(Stage::Build.key()))));
+    }
+
+    #[test]
+    fn a_wrapper_answers_as_the_inner_refusal_but_for_a_replaced_field() {
+        let fault = TextFault { field: "title", error: TextError::TooLong { max: 9 } };
+        let outer = Outer::from(Inner::from(fault));
+        assert_eq!((outer.values(), said(outer)), (fault.values(), said(fault)));
+        assert_eq!(said(Outer::from(Inner::TooMany { max: 3, stage: None })), (Kind::Invalid, "too-many", None));
     }
 }

@@ -1,13 +1,13 @@
-//! Retiring a function or closing a county's installation, with public notice (domain: AF10).
+//! Retiring a function or closing a county's installation, with public notice (limit AF10).
 //!
 //! After the last day nothing new begins. Work under way is finished, and everything published stays readable. Complaints, objections and a
 //! person's own data are no [`Function`], so nobody can retire them. See `docs/decisions/0151-retirement.md`.
 
 use crate::id::{MatterId, PlaceId, RetirementId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::time::Day;
-use crate::token::Token;
 use crate::{text, tokens};
 use uuid::Uuid;
 
@@ -65,13 +65,11 @@ impl Function {
 /// A public notice that something ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Retirement {
-    /// Its id.
     pub id: RetirementId,
     /// The place of the office that gave notice.
     pub place: PlaceId,
     /// What ends.
     pub function: Function,
-    /// Why.
     pub reason: String,
     /// Where residents turn afterwards.
     pub alternative: String,
@@ -81,64 +79,23 @@ pub struct Retirement {
     pub until: Day,
     /// The day on which the county called it off.
     pub called_off_on: Option<Day>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a notice is not taken, or why a notice stops something.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RetirementRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The last day must lie between these two.
-    Notice(Day, Day),
-    /// A notice for this function stands already.
-    Twice,
-    /// The notice was called off already.
-    CalledOff,
-    /// This notice has taken effect.
-    Retired(Box<Retirement>),
-}
-
-impl From<TextFault> for RetirementRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for RetirementRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::CalledOff | Self::Retired(_) => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Notice(..) => "refusal-retirement-notice",
-            Self::Twice => "refusal-retirement-twice",
-            Self::CalledOff => "refusal-retirement-called-off",
-            Self::Retired(_) => "refusal-retirement-retired",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Notice(first, last) => vec![("first", Value::Day(*first)), ("last", Value::Day(*last))],
-            Self::Retired(one) => {
-                vec![("what", Value::Word(one.function.key())), ("alternative", Value::Text(one.alternative.clone()))]
-            }
-            Self::Twice | Self::CalledOff => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Notice(..) => Some("until"),
-            Self::Twice => Some("function"),
-            Self::CalledOff | Self::Retired(_) => None,
-        }
+refusals! {
+    /// Why a notice is not taken, or why a notice stops something.
+    pub enum RetirementRefusal {
+        /// The last day must lie between these two.
+        Notice(first: Day, last: Day) => Invalid("refusal-retirement-notice").field("until").values(first, last),
+        /// A notice for this function stands already.
+        Twice => Invalid("refusal-retirement-twice").field("function"),
+        /// The notice was called off already.
+        CalledOff => Conflict("refusal-retirement-called-off"),
+        /// This notice has taken effect.
+        Retired(one: Box<Retirement>) => Conflict("refusal-retirement-retired").values(what = one.function, alternative = one.alternative),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 

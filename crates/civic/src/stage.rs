@@ -1,4 +1,4 @@
-//! The five stages of a matter and the gates between them (design: §1). A stage opens when its conditions hold or were waived; a
+//! The five stages of a matter and the gates between them. A stage opens when its conditions hold or were waived; a
 //! waiver needs a name and a reason and is public for ever. Stages overlap: a road is built, kept and judged at the same time.
 //!
 //! States and what is left out: `docs/states/stage.md`.
@@ -8,7 +8,8 @@ use crate::decide::resolution::{Resolution, ResolutionState};
 use crate::id::{MatterId, WaiverId};
 use crate::people::standing::Post;
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault, Value};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
@@ -21,7 +22,7 @@ pub const NAME_MAX: usize = 30;
 pub const REASON_MAX: usize = 300;
 
 tokens! {
-    /// The stages of a matter (domain: §1.1).
+    /// The stages of a matter.
     pub enum Stage = "stage" {
         /// Decide together.
         Decide = "decide",
@@ -122,13 +123,10 @@ impl Stages {
 /// register for everybody.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiver {
-    /// Its id.
     pub id: WaiverId,
-    /// In which matter.
     pub matter: MatterId,
     /// Before which stage.
     pub stage: Stage,
-    /// Which condition.
     pub condition: Condition,
     /// Who answers for it: name and function of an office holder, at most [`NAME_MAX`] characters.
     pub name: String,
@@ -136,82 +134,32 @@ pub struct Waiver {
     pub post: Post,
     /// Why, at most [`REASON_MAX`] characters.
     pub reason: String,
-    /// On which day.
     pub waived_on: Day,
     /// When it was entered.
     pub recorded_at: Timestamp,
 }
 
-/// Why a stage does not open or a condition is not waived.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StageRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The matter goes on in another one, or nobody may know of it.
-    NotHere,
-    /// The stage is open already.
-    IsOpen,
-    /// The stage is not open, so it cannot be done.
-    NotOpen,
-    /// Conditions neither hold nor were waived.
-    Missing {
-        /// Which.
-        conditions: Vec<Condition>,
-    },
-    /// Nobody asks for that condition before that stage.
-    NotAsked,
-    /// It holds, so there is nothing to waive.
-    Holds,
-    /// It was waived before.
-    Waived {
-        /// When.
-        on: Day,
-    },
-}
-
-impl From<TextFault> for StageRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for StageRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) | Self::NotAsked => Kind::Invalid,
-            _ => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::NotHere => "refusal-stage-not-here",
-            Self::IsOpen => "refusal-stage-is-open",
-            Self::NotOpen => "refusal-stage-not-open",
-            Self::Missing { .. } => "refusal-stage-missing",
-            Self::NotAsked => "refusal-stage-not-asked",
-            Self::Holds => "refusal-stage-holds",
-            Self::Waived { .. } => "refusal-stage-waived",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Missing { conditions } => {
-                let first = conditions.first().map(|condition| condition.key()).unwrap_or_default();
-                let n = i64::try_from(conditions.len()).unwrap_or(i64::MAX);
-                vec![("first", Value::Word(first)), ("n", Value::Int(n))]
-            }
-            Self::Waived { on } => vec![("day", Value::Day(*on))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::NotAsked | Self::Holds | Self::Waived { .. } => Some("condition"),
-            _ => None,
-        }
+refusals! {
+    /// Why a stage does not open or a condition is not waived.
+    pub enum StageRefusal {
+        /// The matter goes on in another one, or nobody may know of it.
+        NotHere => Conflict("refusal-stage-not-here"),
+        /// The stage is open already.
+        IsOpen => Conflict("refusal-stage-is-open"),
+        /// The stage is not open, so it cannot be done.
+        NotOpen => Conflict("refusal-stage-not-open"),
+        /// Conditions neither hold nor were waived.
+        Missing { conditions: Vec<Condition> } => Conflict("refusal-stage-missing")
+            .values(first = Value::Word(conditions.first().map(|first| first.key()).unwrap_or_default()), n = conditions.len()),
+        /// Nobody asks for that condition before that stage.
+        NotAsked => Invalid("refusal-stage-not-asked").field("condition"),
+        /// It holds, so there is nothing to waive.
+        Holds => Conflict("refusal-stage-holds").field("condition"),
+        /// It was waived before.
+        Waived { on: Day } => Conflict("refusal-stage-waived").field("condition").values(day = on),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -256,11 +204,9 @@ pub enum Passed<'w> {
 pub struct WaiverForm<'a> {
     /// Before which stage.
     pub stage: Stage,
-    /// Which condition.
     pub condition: Condition,
     /// Who answers for it.
     pub name: &'a str,
-    /// Why.
     pub reason: &'a str,
 }
 
@@ -369,6 +315,7 @@ impl Recorded for Waiver {
 mod tests {
     use super::*;
     use crate::decide::matter::tests::{day, public, raised};
+    use crate::refusal::Refuse;
     use crate::states;
     use proptest::prelude::*;
 

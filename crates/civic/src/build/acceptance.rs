@@ -1,4 +1,4 @@
-//! Acceptance: what was planned beside what was built, what residents say, what has to be mended (domain: F18).
+//! Acceptance: what was planned beside what was built, what residents say, what has to be mended.
 //!
 //! The acceptance of works is the one place where a photo is compulsory (AF3): the paper that its members signed. Whoever entered the
 //! numbers does not confirm them. A conditional one has passed once every defect was mended and looked at again by another person.
@@ -11,7 +11,8 @@ use crate::few;
 use crate::id::{AcceptanceId, AccountId, DefectId, FileId, MatterId, ProjectId};
 use crate::money::Fen;
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
@@ -85,15 +86,10 @@ pub struct Actual {
 /// An acceptance.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Acceptance {
-    /// Its id.
     pub id: AcceptanceId,
-    /// Of which project.
     pub project: ProjectId,
-    /// In which matter.
     pub matter: MatterId,
-    /// By whom.
     pub level: AcceptanceLevel,
-    /// On which day.
     pub held_on: Day,
     /// Planned against actual, in the order of the budget.
     pub lines: Vec<Actual>,
@@ -107,9 +103,7 @@ pub struct Acceptance {
     pub verdict: Verdict,
     /// The signed paper.
     pub papers: Vec<FileId>,
-    /// Where it stands.
     pub state: AcceptanceState,
-    /// Who entered it.
     pub entered_by: Option<AccountId>,
     /// Why a second person did not confirm it.
     pub refused_because: Option<String>,
@@ -117,38 +111,30 @@ pub struct Acceptance {
     pub passed_on: Option<Day>,
     /// When it was entered.
     pub recorded_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
 /// Something that has to be mended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Defect {
-    /// Its id.
     pub id: DefectId,
     /// Found at which acceptance.
     pub acceptance: AcceptanceId,
-    /// Of which project.
     pub project: ProjectId,
-    /// In which matter.
     pub matter: MatterId,
     /// Its place in the list, from 1.
     pub position: i64,
-    /// What.
     pub what: String,
     /// Until when.
     pub due_on: Day,
     /// Which organisation mends it.
     pub owner: String,
-    /// Where it stands.
     pub state: DefectState,
-    /// The day on which it was mended.
     pub mended_on: Option<Day>,
     /// Who said so.
     pub mended_by: Option<AccountId>,
     /// The day on which it was looked at again.
     pub rechecked_on: Option<Day>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
@@ -159,121 +145,42 @@ impl Defect {
     }
 }
 
-/// Why an acceptance or a defect is refused.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AcceptanceRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The project is not in a state for this.
-    Project {
-        /// Where it stands.
-        state: ProjectState,
-    },
-    /// The day is missing.
-    DayMissing {
-        /// Which field.
-        field: &'static str,
-    },
-    /// The day lies ahead.
-    DayToCome,
-    /// The day lies before what it follows.
-    TooEarly {
-        /// The day before which it cannot be.
-        day: Day,
-    },
-    /// A line of the budget has no actual number, or one that is none.
-    Actual {
-        /// Which line, from 1.
-        n: i64,
-    },
-    /// More were content than were asked, or only one of the numbers is there.
-    Opinion,
-    /// The signed paper is missing.
-    NoPaper,
-    /// A conditional acceptance names what has to be mended.
-    NoDefects,
-    /// What passed has nothing to be mended.
-    Defects,
-    /// Too many defects.
-    TooMany {
-        /// The most.
-        max: i64,
-    },
-    /// Whoever entered it does not confirm it.
-    EnteredByYou,
-    /// Whoever said that it is mended does not look at it again.
-    MendedByYou,
-    /// It was confirmed or refused before.
-    State {
-        /// Where it stands.
-        state: AcceptanceState,
-    },
-    /// The defect is not in a state for this.
-    Defect {
-        /// Where it stands.
-        state: DefectState,
-    },
-    /// Another one waits to be confirmed.
-    Waiting,
-}
-
-impl From<TextFault> for AcceptanceRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for AcceptanceRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Project { .. } | Self::State { .. } | Self::Defect { .. } | Self::Waiting => Kind::Conflict,
-            Self::EnteredByYou | Self::MendedByYou => Kind::Forbidden,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Project { .. } => "refusal-acceptance-project",
-            Self::DayMissing { .. } => "field-day-empty",
-            Self::DayToCome => "refusal-project-day-to-come",
-            Self::TooEarly { .. } => "refusal-project-too-early",
-            Self::Actual { .. } => "refusal-acceptance-actual",
-            Self::Opinion => "refusal-acceptance-opinion",
-            Self::NoPaper => "refusal-acceptance-no-paper",
-            Self::NoDefects => "refusal-acceptance-no-defects",
-            Self::Defects => "refusal-acceptance-defects",
-            Self::TooMany { .. } => "refusal-project-too-many",
-            Self::EnteredByYou => "refusal-acceptance-entered-by-you",
-            Self::MendedByYou => "refusal-acceptance-mended-by-you",
-            Self::State { .. } => "refusal-acceptance-state",
-            Self::Defect { .. } => "refusal-acceptance-defect",
-            Self::Waiting => "refusal-acceptance-waiting",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Project { state } => vec![("state", Value::Word(state.key()))],
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            Self::Defect { state } => vec![("state", Value::Word(state.key()))],
-            Self::TooEarly { day } => vec![("day", Value::Day(*day))],
-            Self::Actual { n } => vec![("n", Value::Int(*n))],
-            Self::TooMany { max } => vec![("max", Value::Int(*max))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::DayMissing { field } => Some(field),
-            Self::DayToCome | Self::TooEarly { .. } => Some("day"),
-            Self::Actual { .. } => Some("lines"),
-            Self::Opinion => Some("content"),
-            Self::NoPaper => Some("photo"),
-            Self::NoDefects | Self::Defects | Self::TooMany { .. } => Some("defects"),
-            _ => None,
-        }
+refusals! {
+    /// Why an acceptance or a defect is refused.
+    pub enum AcceptanceRefusal {
+        /// The project is not in a state for this.
+        Project { state: ProjectState } => Conflict("refusal-acceptance-project").values(state),
+        /// The day is missing.
+        DayMissing { field: &'static str } => Invalid("field-day-empty").field(*field),
+        /// The day lies ahead.
+        DayToCome => Invalid("refusal-project-day-to-come").field("day"),
+        /// The day lies before what it follows.
+        TooEarly { day: Day } => Invalid("refusal-project-too-early").field("day").values(day),
+        /// A line of the budget has no actual number, or one that is none.
+        Actual { n: i64 } => Invalid("refusal-acceptance-actual").field("lines").values(n),
+        /// More were content than were asked, or only one of the numbers is there.
+        Opinion => Invalid("refusal-acceptance-opinion").field("content"),
+        /// The signed paper is missing.
+        NoPaper => Invalid("refusal-acceptance-no-paper").field("photo"),
+        /// A conditional acceptance names what has to be mended.
+        NoDefects => Invalid("refusal-acceptance-no-defects").field("defects"),
+        /// What passed has nothing to be mended.
+        Defects => Invalid("refusal-acceptance-defects").field("defects"),
+        /// Too many defects.
+        TooMany { max: i64 } => Invalid("refusal-project-too-many").field("defects").values(max),
+        /// Whoever entered it does not confirm it.
+        EnteredByYou => Forbidden("refusal-acceptance-entered-by-you"),
+        /// Whoever said that it is mended does not look at it again.
+        MendedByYou => Forbidden("refusal-acceptance-mended-by-you"),
+        /// It was confirmed or refused before.
+        State { state: AcceptanceState } => Conflict("refusal-acceptance-state").values(state),
+        /// The defect is not in a state for this.
+        Defect { state: DefectState } => Conflict("refusal-acceptance-defect").values(state),
+        /// Another one waits to be confirmed.
+        Waiting => Conflict("refusal-acceptance-waiting"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -289,7 +196,6 @@ pub struct ActualForm<'a> {
 /// What the form says of one defect.
 #[derive(Clone, Copy, Debug)]
 pub struct DefectForm<'a> {
-    /// What.
     pub what: &'a str,
     /// Until when.
     pub due_on: Option<Day>,
@@ -300,9 +206,7 @@ pub struct DefectForm<'a> {
 /// What the form says.
 #[derive(Clone, Debug)]
 pub struct AcceptanceForm<'a> {
-    /// By whom.
     pub level: AcceptanceLevel,
-    /// On which day.
     pub held_on: Option<Day>,
     /// For each line of the budget.
     pub lines: Vec<ActualForm<'a>>,

@@ -1,4 +1,4 @@
-//! Awards in place of subsidy: reckoned from a dated scheme with every number shown (domain: §3.4, F19).
+//! Awards in place of subsidy: reckoned from a dated scheme with every number shown.
 //!
 //! `award = floor(min(sum of tiers of the base, cap of a project, what is left of the village's year, what is left of the budget))`, in
 //! whole fen and exact fractions. The program reckons and writes down; it never moves money.
@@ -73,7 +73,6 @@ pub enum Limit {
 /// One tier with what of the base lies in it. Nothing is cut before the tiers are summed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The tier.
     pub tier: Tier,
     /// What of the base lies in it.
     pub part: Fen,
@@ -82,7 +81,6 @@ pub struct Step {
 /// An award with its formula.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reckoned {
-    /// The base in fen.
     pub base: Fen,
     /// What of it is priced labour.
     pub labour: Fen,
@@ -92,7 +90,6 @@ pub struct Reckoned {
     pub before_limits: Fen,
     /// The limits that the scheme has.
     pub limits: Vec<Limit>,
-    /// The award.
     pub award: Fen,
     /// What is missing before it can be claimed.
     pub gaps: Vec<Gap>,

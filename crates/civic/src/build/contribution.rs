@@ -1,4 +1,4 @@
-//! What people give to a project: money, work and things (domain: §2.2, F14-F16). Voluntary only: a levy is another thing with other
+//! What people give to a project: money, work and things. Voluntary only: a levy is another thing with other
 //! guards (R-L), and nothing here can become one.
 //!
 //! The program moves no money. It writes down what was promised and what arrived on an organisation's account with the receipt of the
@@ -13,10 +13,10 @@ use crate::id::{AccountId, ContributionId, HouseholdId, MatterId, ProjectId, Res
 use crate::money::Fen;
 use crate::people::standing::Post;
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -28,7 +28,7 @@ pub const TEXT_MAX: usize = 300;
 pub const PEOPLE_MAX: u32 = 500;
 /// The most of one gift of money: ten million yuan. More is a slip of the finger.
 pub const CASH_MAX: Fen = Fen::new(1_000_000_000);
-/// So many digits in a row are the number of an account or of an identity card, and stand in no text here (domain: E8).
+/// So many digits in a row are the number of an account or of an identity card, and stand in no text here (limit E8).
 const DIGITS_MAX: usize = 12;
 
 tokens! {
@@ -112,18 +112,15 @@ pub enum Gift {
     Labour {
         /// What is done.
         task: String,
-        /// By how many.
         people: u32,
         /// Days of all of them together.
         days: Workdays,
     },
     /// A thing.
     Thing {
-        /// What.
         item: String,
         /// How much of it, in words.
         quantity: String,
-        /// Of what sort.
         sort: ThingKind,
         /// For how long.
         tenure: Tenure,
@@ -189,13 +186,9 @@ impl Giver {
 /// A gift, promised or given.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contribution {
-    /// Its id.
     pub id: ContributionId,
-    /// To which project.
     pub project: ProjectId,
-    /// In which matter.
     pub matter: MatterId,
-    /// What.
     pub gift: Gift,
     /// Who gives.
     pub giver: Giver,
@@ -215,13 +208,11 @@ pub struct Contribution {
     pub receipt: Option<String>,
     /// On whose account it arrived, and its name; for money.
     pub account: Option<(FundAccount, String)>,
-    /// Where it stands.
     pub state: ContributionState,
     /// The account that wrote down that it was promised or given.
     pub entered_by: Option<AccountId>,
     /// The account that confirmed it, with its post.
     pub confirmed_by: Option<(AccountId, Post)>,
-    /// On which day.
     pub confirmed_on: Option<Day>,
     /// Why it was taken back or given back.
     pub reason: Option<String>,
@@ -229,140 +220,53 @@ pub struct Contribution {
     pub ended_on: Option<Day>,
     /// When it was entered.
     pub recorded_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a gift is not taken, confirmed or ended.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ContributionRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The project takes nothing now.
-    Project {
-        /// Where it stands.
-        state: ProjectState,
-    },
-    /// What was typed is no amount of money from one fen to the most.
-    Amount {
-        /// Which field.
-        field: &'static str,
-        /// The most.
-        max: Fen,
-    },
-    /// Nothing was chosen.
-    Choose {
-        /// Which field.
-        field: &'static str,
-    },
-    /// What was typed is no number of days above zero, in quarters.
-    Days,
-    /// More days than that many people have in a day.
-    DaysOfPeople,
-    /// No number of people from one to the most.
-    People {
-        /// The most.
-        max: i64,
-    },
-    /// There is no such line, or another ledger covers it.
-    NoLine,
-    /// Whose it is is nowhere to be found.
-    NoGiver,
-    /// Several are called so.
-    Several,
-    /// A long number is no name of an account; numbers of accounts and of identity cards stand nowhere here.
-    Number {
-        /// Which field.
-        field: &'static str,
-    },
-    /// Land is given by a paper only.
-    NoPaper,
-    /// A day is missing.
-    DayMissing,
-    /// The day lies ahead.
-    DayToCome,
-    /// It cannot have come before it was promised.
-    BeforePledge {
-        /// The day of the promise.
-        pledged_on: Day,
-    },
-    /// It is not in a state for this.
-    State {
-        /// Where it stands.
-        state: ContributionState,
-    },
-    /// Whoever gave does not confirm.
-    Own,
-    /// Whoever entered does not confirm.
-    EnteredByYou,
-    /// Work that was done cannot be given back.
-    NotReturned,
-    /// Somebody who leaves no name has none to show.
-    NoName,
-}
-
-impl From<TextFault> for ContributionRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for ContributionRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Project { .. } | Self::State { .. } | Self::NotReturned => Kind::Conflict,
-            Self::Own | Self::EnteredByYou => Kind::Forbidden,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Project { .. } => "refusal-contribution-project",
-            Self::Amount { .. } => "refusal-contribution-amount",
-            Self::Choose { .. } => "field-choose",
-            Self::Days => "refusal-project-days",
-            Self::DaysOfPeople => "refusal-contribution-days-of-people",
-            Self::People { .. } => "refusal-contribution-people",
-            Self::NoLine => "refusal-contribution-no-line",
-            Self::NoGiver => "refusal-contribution-no-giver",
-            Self::Several => "refusal-contribution-several",
-            Self::Number { .. } => "refusal-contribution-number",
-            Self::NoPaper => "refusal-contribution-no-paper",
-            Self::DayMissing => "field-day-empty",
-            Self::DayToCome => "refusal-project-day-to-come",
-            Self::BeforePledge { .. } => "refusal-contribution-before-pledge",
-            Self::State { .. } => "refusal-contribution-state",
-            Self::Own => "refusal-contribution-own",
-            Self::EnteredByYou => "refusal-contribution-entered-by-you",
-            Self::NotReturned => "refusal-contribution-not-returned",
-            Self::NoName => "refusal-contribution-no-name",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Project { state } => vec![("state", Value::Word(state.key()))],
-            Self::Amount { max, .. } => vec![("max", Value::Money(*max))],
-            Self::People { max } => vec![("max", Value::Int(*max))],
-            Self::BeforePledge { pledged_on } => vec![("day", Value::Day(*pledged_on))],
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Days | Self::DaysOfPeople => Some("days"),
-            Self::People { .. } => Some("people"),
-            Self::NoLine => Some("line"),
-            Self::NoGiver | Self::Several => Some("giver"),
-            Self::NoName => Some("named"),
-            Self::Number { field } | Self::Amount { field, .. } | Self::Choose { field } => Some(field),
-            Self::NoPaper => Some("paper"),
-            Self::DayMissing | Self::DayToCome | Self::BeforePledge { .. } => Some("day"),
-            _ => None,
-        }
+refusals! {
+    /// Why a gift is not taken, confirmed or ended.
+    pub enum ContributionRefusal {
+        /// The project takes nothing now.
+        Project { state: ProjectState } => Conflict("refusal-contribution-project").values(state),
+        /// What was typed is no amount of money from one fen to the most.
+        Amount { field: &'static str, max: Fen } => Invalid("refusal-contribution-amount").field(*field).values(max),
+        /// Nothing was chosen.
+        Choose { field: &'static str } => Invalid("field-choose").field(*field),
+        /// What was typed is no number of days above zero, in quarters.
+        Days => Invalid("refusal-project-days").field("days"),
+        /// More days than that many people have in a day.
+        DaysOfPeople => Invalid("refusal-contribution-days-of-people").field("days"),
+        /// No number of people from one to the most.
+        People { max: i64 } => Invalid("refusal-contribution-people").field("people").values(max),
+        /// There is no such line, or another ledger covers it.
+        NoLine => Invalid("refusal-contribution-no-line").field("line"),
+        /// Whose it is is nowhere to be found.
+        NoGiver => Invalid("refusal-contribution-no-giver").field("giver"),
+        /// Several are called so.
+        Several => Invalid("refusal-contribution-several").field("giver"),
+        /// A long number is no name of an account; numbers of accounts and of identity cards stand nowhere here.
+        Number { field: &'static str } => Invalid("refusal-contribution-number").field(*field),
+        /// Land is given by a paper only.
+        NoPaper => Invalid("refusal-contribution-no-paper").field("paper"),
+        /// A day is missing.
+        DayMissing => Invalid("field-day-empty").field("day"),
+        /// The day lies ahead.
+        DayToCome => Invalid("refusal-project-day-to-come").field("day"),
+        /// It cannot have come before it was promised.
+        BeforePledge { pledged_on: Day } => Invalid("refusal-contribution-before-pledge").field("day").values(day = pledged_on),
+        /// It is not in a state for this.
+        State { state: ContributionState } => Conflict("refusal-contribution-state").values(state),
+        /// Whoever gave does not confirm.
+        Own => Forbidden("refusal-contribution-own"),
+        /// Whoever entered does not confirm.
+        EnteredByYou => Forbidden("refusal-contribution-entered-by-you"),
+        /// Work that was done cannot be given back.
+        NotReturned => Conflict("refusal-contribution-not-returned"),
+        /// Somebody who leaves no name has none to show.
+        NoName => Invalid("refusal-contribution-no-name").field("named"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -381,9 +285,7 @@ pub struct GiftForm<'a> {
     pub days: &'a str,
     /// What thing.
     pub item: &'a str,
-    /// How much of it.
     pub quantity: &'a str,
-    /// Of what sort.
     pub sort: Option<ThingKind>,
     /// For how long.
     pub tenure: Option<Tenure>,
@@ -391,13 +293,12 @@ pub struct GiftForm<'a> {
     pub worth: &'a str,
     /// The paper by which the owner agrees.
     pub paper: &'a str,
-    /// For which line.
     pub line: Option<i64>,
     /// Under which conditions.
     pub conditions: &'a str,
 }
 
-/// Whether digits in a row are the number of an account or of an identity card, which stands nowhere here (domain: E8).
+/// Whether digits in a row are the number of an account or of an identity card, which stands nowhere here (limit E8).
 pub(super) fn is_long_number(line: &str) -> bool {
     let mut run = 0;
     for c in text::plain_digits(line).chars().filter(|c| !matches!(c, ' ' | '-')) {
@@ -469,9 +370,7 @@ pub fn read(form: &GiftForm<'_>) -> Result<Gift, Vec<ContributionRefusal>> {
 pub struct Written {
     /// The id of the gift.
     pub id: ContributionId,
-    /// The account.
     pub by: Option<AccountId>,
-    /// How.
     pub channel: GiftChannel,
     /// The legal day.
     pub today: Day,
@@ -548,7 +447,6 @@ pub fn pledge(
 /// What a form says when something arrived.
 #[derive(Clone, Copy, Debug)]
 pub struct ArrivalForm<'a> {
-    /// On which day.
     pub day: Option<Day>,
     /// The number on the receipt; for money.
     pub receipt: &'a str,
@@ -581,13 +479,10 @@ pub fn enter(
 /// Who confirms.
 #[derive(Clone, Copy, Debug)]
 pub struct Second<'a> {
-    /// The account.
     pub account: AccountId,
-    /// In which post.
     pub post: Post,
     /// The residents whom that account belongs to.
     pub residents: &'a [ResidentId],
-    /// Their households.
     pub households: &'a [HouseholdId],
 }
 
@@ -714,7 +609,6 @@ impl Contribution {
 /// What one ledger adds up to. There is no function that adds two of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sum {
-    /// Entries.
     pub entries: i64,
     /// Money, in the ledger of money.
     pub money: Fen,
@@ -790,7 +684,9 @@ mod tests {
     use super::super::project::tests::{id, planned};
     use super::*;
     use crate::decide::matter::tests::day;
+    use crate::refusal::Refuse;
     use crate::states;
+    use crate::token::Token;
 
     const FORM: GiftForm<'static> = GiftForm {
         kind: GiftKind::Cash,

@@ -1,4 +1,4 @@
-//! The final account of a project: what came in and what was spent, line by line (domain: F20).
+//! The final account of a project: what came in and what was spent, line by line.
 //!
 //! Money, labour and things stand in three ledgers and are never added to each other. What the books know is not typed again: gifts that
 //! two people saw and awards that arrived are taken from there. Somebody of the supervision committee checks the paper; from that day it
@@ -16,7 +16,8 @@ use crate::id::{AccountId, FinalAccountId, MatterId, ProjectId, ResolutionId};
 use crate::money::Fen;
 use crate::people::standing::Post;
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::rules::{InForce, RuleRef, RuleRefusal};
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -66,13 +67,11 @@ pub struct Spent {
 /// What came in of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Income {
-    /// Of what kind.
     pub kind: SourceKind,
     /// From whom, as the budget says.
     pub whose: Option<String>,
     /// The money that was planned.
     pub planned: Option<Fen>,
-    /// The days that were planned.
     pub planned_days: Option<Workdays>,
     /// The money that came.
     pub amount: Option<Fen>,
@@ -102,11 +101,8 @@ pub struct Books {
 /// A final account. What it says never changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FinalAccount {
-    /// Its id.
     pub id: FinalAccountId,
-    /// Of which project.
     pub project: ProjectId,
-    /// In which matter.
     pub matter: MatterId,
     /// What came in.
     pub income: Vec<Income>,
@@ -116,11 +112,9 @@ pub struct FinalAccount {
     pub rest_use: Option<String>,
     /// The resolution by which what is left over is used.
     pub resolution: Option<ResolutionId>,
-    /// Where it stands.
     pub state: FinalAccountState,
     /// Who wrote it down.
     pub entered_by: Option<AccountId>,
-    /// Who checked it, in which post.
     pub checked_by: Option<(AccountId, Post)>,
     /// What they said of it.
     pub opinion: Option<String>,
@@ -136,116 +130,37 @@ pub struct FinalAccount {
     pub objection_rule: Option<RuleRef>,
     /// When it was entered.
     pub recorded_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a final account is not taken or does not move.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum FinalAccountRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The project was not accepted yet.
-    Project {
-        /// Where it stands.
-        state: ProjectState,
-    },
-    /// Another one waits to be checked.
-    Waiting,
-    /// A line has no number, or one that is none.
-    Spent {
-        /// Which line, from 1.
-        n: i64,
-    },
-    /// What was spent has no voucher.
-    NoVoucher {
-        /// Which line, from 1.
-        n: i64,
-    },
-    /// A source has no number, or one that is none.
-    Came {
-        /// Which source, from 1.
-        n: i64,
-    },
-    /// Money is left over, and nobody says what happens with it.
-    LeftOver {
-        /// How much.
-        money: Fen,
-    },
-    /// More was spent than came in, and nobody says who pays it.
-    Short {
-        /// How much.
-        money: Fen,
-    },
-    /// What is left over is used by a resolution, and none was chosen.
-    NoResolution,
-    /// It is not in a state for this.
-    State {
-        /// Where it stands.
-        state: FinalAccountState,
-    },
-    /// Whoever wrote it down does not check it.
-    EnteredByYou,
-    /// No rule says for how long it hangs out.
-    Rule(RuleRefusal),
-}
-
-impl From<TextFault> for FinalAccountRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<RuleRefusal> for FinalAccountRefusal {
-    fn from(refusal: RuleRefusal) -> Self {
-        Self::Rule(refusal)
-    }
-}
-
-impl Refuse for FinalAccountRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Project { .. } | Self::State { .. } | Self::Waiting => Kind::Conflict,
-            Self::EnteredByYou => Kind::Forbidden,
-            Self::Rule(rule) => rule.kind(),
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Project { .. } => "refusal-final-account-project",
-            Self::Waiting => "refusal-final-account-waiting",
-            Self::Spent { .. } => "refusal-final-account-spent",
-            Self::NoVoucher { .. } => "refusal-final-account-no-voucher",
-            Self::Came { .. } => "refusal-final-account-came",
-            Self::LeftOver { .. } => "refusal-final-account-left-over",
-            Self::Short { .. } => "refusal-final-account-short",
-            Self::NoResolution => "refusal-final-account-no-resolution",
-            Self::State { .. } => "refusal-final-account-state",
-            Self::EnteredByYou => "refusal-final-account-entered-by-you",
-            Self::Rule(rule) => rule.key(),
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Project { state } => vec![("state", Value::Word(state.key()))],
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            Self::Spent { n } | Self::NoVoucher { n } | Self::Came { n } => vec![("n", Value::Int(*n))],
-            Self::LeftOver { money } | Self::Short { money } => vec![("money", Value::Money(*money))],
-            Self::Rule(rule) => rule.values(),
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Spent { .. } | Self::NoVoucher { .. } => Some("lines"),
-            Self::Came { .. } => Some("income"),
-            Self::LeftOver { .. } | Self::Short { .. } => Some("rest_use"),
-            Self::NoResolution => Some("resolution"),
-            _ => None,
-        }
+refusals! {
+    /// Why a final account is not taken or does not move.
+    pub enum FinalAccountRefusal {
+        /// The project was not accepted yet.
+        Project { state: ProjectState } => Conflict("refusal-final-account-project").values(state),
+        /// Another one waits to be checked.
+        Waiting => Conflict("refusal-final-account-waiting"),
+        /// A line has no number, or one that is none.
+        Spent { n: i64 } => Invalid("refusal-final-account-spent").field("lines").values(n),
+        /// What was spent has no voucher.
+        NoVoucher { n: i64 } => Invalid("refusal-final-account-no-voucher").field("lines").values(n),
+        /// A source has no number, or one that is none.
+        Came { n: i64 } => Invalid("refusal-final-account-came").field("income").values(n),
+        /// Money is left over, and nobody says what happens with it.
+        LeftOver { money: Fen } => Invalid("refusal-final-account-left-over").field("rest_use").values(money),
+        /// More was spent than came in, and nobody says who pays it.
+        Short { money: Fen } => Invalid("refusal-final-account-short").field("rest_use").values(money),
+        /// What is left over is used by a resolution, and none was chosen.
+        NoResolution => Invalid("refusal-final-account-no-resolution").field("resolution"),
+        /// It is not in a state for this.
+        State { state: FinalAccountState } => Conflict("refusal-final-account-state").values(state),
+        /// Whoever wrote it down does not check it.
+        EnteredByYou => Forbidden("refusal-final-account-entered-by-you"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// No rule says for how long it hangs out.
+        Rule(RuleRefusal),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Work that is given: whole quarters of a day. Never turned into money here (domain: §2.2, R-V): what is given freely is thanked, not
+//! Work that is given: whole quarters of a day. Never turned into money here: what is given freely is thanked, not
 //! priced.
 
 use std::fmt;

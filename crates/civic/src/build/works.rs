@@ -1,4 +1,4 @@
-//! The works diary: what was done on a day, what went wrong, what came in, with photos of the work and never of people (domain: F17).
+//! The works diary: what was done on a day, what went wrong, what came in, with photos of the work and never of people.
 //!
 //! A note is written once and not changed; what was wrong in it is said in a later one. Changes of the budget are change orders
 //! ([`super::project::ChangeOrder`]) and stand elsewhere.
@@ -6,10 +6,10 @@
 use super::project::{Project, ProjectState};
 use crate::id::{FileId, MatterId, ProjectId, WorksId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
-use crate::token::Token;
 use uuid::Uuid;
 
 /// The longest text of a note, in characters.
@@ -22,11 +22,8 @@ pub const PHOTOS_MAX: usize = 6;
 /// A note of one day of works.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Works {
-    /// Its id.
     pub id: WorksId,
-    /// Of which project.
     pub project: ProjectId,
-    /// In which matter.
     pub matter: MatterId,
     /// The day of the works.
     pub on: Day,
@@ -48,75 +45,24 @@ pub struct Works {
     pub recorded_at: Timestamp,
 }
 
-/// Why a note is not taken.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WorksRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// Nothing is built now.
-    State {
-        /// Where the project stands.
-        state: ProjectState,
-    },
-    /// The day is missing.
-    DayMissing,
-    /// The day lies ahead.
-    DayToCome,
-    /// Works had not begun.
-    TooEarly {
-        /// The day on which they began.
-        day: Day,
-    },
-    /// There is no such line.
-    NoLine,
-    /// More photos than fit.
-    Photos {
-        /// The most.
-        max: i64,
-    },
-}
-
-impl From<TextFault> for WorksRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for WorksRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::State { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::State { .. } => "refusal-works-state",
-            Self::DayMissing => "field-day-empty",
-            Self::DayToCome => "refusal-project-day-to-come",
-            Self::TooEarly { .. } => "refusal-project-too-early",
-            Self::NoLine => "refusal-works-no-line",
-            Self::Photos { .. } => "scan-too-many",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            Self::TooEarly { day } => vec![("day", Value::Day(*day))],
-            Self::Photos { max } => vec![("max", Value::Int(*max))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::State { .. } => None,
-            Self::DayMissing | Self::DayToCome | Self::TooEarly { .. } => Some("day"),
-            Self::NoLine => Some("line"),
-            Self::Photos { .. } => Some("photo"),
-        }
+refusals! {
+    /// Why a note is not taken.
+    pub enum WorksRefusal {
+        /// Nothing is built now.
+        State { state: ProjectState } => Conflict("refusal-works-state").values(state),
+        /// The day is missing.
+        DayMissing => Invalid("field-day-empty").field("day"),
+        /// The day lies ahead.
+        DayToCome => Invalid("refusal-project-day-to-come").field("day"),
+        /// Works had not begun.
+        TooEarly { day: Day } => Invalid("refusal-project-too-early").field("day").values(day),
+        /// There is no such line.
+        NoLine => Invalid("refusal-works-no-line").field("line"),
+        /// More photos than fit.
+        Photos { max: i64 } => Invalid("scan-too-many").field("photo").values(max),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -129,11 +75,8 @@ pub struct WorksForm<'a> {
     pub line: Option<i64>,
     /// What was done.
     pub progress: &'a str,
-    /// Quality.
     pub quality: &'a str,
-    /// Safety.
     pub safety: &'a str,
-    /// Material.
     pub material: &'a str,
     /// Who saw it.
     pub seen: &'a str,
@@ -226,6 +169,8 @@ mod tests {
     use super::super::project::tests::{id, planned};
     use super::*;
     use crate::decide::matter::tests::day;
+    use crate::refusal::Refuse;
+    use crate::token::Token;
 
     fn form() -> WorksForm<'static> {
         let on = Some(day("2026-05-08"));

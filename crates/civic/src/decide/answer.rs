@@ -1,10 +1,10 @@
 //! An answer on its way: how what was decided about a need reaches who raised it, on the channel that this person chose. There is no
-//! "read": whether somebody looked is nobody's business (domain: AF1).
+//! "read": whether somebody looked is nobody's business (limit AF1).
 
 use crate::decide::need::Need;
 use crate::id::{AccountId, AnswerId, MatterId, NeedId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::time::Day;
 use crate::tokens;
 use uuid::Uuid;
@@ -43,7 +43,6 @@ tokens! {
 /// An answer on its way to one raiser.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// Its id.
     pub id: AnswerId,
     /// The need that it answers.
     pub need: NeedId,
@@ -51,7 +50,6 @@ pub struct Answer {
     pub matter: MatterId,
     /// The channel that the raiser chose.
     pub channel: ReplyChannel,
-    /// Where it is.
     pub state: AnswerState,
     /// The day of the answer.
     pub answered: Day,
@@ -59,55 +57,21 @@ pub struct Answer {
     pub day: Option<Day>,
     /// Who told it or handed it over.
     pub by: Option<AccountId>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not noted about an answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AnswerRefusal {
-    /// There is no answer to bring yet.
-    NotAnswered,
-    /// It was told or handed over already.
-    Arrived {
-        /// When.
-        day: Day,
-    },
-    /// Nothing is sent on this channel.
-    NotSent,
-    /// The day lies before the answer or in the future.
-    Day {
-        /// The first day that can be.
-        from: Day,
-        /// The last.
-        until: Day,
-    },
-}
-
-impl Refuse for AnswerRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Day { .. } => Kind::Invalid,
-            _ => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::NotAnswered => "refusal-answer-none-yet",
-            Self::Arrived { .. } => "refusal-answer-arrived",
-            Self::NotSent => "refusal-answer-not-sent",
-            Self::Day { .. } => "refusal-answer-day",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Arrived { day } => vec![("day", Value::Day(*day))],
-            Self::Day { from, until } => vec![("from", Value::Day(*from)), ("until", Value::Day(*until))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        matches!(self, Self::Day { .. }).then_some("day")
+refusals! {
+    /// Why something is not noted about an answer.
+    #[derive(Copy)]
+    pub enum AnswerRefusal {
+        /// There is no answer to bring yet.
+        NotAnswered => Conflict("refusal-answer-none-yet"),
+        /// It was told or handed over already.
+        Arrived { day: Day } => Conflict("refusal-answer-arrived").values(day),
+        /// Nothing is sent on this channel.
+        NotSent => Conflict("refusal-answer-not-sent"),
+        /// The day lies before the answer or in the future.
+        Day { from: Day, until: Day } => Invalid("refusal-answer-day").field("day").values(from, until),
     }
 }
 

@@ -5,10 +5,9 @@ use super::meeting::{Meeting, MeetingState, Sort};
 use super::roll::{Roll, RollRow, Weight};
 use crate::id::{AttendanceId, HouseholdId, MatterId, MeetingId, ResidentId, RollId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::rules::{InForce, Measure, Mode, Quorum, RuleRef, Ruled, StandIn};
 use crate::time::{Day, Timestamp};
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -41,11 +40,8 @@ tokens! {
 /// Who came for one unit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attendance {
-    /// Its id.
     pub id: AttendanceId,
-    /// At which meeting.
     pub meeting: MeetingId,
-    /// On which roll.
     pub roll: RollId,
     /// The matters of that meeting.
     pub matters: Vec<MatterId>,
@@ -53,11 +49,8 @@ pub struct Attendance {
     pub unit: Uuid,
     /// Who came.
     pub resident: ResidentId,
-    /// In what capacity.
     pub capacity: Capacity,
-    /// How.
     pub presence: Presence,
-    /// Where it stands.
     pub state: AttendanceState,
     /// When they came; unknown for a meeting on paper.
     pub came_at: Option<Timestamp>,
@@ -67,7 +60,6 @@ pub struct Attendance {
     pub rule: Option<RuleRef>,
     /// When it was entered.
     pub recorded_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
@@ -83,9 +75,7 @@ pub struct Seat {
 /// Who stands at the door.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Comer {
-    /// Who.
     pub resident: ResidentId,
-    /// Of which household.
     pub household: Option<HouseholdId>,
     /// From which day they count as adult.
     pub adult_from: Day,
@@ -95,91 +85,27 @@ pub struct Comer {
     pub presence: Presence,
 }
 
-/// Why an attendance is not entered.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AttendanceRefusal {
-    /// The meeting is not open.
-    NotOpen {
-        /// Where it stands.
-        state: MeetingState,
-    },
-    /// The unit is not on the roll, or the roll is another meeting's.
-    NotOnRoll,
-    /// Somebody is there for this unit already.
-    AlreadyThere,
-    /// Stand-in refused: not of this household.
-    NotOfHousehold {
-        /// The rule, where one says it.
-        rule: Option<RuleRef>,
-    },
-    /// Stand-in refused: not of age on the day of the meeting.
-    NotAdult {
-        /// From when they are.
-        adult_from: Day,
-    },
-    /// Stand-in refused: nobody may stand in here.
-    NobodyStandsIn {
-        /// The rule, where one says it.
-        rule: Option<RuleRef>,
-    },
-    /// Stand-in refused: the mandate must be in writing.
-    NoMandate {
-        /// The rule, where one says it.
-        rule: Option<RuleRef>,
-    },
-    /// Nobody takes part from afar here.
-    NotOnline,
-    /// It is not in a state for this.
-    State {
-        /// Where it stands.
-        state: AttendanceState,
-    },
-}
-
-impl Refuse for AttendanceRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::NotOpen { .. } | Self::AlreadyThere | Self::State { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::NotOpen { .. } => "refusal-attendance-not-open",
-            Self::NotOnRoll => "refusal-attendance-not-on-roll",
-            Self::AlreadyThere => "refusal-attendance-already-there",
-            Self::NotOfHousehold { .. } => "refusal-attendance-not-of-household",
-            Self::NotAdult { .. } => "refusal-attendance-not-adult",
-            Self::NobodyStandsIn { .. } => "refusal-attendance-nobody-stands-in",
-            Self::NoMandate { .. } => "refusal-attendance-no-mandate",
-            Self::NotOnline => "refusal-attendance-not-online",
-            Self::State { .. } => "refusal-attendance-state",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::NotOpen { state } => vec![("state", Value::Word(state.key()))],
-            Self::NotAdult { adult_from } => vec![("day", Value::Day(*adult_from))],
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::NotOpen { .. } | Self::State { .. } => None,
-            Self::NotOnRoll | Self::AlreadyThere => Some("unit"),
-            Self::NoMandate { .. } => Some("mandate"),
-            Self::NotOnline => Some("presence"),
-            _ => Some("resident"),
-        }
-    }
-    fn rule(&self) -> Option<&str> {
-        match self {
-            Self::NotOfHousehold { rule } | Self::NobodyStandsIn { rule } | Self::NoMandate { rule } => {
-                rule.as_ref().map(|r| r.id.as_str())
-            }
-            _ => None,
-        }
+refusals! {
+    /// Why an attendance is not entered.
+    pub enum AttendanceRefusal {
+        /// The meeting is not open.
+        NotOpen { state: MeetingState } => Conflict("refusal-attendance-not-open").values(state),
+        /// The unit is not on the roll, or the roll is another meeting's.
+        NotOnRoll => Invalid("refusal-attendance-not-on-roll").field("unit"),
+        /// Somebody is there for this unit already.
+        AlreadyThere => Conflict("refusal-attendance-already-there").field("unit"),
+        /// Stand-in refused: not of this household.
+        NotOfHousehold { rule: Option<RuleRef> } => Invalid("refusal-attendance-not-of-household").field("resident").rule(rule),
+        /// Stand-in refused: not of age on the day of the meeting.
+        NotAdult { adult_from: Day } => Invalid("refusal-attendance-not-adult").field("resident").values(day = adult_from),
+        /// Stand-in refused: nobody may stand in here.
+        NobodyStandsIn { rule: Option<RuleRef> } => Invalid("refusal-attendance-nobody-stands-in").field("resident").rule(rule),
+        /// Stand-in refused: the mandate must be in writing.
+        NoMandate { rule: Option<RuleRef> } => Invalid("refusal-attendance-no-mandate").field("mandate").rule(rule),
+        /// Nobody takes part from afar here.
+        NotOnline => Invalid("refusal-attendance-not-online").field("presence"),
+        /// It is not in a state for this.
+        State { state: AttendanceState } => Conflict("refusal-attendance-state").values(state),
     }
 }
 
@@ -323,11 +249,6 @@ impl Room {
         self.needed.units.saturating_sub(self.there.units).max(0)
     }
 
-    /// How much area is still missing, where area counts.
-    pub fn missing_area_cm2(&self) -> i64 {
-        self.needed.area_cm2.saturating_sub(self.there.area_cm2).max(0)
-    }
-
     /// Whether enough are there now.
     pub fn enough(&self) -> bool {
         self.met(self.there)
@@ -373,6 +294,7 @@ mod tests {
     use super::super::roll;
     use super::super::trial::{self, day, demo, formal, id, law, now};
     use super::*;
+    use crate::refusal::Refuse;
     use crate::rules::Body;
 
     const HOUSE: u128 = 100;
@@ -570,6 +492,5 @@ mod tests {
         assert!(room(6, 6_000).enough());
         assert!(!room(5, 8_000).enough());
         assert!(!room(8, 5_999).enough());
-        assert_eq!(room(8, 5_999).missing_area_cm2(), 1);
     }
 }

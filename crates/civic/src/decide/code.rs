@@ -1,53 +1,23 @@
-//! Two codes of a need: the slip code, which only its holder has, and the public number, which can be read aloud (design:
-//! decision 4).
+//! Two codes of a need: the slip code, which only its holder has, and the public number, which can be read aloud.
 
 use crate::id::Chance;
 use crate::people::place::Abbreviation;
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::text;
 use std::fmt;
 
-/// Why a typed code is none.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CodeRefusal {
-    /// Something else than digits stands in a slip code.
-    NotDigits,
-    /// Too few or too many digits.
-    Length {
-        /// How many were typed.
-        typed: usize,
-    },
-    /// The check digit does not fit: a digit is wrong or two are swapped.
-    Check,
-    /// It is no public number.
-    Number,
-}
-
-impl Refuse for CodeRefusal {
-    fn kind(&self) -> Kind {
-        Kind::Invalid
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::NotDigits => "refusal-code-not-digits",
-            Self::Length { .. } => "refusal-code-length",
-            Self::Check => "refusal-code-check",
-            Self::Number => "refusal-code-number",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Length { typed } => {
-                vec![
-                    ("typed", Value::Int(i64::try_from(*typed).unwrap_or(i64::MAX))),
-                    ("needed", Value::Int(i64::from(SlipCode::DIGITS))),
-                ]
-            }
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        Some("code")
+refusals! {
+    /// Why a typed code is none.
+    #[derive(Copy)]
+    pub enum CodeRefusal {
+        /// Something else than digits stands in a slip code.
+        NotDigits => Invalid("refusal-code-not-digits").field("code"),
+        /// Too few or too many digits.
+        Length { typed: usize } => Invalid("refusal-code-length").field("code").values(typed, needed = SlipCode::DIGITS),
+        /// The check digit does not fit: a digit is wrong or two are swapped.
+        Check => Invalid("refusal-code-check").field("code"),
+        /// It is no public number.
+        Number => Invalid("refusal-code-number").field("code"),
     }
 }
 

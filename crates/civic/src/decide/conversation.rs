@@ -1,4 +1,4 @@
-//! A conversation over a matter (domain: M21, M26): short statements, to each of which people say agree, disagree or pass. It shows what everybody
+//! A conversation over a matter: short statements, to each of which people say agree, disagree or pass. It shows what everybody
 //! agrees on and where views differ (`count::opinion`), and decides nothing.
 //!
 //! Answers are confidential like those of a priority vote: until the last day they stand beside whose they are, so that they can be changed;
@@ -8,7 +8,8 @@ use crate::decide::matter::Matter;
 use crate::few::{self, Figure};
 use crate::id::{ConversationId, MatterId, PlaceId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
@@ -72,7 +73,6 @@ pub type Sums = [i64; 3];
 pub struct Statement {
     /// Its place, from 1.
     pub position: i64,
-    /// What it says.
     pub text: String,
     /// Whether it is shown.
     pub state: StatementState,
@@ -96,7 +96,6 @@ pub struct Outcome {
 /// A conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Conversation {
-    /// Its id.
     pub id: ConversationId,
     /// The matter that it is over.
     pub matter: MatterId,
@@ -106,90 +105,35 @@ pub struct Conversation {
     pub title: String,
     /// Last day to answer.
     pub until: Day,
-    /// How far it is.
     pub state: ConversationState,
     /// What came of it.
     pub outcome: Option<Outcome>,
-    /// When it was made.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a conversation is not made, answered, added to or closed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ConversationRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// Too few statements to begin with, or too many altogether.
-    Statements,
-    /// The last day is past or too far away.
-    Days,
-    /// Its last day is over.
-    Over {
-        /// That day.
-        until: Day,
-    },
-    /// Who answers is not of age or does not belong to the place.
-    NotAsked,
-    /// Nothing was said to any statement.
-    Nothing,
-    /// Somebody added enough.
-    Enough,
-    /// The statement was looked at already.
-    Looked,
-    /// It runs until its last day: nobody sees how it stands before.
-    Running {
-        /// That day.
-        until: Day,
-    },
-}
-
-impl From<TextFault> for ConversationRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for ConversationRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::NotAsked => Kind::Forbidden,
-            Self::Over { .. } | Self::Enough | Self::Looked | Self::Running { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Statements => "refusal-conversation-statements",
-            Self::Days => "refusal-conversation-days",
-            Self::Over { .. } => "refusal-conversation-over",
-            Self::NotAsked => "refusal-conversation-not-asked",
-            Self::Nothing => "refusal-conversation-nothing",
-            Self::Enough => "refusal-conversation-enough",
-            Self::Looked => "refusal-conversation-looked",
-            Self::Running { .. } => "refusal-conversation-running",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        let count = |n: usize| Value::Int(i64::try_from(n).unwrap_or(0));
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Statements => vec![("least", count(STATEMENTS.0)), ("most", count(STATEMENTS.1))],
-            Self::Over { until } | Self::Running { until } => vec![("day", Value::Day(*until))],
-            Self::Enough => vec![("n", Value::Int(OWN_MAX))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Statements => Some("statements"),
-            Self::Days => Some("until"),
-            Self::Enough => Some("text"),
-            _ => None,
-        }
+refusals! {
+    /// Why a conversation is not made, answered, added to or closed.
+    pub enum ConversationRefusal {
+        /// Too few statements to begin with, or too many altogether.
+        Statements => Invalid("refusal-conversation-statements").field("statements").values(least = STATEMENTS.0, most = STATEMENTS.1),
+        /// The last day is past or too far away.
+        Days => Invalid("refusal-conversation-days").field("until"),
+        /// Its last day is over.
+        Over { until: Day } => Conflict("refusal-conversation-over").values(day = until),
+        /// Who answers is not of age or does not belong to the place.
+        NotAsked => Forbidden("refusal-conversation-not-asked"),
+        /// Nothing was said to any statement.
+        Nothing => Invalid("refusal-conversation-nothing"),
+        /// Somebody added enough.
+        Enough => Conflict("refusal-conversation-enough").field("text").values(n = OWN_MAX),
+        /// The statement was looked at already.
+        Looked => Conflict("refusal-conversation-looked"),
+        /// It runs until its last day: nobody sees how it stands before.
+        Running { until: Day } => Conflict("refusal-conversation-running").values(day = until),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::meeting::{Meeting, MeetingState, Sort};
 use crate::id::{ConvocationId, MatterId, MeetingId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::rules::{Convener, InForce, Petitioner, RuleRef};
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
@@ -29,9 +29,7 @@ tokens! {
 /// Those who asked that the meeting be called.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Petition {
-    /// Who they are.
     pub by: Petitioner,
-    /// How many asked.
     pub asked: u32,
     /// How many could have.
     pub of: u32,
@@ -58,7 +56,6 @@ pub struct Call {
     pub held_on: Day,
     /// The minute of that day, 0 to 1439.
     pub minute: u16,
-    /// Where.
     pub venue: String,
     /// What is to be decided, at most [`AGENDA_MAX`] characters.
     pub agenda: String,
@@ -77,9 +74,7 @@ pub const AGENDA_MAX: usize = 1_000;
 /// The call of a meeting for one day. A meeting that was put off has one for each day.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Convocation {
-    /// Its id.
     pub id: ConvocationId,
-    /// Of which meeting.
     pub meeting: MeetingId,
     /// The matters of that meeting.
     pub matters: Vec<MatterId>,
@@ -97,140 +92,50 @@ pub struct Convocation {
     pub convener_rule: Option<RuleRef>,
     /// The rule about who may ask, where somebody asked.
     pub petition_rule: Option<RuleRef>,
-    /// When it was entered.
     pub created_at: Timestamp,
 }
 
-/// Why a meeting is not called.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ConvocationRefusal {
-    /// Nobody calls a talk by law.
-    Talk,
-    /// It is not in a state for this any more.
-    State {
-        /// Where it stands.
-        state: MeetingState,
-    },
-    /// This body is called by somebody else.
-    NotConvener {
-        /// Who may call it.
-        may: Vec<Convener>,
-        /// The rule.
-        rule: Option<RuleRef>,
-    },
-    /// No rule gives these the right to have it called.
-    NoSuchPetition,
-    /// Too few asked.
-    TooFewAsked {
-        /// How many asked.
-        asked: u32,
-        /// How many are needed.
-        needed: i64,
-        /// The rule.
-        rule: RuleRef,
-    },
-    /// More asked than there are.
-    MoreAskedThanThereAre,
-    /// Nobody was told in any way.
-    NoChannel,
-    /// The notice lies in the future.
-    NoticeToCome,
-    /// The day of a meeting to come has passed.
-    DayPassed,
-    /// A meeting on paper cannot have been held on a day to come.
-    DayToCome,
-    /// No such minute of a day.
-    Minute,
-    /// Too few days between notice and meeting.
-    TooLate {
-        /// The earliest lawful day after that notice.
-        earliest: Day,
-        /// How many full days lie between.
-        days: u16,
-        /// Whether a special case with a reason may be called sooner.
-        ad_hoc: bool,
-        /// The rule.
-        rule: RuleRef,
-    },
-    /// The accounts lay open for too few days before the meeting, or not at all.
-    AccountsLate {
-        /// For how many full days they must.
-        days: u16,
-        /// The rule.
-        rule: RuleRef,
-    },
-    /// A body that must be told at the same time was not.
-    NotTold {
-        /// Which.
-        body: Convener,
-        /// The rule.
-        rule: RuleRef,
-    },
-}
-
-impl Refuse for ConvocationRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Talk | Self::State { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Talk => "refusal-convocation-talk",
-            Self::State { .. } => "refusal-convocation-state",
-            Self::NotConvener { .. } => "refusal-convocation-not-convener",
-            Self::NoSuchPetition => "refusal-convocation-no-such-petition",
-            Self::TooFewAsked { .. } => "refusal-convocation-too-few-asked",
-            Self::MoreAskedThanThereAre => "refusal-convocation-more-asked",
-            Self::NoChannel => "refusal-convocation-no-channel",
-            Self::NoticeToCome => "refusal-convocation-notice-to-come",
-            Self::DayPassed => "refusal-convocation-day-passed",
-            Self::DayToCome => "refusal-convocation-day-to-come",
-            Self::Minute => "refusal-convocation-minute",
-            Self::TooLate { ad_hoc: false, .. } => "refusal-convocation-too-late",
-            Self::TooLate { ad_hoc: true, .. } => "refusal-convocation-too-late-ad-hoc",
-            Self::AccountsLate { .. } => "refusal-convocation-accounts-late",
-            Self::NotTold { .. } => "refusal-convocation-not-told",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            Self::NotConvener { may, .. } => may.iter().take(1).map(|who| ("who", Value::Word(who.key()))).collect(),
-            Self::TooFewAsked { asked, needed, .. } => {
-                vec![("asked", Value::Int((*asked).into())), ("needed", Value::Int(*needed))]
-            }
-            Self::TooLate { earliest, days, .. } => {
-                vec![("earliest", Value::Day(*earliest)), ("days", Value::Int((*days).into()))]
-            }
-            Self::AccountsLate { days, .. } => vec![("days", Value::Int((*days).into()))],
-            Self::NotTold { body, .. } => vec![("who", Value::Word(body.key()))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Talk | Self::State { .. } => None,
-            Self::NotConvener { .. } => Some("convener"),
-            Self::NoSuchPetition | Self::TooFewAsked { .. } | Self::MoreAskedThanThereAre => Some("petition"),
-            Self::NoChannel => Some("channels"),
-            Self::NoticeToCome => Some("notice_on"),
-            Self::DayPassed | Self::DayToCome | Self::TooLate { .. } => Some("held_on"),
-            Self::AccountsLate { .. } => Some("accounts_on"),
-            Self::Minute => Some("minute"),
-            Self::NotTold { .. } => Some("also_told"),
-        }
-    }
-    fn rule(&self) -> Option<&str> {
-        match self {
-            Self::NotConvener { rule, .. } => rule.as_ref().map(|r| r.id.as_str()),
-            Self::TooFewAsked { rule, .. }
-            | Self::TooLate { rule, .. }
-            | Self::AccountsLate { rule, .. }
-            | Self::NotTold { rule, .. } => Some(&rule.id),
-            _ => None,
-        }
+refusals! {
+    /// Why a meeting is not called.
+    pub enum ConvocationRefusal {
+        /// Nobody calls a talk by law.
+        Talk => Conflict("refusal-convocation-talk"),
+        /// It is not in a state for this any more.
+        State { state: MeetingState } => Conflict("refusal-convocation-state").values(state),
+        /// This body is called by somebody else.
+        NotConvener { may: Vec<Convener>, rule: Option<RuleRef> } => Invalid("refusal-convocation-not-convener").field("convener")
+            .values(who = may.first().copied()).rule(rule),
+        /// No rule gives these the right to have it called.
+        NoSuchPetition => Invalid("refusal-convocation-no-such-petition").field("petition"),
+        /// Too few asked.
+        TooFewAsked { asked: u32, needed: i64, rule: RuleRef } => Invalid("refusal-convocation-too-few-asked").field("petition")
+            .values(asked, needed).rule(rule),
+        /// More asked than there are.
+        MoreAskedThanThereAre => Invalid("refusal-convocation-more-asked").field("petition"),
+        /// Nobody was told in any way.
+        NoChannel => Invalid("refusal-convocation-no-channel").field("channels"),
+        /// The notice lies in the future.
+        NoticeToCome => Invalid("refusal-convocation-notice-to-come").field("notice_on"),
+        /// The day of a meeting to come has passed.
+        DayPassed => Invalid("refusal-convocation-day-passed").field("held_on"),
+        /// A meeting on paper cannot have been held on a day to come.
+        DayToCome => Invalid("refusal-convocation-day-to-come").field("held_on"),
+        /// No such minute of a day.
+        Minute => Invalid("refusal-convocation-minute").field("minute"),
+        /// Too few days between notice and meeting.
+        /// `earliest`: the earliest lawful day after that notice.
+        /// `days`: how many full days lie between.
+        /// `ad_hoc`: whether a special case with a reason may be called sooner.
+        TooLate { earliest: Day, days: u16, ad_hoc: bool, rule: RuleRef }
+            => Invalid(if *ad_hoc { "refusal-convocation-too-late-ad-hoc" } else { "refusal-convocation-too-late" }).field("held_on")
+            .values(earliest, days).rule(rule),
+        /// The accounts lay open for too few days before the meeting, or not at all.
+        /// `days`: for how many full days they must.
+        AccountsLate { days: u16, rule: RuleRef } => Invalid("refusal-convocation-accounts-late").field("accounts_on").values(days)
+            .rule(rule),
+        /// A body that must be told at the same time was not.
+        NotTold { body: Convener, rule: RuleRef } => Invalid("refusal-convocation-not-told").field("also_told").values(who = body)
+            .rule(rule),
     }
 }
 
@@ -443,6 +348,7 @@ mod tests {
     use super::super::meeting;
     use super::super::trial::{day, demo, formal, id, law, now, talk};
     use super::*;
+    use crate::refusal::{Refuse, Value};
     use crate::rules::{Body, Mode};
 
     fn call(notice_on: &str, held_on: &str) -> Call {

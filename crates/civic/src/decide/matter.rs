@@ -1,15 +1,16 @@
-//! The matter: the spine on which everything hangs, from the need to the last word on it (design: decision 3).
+//! The matter: the spine on which everything hangs, from the need to the last word on it.
 //!
 //! States and what is left out: `docs/states/matter.md`.
 
 use crate::decide::code::PublicNumber;
 use crate::id::{MatterId, PlaceId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::stage::{Stage, StageState, Stages};
 use crate::text;
 use crate::time::Day;
-use crate::token::{self, Token};
+use crate::token::{self};
 use crate::tokens;
 use uuid::Uuid;
 
@@ -64,7 +65,7 @@ tokens! {
         Care = "care",
         /// Feasts, customs, culture.
         Culture = "culture",
-        /// The committee's work, accounts, contracts; opinions and complaints on how things are done, here too (domain: AF13).
+        /// The committee's work, accounts, contracts; opinions and complaints on how things are done, here too (limit AF13).
         Affairs = "affairs",
         /// Something else.
         Other = "other",
@@ -77,9 +78,7 @@ pub const TALKING: [PlanState; 4] = [PlanState::Sorted, PlanState::Answered, Pla
 /// A matter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Matter {
-    /// Its id.
     pub id: MatterId,
-    /// Where it is.
     pub place: PlaceId,
     /// Its public title, written by whoever sorted it; `None` until then and for ever when it is nobody else's business.
     pub title: Option<String>,
@@ -95,101 +94,39 @@ pub struct Matter {
     pub merged_into: Option<MatterId>,
     /// The day on which it came up.
     pub created: Day,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with a matter.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MatterRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// More categories than fit.
-    TooManyCategories,
-    /// It was merged; the surviving matter goes on in its place.
-    Merged,
-    /// It is not in a state from which this follows.
-    OutOfOrder {
-        /// Where it stands.
-        from: PlanState,
-        /// Where it should go.
-        to: PlanState,
-    },
-    /// It is not public, so nothing public follows from it.
-    NotPublic,
-    /// Both are one matter already: the same, or merged earlier, perhaps in the other direction.
-    AlreadyOne,
-    /// It was merged into a third one.
-    MergedElsewhere,
-    /// The other one was merged in the meantime.
-    SurvivorMerged,
-    /// The other one is closed.
-    SurvivorClosed,
-    /// It has a public number and the other one has none, so who holds the number would find nothing.
-    SurvivorNotPublic,
-    /// One of them goes to mediation or to the legal channel and is never shown.
-    Private,
-    /// It is past the state in which it could still go under another one.
-    TooLate {
-        /// Where it stands.
-        at: PlanState,
-    },
-    /// People wait for an answer.
-    Unanswered {
-        /// How many needs have none.
-        needs: usize,
-    },
-}
-
-impl From<TextFault> for MatterRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for MatterRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) | Self::TooManyCategories => Kind::Invalid,
-            _ => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::TooManyCategories => "refusal-matter-too-many-categories",
-            Self::Merged => "refusal-matter-merged",
-            Self::OutOfOrder { .. } => "refusal-matter-out-of-order",
-            Self::NotPublic => "refusal-matter-not-public",
-            Self::AlreadyOne => "refusal-matter-already-one",
-            Self::MergedElsewhere => "refusal-matter-merged-elsewhere",
-            Self::SurvivorMerged => "refusal-matter-survivor-merged",
-            Self::SurvivorClosed => "refusal-matter-survivor-closed",
-            Self::SurvivorNotPublic => "refusal-matter-survivor-not-public",
-            Self::Private => "refusal-matter-private",
-            Self::TooLate { .. } => "refusal-matter-too-late",
-            Self::Unanswered { .. } => "refusal-matter-unanswered",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::TooManyCategories => {
-                vec![("max", Value::Int(i64::try_from(CATEGORIES_MAX).unwrap_or(i64::MAX)))]
-            }
-            Self::OutOfOrder { from, to } => vec![("from", Value::Word(from.key())), ("to", Value::Word(to.key()))],
-            Self::TooLate { at } => vec![("at", Value::Word(at.key()))],
-            Self::Unanswered { needs } => vec![("needs", Value::Int(i64::try_from(*needs).unwrap_or(i64::MAX)))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::TooManyCategories => Some("categories"),
-            Self::AlreadyOne | Self::SurvivorMerged | Self::SurvivorClosed | Self::SurvivorNotPublic => Some("into"),
-            _ => None,
-        }
+refusals! {
+    /// Why something is not done with a matter.
+    pub enum MatterRefusal {
+        /// More categories than fit.
+        TooManyCategories => Invalid("refusal-matter-too-many-categories").field("categories").values(max = CATEGORIES_MAX),
+        /// It was merged; the surviving matter goes on in its place.
+        Merged => Conflict("refusal-matter-merged"),
+        /// It is not in a state from which this follows.
+        OutOfOrder { from: PlanState, to: PlanState } => Conflict("refusal-matter-out-of-order").values(from, to),
+        /// It is not public, so nothing public follows from it.
+        NotPublic => Conflict("refusal-matter-not-public"),
+        /// Both are one matter already: the same, or merged earlier, perhaps in the other direction.
+        AlreadyOne => Conflict("refusal-matter-already-one").field("into"),
+        /// It was merged into a third one.
+        MergedElsewhere => Conflict("refusal-matter-merged-elsewhere"),
+        /// The other one was merged in the meantime.
+        SurvivorMerged => Conflict("refusal-matter-survivor-merged").field("into"),
+        /// The other one is closed.
+        SurvivorClosed => Conflict("refusal-matter-survivor-closed").field("into"),
+        /// It has a public number and the other one has none, so who holds the number would find nothing.
+        SurvivorNotPublic => Conflict("refusal-matter-survivor-not-public").field("into"),
+        /// One of them goes to mediation or to the legal channel and is never shown.
+        Private => Conflict("refusal-matter-private"),
+        /// It is past the state in which it could still go under another one.
+        TooLate { at: PlanState } => Conflict("refusal-matter-too-late").values(at),
+        /// People wait for an answer.
+        Unanswered { needs: usize } => Conflict("refusal-matter-unanswered").values(needs),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -263,20 +200,6 @@ impl Matter {
         Ok(Self { categories: chosen(categories)?, ..self.step(PlanState::Sorted)? })
     }
 
-    /// Puts title and categories right. The old title stays in the history.
-    pub fn retitled(&self, title: &str, categories: &[Category]) -> Result<Self, Vec<MatterRefusal>> {
-        let mut faults = Faults::<MatterRefusal>::default();
-        if self.merged_into.is_some() {
-            faults.add(MatterRefusal::Merged);
-        } else if !self.is_public() {
-            faults.add(MatterRefusal::NotPublic);
-        }
-        let title = faults.take(text::line(title, TITLE_MAX).map_err(TextFault::at("title")));
-        let categories = faults.take(chosen(categories));
-        let whole = (|| Some(Self { title: Some(title?), categories: categories?, ..self.clone() }))();
-        faults.finish(whole)
-    }
-
     /// Its state after who raised it got an answer. A matter that is further on stays there.
     pub fn answered(&self) -> Result<Self, MatterRefusal> {
         match self.plan {
@@ -295,7 +218,7 @@ impl Matter {
     }
 
     /// Closes it. `unanswered` counts the needs that hang on it, also through merged matters, and have no answer yet: nobody closes
-    /// a matter over the head of somebody who waits (domain: M14).
+    /// a matter over the head of somebody who waits.
     pub fn close(&self, unanswered: usize) -> Result<Self, MatterRefusal> {
         let closed = self.step(PlanState::Closed)?;
         if unanswered > 0 { Err(MatterRefusal::Unanswered { needs: unanswered }) } else { Ok(closed) }
@@ -321,7 +244,7 @@ pub const fn follows(from: PlanState, to: PlanState) -> bool {
         Sorted => matches!(to, Answered | Topic | Closed),
         Answered => matches!(to, Topic | Closed),
         Topic => matches!(to, Deliberated | Closed),
-        // People may meet again over it, and it may go back to be a topic with other options (domain: M06).
+        // People may meet again over it, and it may go back to be a topic with other options.
         Deliberated => matches!(to, Topic | Deliberated | Decided | Closed),
         // A decision that does not hold (too few came, the notice was short) leaves the matter open for another meeting.
         Decided => matches!(to, Deliberated | Posted | Closed),
@@ -418,7 +341,9 @@ impl Recorded for Matter {
 pub(crate) mod tests {
     use super::*;
     use crate::people::place::Abbreviation;
+    use crate::refusal::Refuse;
     use crate::states;
+    use crate::token::Token;
     use proptest::prelude::*;
 
     pub(crate) fn day(text: &str) -> Day {
@@ -496,7 +421,6 @@ pub(crate) mod tests {
         assert_eq!(merge(&public(3), &merged, &[]), Err(MatterRefusal::SurvivorMerged));
         assert_eq!(merged.advance(PlanState::Topic), Err(MatterRefusal::Merged));
         assert_eq!(merged.close(0), Err(MatterRefusal::Merged));
-        assert_eq!(merged.retitled("x", &[]), Err(vec![MatterRefusal::Merged]));
         assert_eq!(merged.number, Some(number(1)), "its number stays valid");
     }
 

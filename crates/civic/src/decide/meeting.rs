@@ -3,10 +3,9 @@
 use super::attendance::Room;
 use crate::id::{MatterId, MeetingId, PlaceId, RollId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::rules::{Body, Mode};
 use crate::time::{Day, Timestamp};
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -56,7 +55,6 @@ pub enum Sort {
     Talk(TalkForm),
     /// A meeting of a body that decides, counted in one of its modes.
     Formal {
-        /// Which body.
         body: Body,
         /// Counted how.
         mode: Mode,
@@ -98,7 +96,6 @@ impl Sort {
 /// A meeting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Meeting {
-    /// Its id.
     pub id: MeetingId,
     /// Where it belongs.
     pub place: PlaceId,
@@ -106,7 +103,6 @@ pub struct Meeting {
     pub matters: Vec<MatterId>,
     /// What kind.
     pub sort: Sort,
-    /// Where it stands.
     pub state: MeetingState,
     /// Its title, at most [`TITLE_MAX`] characters. A talk needs none.
     pub title: Option<String>,
@@ -132,9 +128,7 @@ pub struct Meeting {
     pub opened_at: Option<Timestamp>,
     /// When it was closed; unknown for a meeting on paper.
     pub closed_at: Option<Timestamp>,
-    /// When it was entered.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
@@ -147,90 +141,32 @@ pub const NAME_MAX: usize = 40;
 /// Longest reason, in characters.
 pub const REASON_MAX: usize = 300;
 
-/// Why a meeting is not changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MeetingRefusal {
-    /// The body is never counted like that.
-    Mode {
-        /// The body.
-        body: Body,
-    },
-    /// It hears no matter.
-    NoMatter,
-    /// It is not in a state for this any more (or not yet).
-    State {
-        /// Where it stands.
-        state: MeetingState,
-    },
-    /// Only a formal meeting is called, opened and closed.
-    Talk,
-    /// Only a talk is announced and kept without a roll.
-    Formal,
-    /// It cannot be opened before its day.
-    TooEarly {
-        /// Its day.
-        held_on: Day,
-    },
-    /// A day that has passed cannot be announced, a day to come cannot have been held.
-    Day {
-        /// The day.
-        day: Day,
-    },
-    /// No roll was frozen: nobody could be counted.
-    NoRoll,
-    /// Motions are on the table that nobody counted or took back.
-    MotionsOpen {
-        /// How many.
-        motions: i64,
-    },
-    /// A talk is worth keeping when at least one point was raised.
-    NoPoint,
-    /// A reason is needed.
-    NoReason,
-}
-
-impl Refuse for MeetingRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::State { .. } | Self::Talk | Self::Formal | Self::TooEarly { .. } | Self::NoRoll => Kind::Conflict,
-            Self::MotionsOpen { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Mode { .. } => "refusal-meeting-mode",
-            Self::NoMatter => "refusal-meeting-no-matter",
-            Self::State { .. } => "refusal-meeting-state",
-            Self::Talk => "refusal-meeting-talk",
-            Self::Formal => "refusal-meeting-formal",
-            Self::TooEarly { .. } => "refusal-meeting-too-early",
-            Self::Day { .. } => "refusal-meeting-day",
-            Self::NoRoll => "refusal-meeting-no-roll",
-            Self::MotionsOpen { .. } => "refusal-meeting-motions-open",
-            Self::NoPoint => "refusal-meeting-no-point",
-            Self::NoReason => "refusal-meeting-no-reason",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Mode { body } => vec![("body", Value::Word(body.key()))],
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            Self::TooEarly { held_on } => vec![("day", Value::Day(*held_on))],
-            Self::Day { day } => vec![("day", Value::Day(*day))],
-            Self::MotionsOpen { motions } => vec![("motions", Value::Int(*motions))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Mode { .. } => Some("mode"),
-            Self::NoMatter => Some("matter"),
-            Self::Day { .. } => Some("held_on"),
-            Self::NoPoint => Some("point"),
-            Self::NoReason => Some("reason"),
-            _ => None,
-        }
+refusals! {
+    /// Why a meeting is not changed.
+    #[derive(Copy)]
+    pub enum MeetingRefusal {
+        /// The body is never counted like that.
+        Mode { body: Body } => Invalid("refusal-meeting-mode").field("mode").values(body),
+        /// It hears no matter.
+        NoMatter => Invalid("refusal-meeting-no-matter").field("matter"),
+        /// It is not in a state for this any more (or not yet).
+        State { state: MeetingState } => Conflict("refusal-meeting-state").values(state),
+        /// Only a formal meeting is called, opened and closed.
+        Talk => Conflict("refusal-meeting-talk"),
+        /// Only a talk is announced and kept without a roll.
+        Formal => Conflict("refusal-meeting-formal"),
+        /// It cannot be opened before its day.
+        TooEarly { held_on: Day } => Conflict("refusal-meeting-too-early").values(day = held_on),
+        /// A day that has passed cannot be announced, a day to come cannot have been held.
+        Day { day: Day } => Invalid("refusal-meeting-day").field("held_on").values(day),
+        /// No roll was frozen: nobody could be counted.
+        NoRoll => Conflict("refusal-meeting-no-roll"),
+        /// Motions are on the table that nobody counted or took back.
+        MotionsOpen { motions: i64 } => Conflict("refusal-meeting-motions-open").values(motions),
+        /// A talk is worth keeping when at least one point was raised.
+        NoPoint => Invalid("refusal-meeting-no-point").field("point"),
+        /// A reason is needed.
+        NoReason => Invalid("refusal-meeting-no-reason").field("reason"),
     }
 }
 
@@ -467,6 +403,7 @@ mod tests {
     use super::super::trial::{self, day, formal as formal_meeting, id, now};
     use super::*;
     use crate::states;
+    use crate::token::Token;
 
     fn convened() -> Meeting {
         Meeting {

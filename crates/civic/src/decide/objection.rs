@@ -4,7 +4,7 @@ use super::convocation::rule_word;
 use super::posting::Posting;
 use crate::id::{FinalAccountId, MatterId, ObjectionId, PostingId, ResidentId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::rules::{InForce, RuleRef};
 use crate::time::{Day, Timestamp};
 use crate::tokens;
@@ -67,9 +67,7 @@ impl Against {
 /// Something that hangs out, as far as an objection asks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hanging {
-    /// What it is.
     pub what: Against,
-    /// In which matter.
     pub matter: MatterId,
     /// The day on which it was hung.
     pub posted_on: Day,
@@ -98,11 +96,8 @@ impl From<&Posting> for Hanging {
 /// An objection to something that hangs out. Who objected is known to those who answer and to nobody else.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Objection {
-    /// Its id.
     pub id: ObjectionId,
-    /// In which matter.
     pub matter: MatterId,
-    /// To what.
     pub against: Against,
     /// Who objected, where they say so and are known.
     pub resident: Option<ResidentId>,
@@ -116,82 +111,34 @@ pub struct Objection {
     pub due_on: Option<Day>,
     /// The rule that does.
     pub answer_rule: Option<RuleRef>,
-    /// Where it stands.
     pub state: ObjectionState,
     /// What came of it.
     pub outcome: Option<ObjectionOutcome>,
-    /// The answer.
     pub answer: Option<String>,
     /// The day of the answer.
     pub answered_on: Option<Day>,
     /// When it was entered.
     pub recorded_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why an objection is not taken or not answered.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ObjectionRefusal {
-    /// It came after the last day.
-    TooLate {
-        /// The last day, to 24:00.
-        until: Day,
-        /// The day on which it came.
-        received_on: Day,
-    },
-    /// It came before anything was posted.
-    TooEarly {
-        /// The day of the posting.
-        posted_on: Day,
-    },
-    /// Its day is to come.
-    DayToCome,
-    /// It was answered already.
-    Answered,
-    /// That cannot come of it.
-    NoOutcome,
-    /// An answer before the objection.
-    BeforeReceived {
-        /// The day on which it came.
-        received_on: Day,
-    },
-}
-
-impl Refuse for ObjectionRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::TooLate { .. } | Self::TooEarly { .. } | Self::Answered => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::TooLate { .. } => "refusal-objection-too-late",
-            Self::TooEarly { .. } => "refusal-objection-too-early",
-            Self::DayToCome => "refusal-objection-day-to-come",
-            Self::Answered => "refusal-objection-answered",
-            Self::NoOutcome => "refusal-objection-no-outcome",
-            Self::BeforeReceived { .. } => "refusal-objection-before-received",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::TooLate { until, received_on } => {
-                vec![("until", Value::Day(*until)), ("received", Value::Day(*received_on))]
-            }
-            Self::TooEarly { posted_on } => vec![("day", Value::Day(*posted_on))],
-            Self::BeforeReceived { received_on } => vec![("day", Value::Day(*received_on))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::TooLate { .. } | Self::TooEarly { .. } | Self::DayToCome => Some("received_on"),
-            Self::BeforeReceived { .. } => Some("answered_on"),
-            Self::NoOutcome => Some("outcome"),
-            _ => None,
-        }
+refusals! {
+    /// Why an objection is not taken or not answered.
+    #[derive(Copy)]
+    pub enum ObjectionRefusal {
+        /// It came after the last day.
+        TooLate { until: Day, received_on: Day } => Conflict("refusal-objection-too-late").field("received_on")
+            .values(until, received = received_on),
+        /// It came before anything was posted.
+        TooEarly { posted_on: Day } => Conflict("refusal-objection-too-early").field("received_on").values(day = posted_on),
+        /// Its day is to come.
+        DayToCome => Invalid("refusal-objection-day-to-come").field("received_on"),
+        /// It was answered already.
+        Answered => Conflict("refusal-objection-answered"),
+        /// That cannot come of it.
+        NoOutcome => Invalid("refusal-objection-no-outcome").field("outcome"),
+        /// An answer before the objection.
+        BeforeReceived { received_on: Day } => Invalid("refusal-objection-before-received").field("answered_on").values(day = received_on),
     }
 }
 
@@ -204,7 +151,6 @@ pub struct Objected {
     pub channel: ObjectionChannel,
     /// The day on which it came: today on the site, the true day for what came on paper or by word of mouth.
     pub received_on: Day,
-    /// What it says.
     pub text: String,
 }
 
@@ -332,6 +278,7 @@ mod tests {
     use super::super::posting;
     use super::super::trial::{self, day, demo, id, law, now};
     use super::*;
+    use crate::refusal::{Refuse, Value};
     use crate::states;
     use crate::token::Token;
 

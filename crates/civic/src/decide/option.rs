@@ -1,14 +1,14 @@
 //! An option under a topic: one way to do it, with what it costs, who has it good, who pays, who keeps it up and whether it can be
-//! done at all. All of it is asked, so that options can be compared (domain: M22, M85).
+//! done at all. All of it is asked, so that options can be compared.
 
 use crate::decide::topic::{Topic, TopicState};
 use crate::id::{MatterId, OptionId, TopicId};
 use crate::money::Fen;
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
-use crate::token::Token;
 use uuid::Uuid;
 
 /// The most options under one topic. More are not compared but skimmed.
@@ -21,9 +21,7 @@ pub const SIDE_MAX: usize = 300;
 /// An option.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicOption {
-    /// Its id.
     pub id: OptionId,
-    /// Its topic.
     pub topic: TopicId,
     /// Its topic's matter.
     pub matter: MatterId,
@@ -35,7 +33,6 @@ pub struct TopicOption {
     pub cost: Fen,
     /// Who has it good.
     pub benefits: String,
-    /// Who pays.
     pub pays: String,
     /// Who keeps it up, and what that costs.
     pub upkeep: String,
@@ -45,74 +42,25 @@ pub struct TopicOption {
     pub created: Day,
     /// The day on which it was taken back.
     pub withdrawn: Option<Day>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with an option.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum OptionRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The cost is no amount.
-    Cost,
-    /// As many as fit stand already.
-    TooMany {
-        /// The most.
-        max: usize,
-    },
-    /// The topic is not in the state for this.
-    TopicState {
-        /// Where it is.
-        at: TopicState,
-    },
-    /// It belongs to another topic.
-    OtherTopic,
-    /// It was taken back already.
-    Withdrawn {
-        /// When.
-        day: Day,
-    },
-}
-
-impl From<TextFault> for OptionRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for OptionRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) | Self::Cost => Kind::Invalid,
-            _ => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Cost => "refusal-option-cost",
-            Self::TooMany { .. } => "refusal-option-too-many",
-            Self::TopicState { .. } => "refusal-option-topic-state",
-            Self::OtherTopic => "refusal-option-other-topic",
-            Self::Withdrawn { .. } => "refusal-option-withdrawn",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::TooMany { max } => vec![("max", Value::Int(i64::try_from(*max).unwrap_or(i64::MAX)))],
-            Self::TopicState { at } => vec![("at", Value::Word(at.key()))],
-            Self::Withdrawn { day } => vec![("day", Value::Day(*day))],
-            Self::Cost | Self::OtherTopic => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Cost => Some("cost"),
-            _ => None,
-        }
+refusals! {
+    /// Why something is not done with an option.
+    pub enum OptionRefusal {
+        /// The cost is no amount.
+        Cost => Invalid("refusal-option-cost").field("cost"),
+        /// As many as fit stand already.
+        TooMany { max: usize } => Conflict("refusal-option-too-many").values(max),
+        /// The topic is not in the state for this.
+        TopicState { at: TopicState } => Conflict("refusal-option-topic-state").values(at),
+        /// It belongs to another topic.
+        OtherTopic => Conflict("refusal-option-other-topic"),
+        /// It was taken back already.
+        Withdrawn { day: Day } => Conflict("refusal-option-withdrawn").values(day),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -125,7 +73,6 @@ pub struct OptionForm<'a> {
     pub cost: &'a str,
     /// Who has it good.
     pub benefits: &'a str,
-    /// Who pays.
     pub pays: &'a str,
     /// Who keeps it up.
     pub upkeep: &'a str,
@@ -254,6 +201,7 @@ pub(crate) mod tests {
     use super::*;
     use crate::decide::matter::tests::{day, public};
     use crate::decide::topic::tests::topic;
+    use crate::refusal::Refuse;
 
     fn form() -> OptionForm<'static> {
         OptionForm {

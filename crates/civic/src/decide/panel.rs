@@ -1,11 +1,12 @@
-//! A panel: people of a place who look into a matter for everybody, drawn by lot among those who said yes (domain: M30, M71). The chances are as
+//! A panel: people of a place who look into a matter for everybody, drawn by lot among those who said yes. The chances are as
 //! even as the wanted mixture allows (`count::sortition`); a thousand numbered lists are published first, and then a number that everybody
 //! sees says which one holds. States and what is left out: `docs/states/panel.md`.
 
 use crate::decide::matter::Matter;
 use crate::id::{MatterId, PanelId, PlaceId, ResidentId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
@@ -41,7 +42,6 @@ tokens! {
 /// The published lists.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Booked {
-    /// How many people are on them.
     pub people: i64,
     /// SHA-256 of the file that holds them.
     pub book: String,
@@ -58,7 +58,6 @@ pub struct Change {
     pub gone: i64,
     /// Who has the seat instead; nobody where nobody was left who could.
     pub comes: Option<i64>,
-    /// On which day.
     pub on: Day,
 }
 
@@ -81,7 +80,6 @@ pub fn changes_from(text: &str) -> Option<Vec<Change>> {
 /// A panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Panel {
-    /// Its id.
     pub id: PanelId,
     /// The matter that it looks into.
     pub matter: MatterId,
@@ -99,7 +97,6 @@ pub struct Panel {
     pub draw_on: Day,
     /// How: three balls before everybody, the lottery of that day.
     pub draw_by: String,
-    /// How far it is.
     pub state: PanelState,
     /// The lists, once they are published.
     pub booked: Option<Booked>,
@@ -107,117 +104,40 @@ pub struct Panel {
     pub drawn: Option<(u32, Day)>,
     /// Who dropped out since, in that order.
     pub changes: Vec<Change>,
-    /// When it was made.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a panel is not made, joined, published or drawn.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PanelRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// Too few or too many seats.
-    Seats,
-    /// The last day is past or too far away, or the draw is not after it.
-    Days,
-    /// The last day to say yes is over.
-    Over {
-        /// That day.
-        until: Day,
-    },
-    /// Who says yes is not of age or does not belong to the place.
-    NotAsked,
-    /// They said yes already.
-    Joined,
-    /// People may still say yes.
-    Running {
-        /// Until when.
-        until: Day,
-    },
-    /// Fewer said yes than there are seats.
-    TooFew {
-        /// How many did.
-        people: i64,
-        /// How many are needed.
-        seats: u16,
-    },
-    /// The lists are published already, or not yet.
-    State {
-        /// Where it stands.
-        state: PanelState,
-    },
-    /// The number is drawn on another day, which was named before.
-    NotToday {
-        /// On which day.
-        day: Day,
-    },
-    /// No number from 000 to 999.
-    Number,
-    /// Who is said to drop out has no seat.
-    NoSeat,
-    /// Who said yes is kept for a while longer.
-    Kept {
-        /// Until when.
-        until: Day,
-    },
-}
-
-impl From<TextFault> for PanelRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for PanelRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::NotAsked => Kind::Forbidden,
-            Self::Text(_) | Self::Seats | Self::Days | Self::Number => Kind::Invalid,
-            _ => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Seats => "refusal-panel-seats",
-            Self::Days => "refusal-panel-days",
-            Self::Over { .. } => "refusal-panel-over",
-            Self::NotAsked => "refusal-panel-not-asked",
-            Self::Joined => "refusal-panel-joined",
-            Self::Running { .. } => "refusal-panel-running",
-            Self::TooFew { .. } => "refusal-panel-too-few",
-            Self::State { .. } => "refusal-panel-state",
-            Self::NotToday { .. } => "refusal-panel-not-today",
-            Self::Number => "refusal-panel-number",
-            Self::NoSeat => "refusal-panel-no-seat",
-            Self::Kept { .. } => "refusal-panel-kept",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Seats => vec![("least", Value::Int(SEATS.0.into())), ("most", Value::Int(SEATS.1.into()))],
-            Self::Over { until } | Self::Running { until } | Self::Kept { until } => vec![("day", Value::Day(*until))],
-            Self::TooFew { people, seats } => {
-                vec![("people", Value::Int(*people)), ("seats", Value::Int((*seats).into()))]
-            }
-            Self::State { state } => vec![("state", Value::Word(crate::token::Token::key(*state)))],
-            Self::NotToday { day } => vec![("day", Value::Day(*day))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Seats => Some("seats"),
-            Self::Days => Some("until"),
-            Self::NotToday { .. } | Self::Number => Some("number"),
-            Self::TooFew { .. } => Some("until"),
-            Self::NoSeat => Some("gone"),
-            _ => None,
-        }
+refusals! {
+    /// Why a panel is not made, joined, published or drawn.
+    pub enum PanelRefusal {
+        /// Too few or too many seats.
+        Seats => Invalid("refusal-panel-seats").field("seats").values(least = SEATS.0, most = SEATS.1),
+        /// The last day is past or too far away, or the draw is not after it.
+        Days => Invalid("refusal-panel-days").field("until"),
+        /// The last day to say yes is over.
+        Over { until: Day } => Conflict("refusal-panel-over").values(day = until),
+        /// Who says yes is not of age or does not belong to the place.
+        NotAsked => Forbidden("refusal-panel-not-asked"),
+        /// They said yes already.
+        Joined => Conflict("refusal-panel-joined"),
+        /// People may still say yes.
+        Running { until: Day } => Conflict("refusal-panel-running").values(day = until),
+        /// Fewer said yes than there are seats.
+        TooFew { people: i64, seats: u16 } => Conflict("refusal-panel-too-few").field("until").values(people, seats),
+        /// The lists are published already, or not yet.
+        State { state: PanelState } => Conflict("refusal-panel-state").values(state),
+        /// The number is drawn on another day, which was named before.
+        NotToday { day: Day } => Conflict("refusal-panel-not-today").field("number").values(day),
+        /// No number from 000 to 999.
+        Number => Invalid("refusal-panel-number").field("number"),
+        /// Who is said to drop out has no seat.
+        NoSeat => Conflict("refusal-panel-no-seat").field("gone"),
+        /// Who said yes is kept for a while longer.
+        Kept { until: Day } => Conflict("refusal-panel-kept").values(day = until),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -234,7 +154,6 @@ pub struct PanelForm<'a> {
     pub until: Day,
     /// On which day the number is drawn.
     pub draw_on: Day,
-    /// How.
     pub draw_by: &'a str,
 }
 
@@ -382,7 +301,6 @@ impl Panel {
 /// Somebody who said yes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Volunteer {
-    /// Who.
     pub resident: ResidentId,
     /// The number under which they stand on the lists, from 1; none before these are made.
     pub number: Option<i64>,

@@ -3,9 +3,8 @@
 use super::meeting::{Meeting, MeetingState};
 use crate::id::{MatterId, MeetingId, PointId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::time::{Day, Timestamp};
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -25,9 +24,7 @@ pub const POINT_MAX: usize = 500;
 /// A point raised.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// Its id.
     pub id: PointId,
-    /// At which meeting.
     pub meeting: MeetingId,
     /// About which matter, where it is about one.
     pub matter: Option<MatterId>,
@@ -35,7 +32,6 @@ pub struct Point {
     pub text: String,
     /// Who takes it (a body or a function), while somebody does.
     pub taken_by: Option<String>,
-    /// By when.
     pub due_on: Option<Day>,
     /// What came of it.
     pub outcome: Option<PointOutcome>,
@@ -43,61 +39,23 @@ pub struct Point {
     pub reason: Option<String>,
     /// When it was entered.
     pub raised_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a point is not changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PointRefusal {
-    /// The meeting was called off.
-    Meeting {
-        /// Where it stands.
-        state: MeetingState,
-    },
-    /// The matter is none that the meeting hears.
-    Matter,
-    /// Its day lies before the meeting.
-    Due {
-        /// The day of the meeting.
-        held_on: Day,
-    },
-    /// Not adopting needs a reason: nobody's word may vanish without one.
-    NoReason,
-    /// It was settled already.
-    Settled,
-}
-
-impl Refuse for PointRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Meeting { .. } | Self::Settled => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Meeting { .. } => "refusal-point-meeting",
-            Self::Matter => "refusal-point-matter",
-            Self::Due { .. } => "refusal-point-due",
-            Self::NoReason => "refusal-point-no-reason",
-            Self::Settled => "refusal-point-settled",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Meeting { state } => vec![("state", Value::Word(state.key()))],
-            Self::Due { held_on } => vec![("day", Value::Day(*held_on))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Matter => Some("matter"),
-            Self::Due { .. } => Some("due_on"),
-            Self::NoReason => Some("reason"),
-            _ => None,
-        }
+refusals! {
+    /// Why a point is not changed.
+    #[derive(Copy)]
+    pub enum PointRefusal {
+        /// The meeting was called off.
+        Meeting { state: MeetingState } => Conflict("refusal-point-meeting").values(state),
+        /// The matter is none that the meeting hears.
+        Matter => Invalid("refusal-point-matter").field("matter"),
+        /// Its day lies before the meeting.
+        Due { held_on: Day } => Invalid("refusal-point-due").field("due_on").values(day = held_on),
+        /// Not adopting needs a reason: nobody's word may vanish without one.
+        NoReason => Invalid("refusal-point-no-reason").field("reason"),
+        /// It was settled already.
+        Settled => Conflict("refusal-point-settled"),
     }
 }
 

@@ -1,7 +1,7 @@
-//! A priority vote (domain: F08): which things a sum of money goes to first. Households or persons tick what they want, by page, through a
+//! A priority vote: which things a sum of money goes to first. Households or persons tick what they want, by page, through a
 //! helper or on paper; the money is shared out by equal shares (`count::budget`); a meeting decides, and the vote is its advice.
 //!
-//! It is confidential, not secret (design: §4.6): until it is counted a ballot stands beside whose it is, so that it can be changed. Then
+//! It is confidential, not secret: until it is counted a ballot stands beside whose it is, so that it can be changed. Then
 //! names and ballots part for good. States and what is left out: `docs/states/poll.md`.
 
 use crate::decide::code::PublicNumber;
@@ -12,7 +12,8 @@ use crate::few::{Figure, enough};
 use crate::id::{Chance, MatterId, PlaceId, PollId};
 use crate::money::Fen;
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
@@ -34,7 +35,7 @@ pub const DAYS_MAX: i32 = 60;
 pub const SHEETS_MAX: usize = 200;
 /// So many days after the last one sheets of paper are still typed in; then what nobody counted is counted, since names and ballots part.
 pub const COUNTED_AFTER: u16 = 14;
-/// From how many ballots on a result is shown (design: §4.6).
+/// From how many ballots on a result is shown.
 pub const SHOWN_FROM: i64 = Figure::Answers.least();
 /// The longest number that a lot is drawn by.
 pub const LOT_MAX: usize = 40;
@@ -54,9 +55,7 @@ tokens! {
 /// Something that can be ticked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PollOption {
-    /// What it is.
     pub name: String,
-    /// What it costs.
     pub cost: Fen,
     /// What else should be known.
     pub note: Option<String>,
@@ -106,7 +105,6 @@ pub struct Turnout {
 /// A priority vote.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Poll {
-    /// Its id.
     pub id: PollId,
     /// The matter that asks for it.
     pub matter: MatterId,
@@ -114,7 +112,6 @@ pub struct Poll {
     pub place: PlaceId,
     /// Its question.
     pub title: String,
-    /// How much there is.
     pub budget: Fen,
     /// Whether households or persons vote.
     pub frame: Frame,
@@ -130,13 +127,10 @@ pub struct Poll {
     pub options: Vec<PollOption>,
     /// How many ballots of a result that is shown came on paper.
     pub sheets: i64,
-    /// How far it is.
     pub state: PollState,
     /// What came of it, once it is counted.
     pub outcome: Option<Outcome>,
-    /// When it was made.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
@@ -160,153 +154,58 @@ pub enum Part {
     Paper,
 }
 
-/// Why a vote is not made, a ballot not taken, a result not counted.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PollRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// A line of what can be ticked cannot be read: name, cost and perhaps words, with commas between.
-    OptionLine {
-        /// Which line, from 1.
-        line: i64,
-    },
-    /// Fewer than two things, or more than anybody reads.
-    Options,
-    /// No matter has that number.
-    NoSuchMatter {
-        /// The number.
-        number: String,
-    },
-    /// Two things have one name.
-    Twice {
-        /// That name.
-        name: String,
-    },
-    /// No money to give out.
-    Budget,
-    /// The last day is before the first one or too far away.
-    Days,
-    /// Nobody is on the roll of the place.
-    NobodyThere,
-    /// Ballots are taken from another day on.
-    NotYet {
-        /// From which day.
-        from: Day,
-    },
-    /// Its last day is over.
-    Over {
-        /// Its last day.
-        until: Day,
-    },
-    /// Who votes is not among those asked.
-    NotAsked,
-    /// They have a sheet of paper.
-    OnPaper,
-    /// Nothing was ticked.
-    Nothing,
-    /// A line of the sheets cannot be read.
-    Line {
-        /// Which line, from 1.
-        line: i64,
-    },
-    /// More sheets than were handed out.
-    TooMany {
-        /// How many were handed out.
-        handed: i64,
-    },
-    /// Its days are not over: nobody sees how it stands before.
-    Running {
-        /// Its last day.
-        until: Day,
-    },
-    /// More sheets at once than one form takes.
-    Batch,
-    /// The checker types more sheets than the checker counted.
-    MoreThanBack,
-    /// More sheets came back than went out, or fewer than the checker typed.
-    Back,
-    /// One person tries to be keeper and checker.
-    SamePerson,
-    /// The two have not typed all sheets alike.
-    Unchecked,
-    /// There is no such ballot or sheet to withdraw or to object to.
-    NoBallot,
-    /// It was counted already.
-    Counted,
-    /// A lot is drawn by a number that everybody saw: digits only.
-    Lot,
-}
-
-impl From<TextFault> for PollRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for PollRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::NotAsked => Kind::Forbidden,
-            Self::NotYet { .. } | Self::Over { .. } | Self::OnPaper | Self::Running { .. } | Self::Counted => {
-                Kind::Conflict
-            }
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::OptionLine { .. } => "refusal-poll-option-line",
-            Self::Options => "refusal-poll-options",
-            Self::NoSuchMatter { .. } => "refusal-poll-no-such-matter",
-            Self::Twice { .. } => "refusal-poll-twice",
-            Self::Budget => "refusal-poll-budget",
-            Self::Days => "refusal-poll-days",
-            Self::NobodyThere => "refusal-poll-nobody-there",
-            Self::NotYet { .. } => "refusal-poll-not-yet",
-            Self::Over { .. } => "refusal-poll-over",
-            Self::NotAsked => "refusal-poll-not-asked",
-            Self::OnPaper => "refusal-poll-on-paper",
-            Self::Nothing => "refusal-poll-nothing",
-            Self::Line { .. } => "refusal-poll-line",
-            Self::TooMany { .. } => "refusal-poll-too-many",
-            Self::Running { .. } => "refusal-poll-running",
-            Self::Counted => "refusal-poll-counted",
-            Self::Batch => "refusal-poll-batch",
-            Self::MoreThanBack => "refusal-poll-more-than-back",
-            Self::Back => "refusal-poll-back",
-            Self::SamePerson => "refusal-poll-same-person",
-            Self::Unchecked => "refusal-poll-unchecked",
-            Self::NoBallot => "refusal-poll-no-ballot",
-            Self::Lot => "refusal-poll-lot",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::OptionLine { line } | Self::Line { line } => vec![("line", Value::Int(*line))],
-            Self::Options => vec![("max", Value::Int(i64::try_from(OPTIONS_MAX).unwrap_or(0)))],
-            Self::NoSuchMatter { number } => vec![("number", Value::Text(number.clone()))],
-            Self::Twice { name } => vec![("name", Value::Text(name.clone()))],
-            Self::NotYet { from } => vec![("day", Value::Day(*from))],
-            Self::Over { until } | Self::Running { until } => vec![("day", Value::Day(*until))],
-            Self::Batch => vec![("max", Value::Int(i64::try_from(SHEETS_MAX).unwrap_or(0)))],
-            Self::TooMany { handed } => vec![("n", Value::Int(*handed))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::OptionLine { .. } | Self::Options | Self::NoSuchMatter { .. } | Self::Twice { .. } => Some("options"),
-            Self::Budget => Some("budget"),
-            Self::Days => Some("until"),
-            Self::Line { .. } | Self::TooMany { .. } => Some("sheets"),
-            Self::Nothing => Some("pick"),
-            Self::Back => Some("came_back"),
-            Self::Lot => Some("lot"),
-            _ => None,
-        }
+refusals! {
+    /// Why a vote is not made, a ballot not taken, a result not counted.
+    pub enum PollRefusal {
+        /// A line of what can be ticked cannot be read: name, cost and perhaps words, with commas between.
+        OptionLine { line: i64 } => Invalid("refusal-poll-option-line").field("options").values(line),
+        /// Fewer than two things, or more than anybody reads.
+        Options => Invalid("refusal-poll-options").field("options").values(max = OPTIONS_MAX),
+        /// No matter has that number.
+        NoSuchMatter { number: String } => Invalid("refusal-poll-no-such-matter").field("options").values(number),
+        /// Two things have one name.
+        Twice { name: String } => Invalid("refusal-poll-twice").field("options").values(name),
+        /// No money to give out.
+        Budget => Invalid("refusal-poll-budget").field("budget"),
+        /// The last day is before the first one or too far away.
+        Days => Invalid("refusal-poll-days").field("until"),
+        /// Nobody is on the roll of the place.
+        NobodyThere => Invalid("refusal-poll-nobody-there"),
+        /// Ballots are taken from another day on.
+        NotYet { from: Day } => Conflict("refusal-poll-not-yet").values(day = from),
+        /// Its last day is over.
+        Over { until: Day } => Conflict("refusal-poll-over").values(day = until),
+        /// Who votes is not among those asked.
+        NotAsked => Forbidden("refusal-poll-not-asked"),
+        /// They have a sheet of paper.
+        OnPaper => Conflict("refusal-poll-on-paper"),
+        /// Nothing was ticked.
+        Nothing => Invalid("refusal-poll-nothing").field("pick"),
+        /// A line of the sheets cannot be read.
+        Line { line: i64 } => Invalid("refusal-poll-line").field("sheets").values(line),
+        /// More sheets than were handed out.
+        TooMany { handed: i64 } => Invalid("refusal-poll-too-many").field("sheets").values(n = handed),
+        /// Its days are not over: nobody sees how it stands before.
+        Running { until: Day } => Conflict("refusal-poll-running").values(day = until),
+        /// More sheets at once than one form takes.
+        Batch => Invalid("refusal-poll-batch").values(max = SHEETS_MAX),
+        /// The checker types more sheets than the checker counted.
+        MoreThanBack => Invalid("refusal-poll-more-than-back"),
+        /// More sheets came back than went out, or fewer than the checker typed.
+        Back => Invalid("refusal-poll-back").field("came_back"),
+        /// One person tries to be keeper and checker.
+        SamePerson => Invalid("refusal-poll-same-person"),
+        /// The two have not typed all sheets alike.
+        Unchecked => Invalid("refusal-poll-unchecked"),
+        /// There is no such ballot or sheet to withdraw or to object to.
+        NoBallot => Invalid("refusal-poll-no-ballot"),
+        /// It was counted already.
+        Counted => Conflict("refusal-poll-counted"),
+        /// A lot is drawn by a number that everybody saw: digits only.
+        Lot => Invalid("refusal-poll-lot").field("lot"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 

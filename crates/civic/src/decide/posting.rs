@@ -6,7 +6,7 @@ use super::objection::{Against, Objection, ObjectionState};
 use super::resolution::{Resolution, ResolutionState};
 use crate::id::{CorrectionId, MatterId, PlaceId, PostingId, ResolutionId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::rules::{InForce, RuleRef, RuleRefusal, Window};
 use crate::time::{Day, Timestamp};
 use crate::tokens;
@@ -30,15 +30,10 @@ pub const WHERE_MAX: usize = 120;
 /// A posting of a resolution.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Posting {
-    /// Its id.
     pub id: PostingId,
-    /// In which matter.
     pub matter: MatterId,
-    /// Where.
     pub place: PlaceId,
-    /// Of which resolution.
     pub resolution: ResolutionId,
-    /// The day on which it was posted.
     pub posted_on: Day,
     /// The last day on which it must hang; it may be taken down the day after.
     pub until: Day,
@@ -48,7 +43,6 @@ pub struct Posting {
     pub text: String,
     /// Where the sheet hangs, at most [`WHERE_MAX`] characters.
     pub hangs_at: String,
-    /// Where it stands.
     pub state: PostingState,
     /// The day on which the sheet was taken down.
     pub taken_down_on: Option<Day>,
@@ -58,20 +52,15 @@ pub struct Posting {
     pub posting_rule: RuleRef,
     /// The rule about objections, where one says it.
     pub objection_rule: Option<RuleRef>,
-    /// When it was entered.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
 /// One correction of a posting. The old text stays readable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Correction {
-    /// Its id.
     pub id: CorrectionId,
-    /// Of which posting.
     pub posting: PostingId,
-    /// In which matter.
     pub matter: MatterId,
     /// 1 for the first, and so on.
     pub turn: u32,
@@ -79,7 +68,6 @@ pub struct Correction {
     pub before: String,
     /// What it says after.
     pub after: String,
-    /// Why.
     pub reason: String,
     /// Whether it changes what was decided, a number, money, who acts or by when.
     pub substantial: bool,
@@ -93,104 +81,34 @@ pub struct Correction {
     pub recorded_at: Timestamp,
 }
 
-/// Why a posting is not made or changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PostingRefusal {
-    /// Something stands in the way at its matter.
-    Matter(MatterRefusal),
-    /// A resolution of the matter was never posted.
-    NotPosted,
-    /// Objections wait for their answer.
-    Unanswered {
-        /// How many.
-        objections: i64,
-    },
-    /// The resolution is void.
-    Void,
-    /// It cannot hang before it was resolved.
-    BeforeResolved {
-        /// The day of the meeting.
-        resolved_on: Day,
-    },
-    /// Its day is to come.
-    DayToCome,
-    /// Its days are not over: it is not withdrawn, only corrected.
-    NotOver {
-        /// The last day on which it must hang.
-        until: Day,
-    },
-    /// It was taken down already.
-    TakenDown,
-    /// A correction that changes nothing.
-    SameText,
-    /// A correction needs a reason.
-    NoReason,
-    /// A correction before the posting.
-    BeforePosted {
-        /// The day on which it was posted.
-        posted_on: Day,
-    },
-    /// No rule for that day.
-    Rule(RuleRefusal),
-}
-
-impl From<MatterRefusal> for PostingRefusal {
-    fn from(refusal: MatterRefusal) -> Self {
-        Self::Matter(refusal)
-    }
-}
-
-impl From<RuleRefusal> for PostingRefusal {
-    fn from(refusal: RuleRefusal) -> Self {
-        Self::Rule(refusal)
-    }
-}
-
-impl Refuse for PostingRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Void | Self::NotOver { .. } | Self::TakenDown => Kind::Conflict,
-            Self::NotPosted | Self::Unanswered { .. } => Kind::Conflict,
-            Self::Matter(refusal) => refusal.kind(),
-            Self::Rule(rule) => rule.kind(),
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Matter(refusal) => refusal.key(),
-            Self::NotPosted => "refusal-posting-not-posted",
-            Self::Unanswered { .. } => "refusal-posting-unanswered",
-            Self::Void => "refusal-posting-void",
-            Self::BeforeResolved { .. } => "refusal-posting-before-resolved",
-            Self::DayToCome => "refusal-posting-day-to-come",
-            Self::NotOver { .. } => "refusal-posting-not-over",
-            Self::TakenDown => "refusal-posting-taken-down",
-            Self::SameText => "refusal-posting-same-text",
-            Self::NoReason => "refusal-posting-no-reason",
-            Self::BeforePosted { .. } => "refusal-posting-before-posted",
-            Self::Rule(rule) => rule.key(),
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Matter(refusal) => refusal.values(),
-            Self::Unanswered { objections } => vec![("objections", Value::Int(*objections))],
-            Self::BeforeResolved { resolved_on } => vec![("day", Value::Day(*resolved_on))],
-            Self::NotOver { until } => vec![("until", Value::Day(*until))],
-            Self::BeforePosted { posted_on } => vec![("day", Value::Day(*posted_on))],
-            Self::Rule(rule) => rule.values(),
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::BeforeResolved { .. } | Self::DayToCome => Some("posted_on"),
-            Self::BeforePosted { .. } => Some("corrected_on"),
-            Self::SameText => Some("text"),
-            Self::NoReason => Some("reason"),
-            _ => None,
-        }
+refusals! {
+    /// Why a posting is not made or changed.
+    pub enum PostingRefusal {
+        /// A resolution of the matter was never posted.
+        NotPosted => Conflict("refusal-posting-not-posted"),
+        /// Objections wait for their answer.
+        Unanswered { objections: i64 } => Conflict("refusal-posting-unanswered").values(objections),
+        /// The resolution is void.
+        Void => Conflict("refusal-posting-void"),
+        /// It cannot hang before it was resolved.
+        BeforeResolved { resolved_on: Day } => Invalid("refusal-posting-before-resolved").field("posted_on").values(day = resolved_on),
+        /// Its day is to come.
+        DayToCome => Invalid("refusal-posting-day-to-come").field("posted_on"),
+        /// Its days are not over: it is not withdrawn, only corrected.
+        NotOver { until: Day } => Conflict("refusal-posting-not-over").values(until),
+        /// It was taken down already.
+        TakenDown => Conflict("refusal-posting-taken-down"),
+        /// A correction that changes nothing.
+        SameText => Invalid("refusal-posting-same-text").field("text"),
+        /// A correction needs a reason.
+        NoReason => Invalid("refusal-posting-no-reason").field("reason"),
+        /// A correction before the posting.
+        BeforePosted { posted_on: Day } => Invalid("refusal-posting-before-posted").field("corrected_on").values(day = posted_on),
+    } wraps {
+        /// Something stands in the way at its matter.
+        Matter(MatterRefusal) where _ => field(None),
+        /// No rule for that day.
+        Rule(RuleRefusal),
     }
 }
 
@@ -199,7 +117,6 @@ impl Refuse for PostingRefusal {
 pub struct Hung {
     /// What the sheet says.
     pub text: String,
-    /// Where it hangs.
     pub hangs_at: String,
     /// The true day on which it was hung.
     pub posted_on: Day,
@@ -435,6 +352,7 @@ impl Recorded for Correction {
 mod tests {
     use super::super::trial::{self, day, demo, id, law, now};
     use super::*;
+    use crate::refusal::{Kind, Refuse};
     use crate::states;
     use crate::token::Token;
 

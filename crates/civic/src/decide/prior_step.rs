@@ -2,7 +2,7 @@
 
 use crate::id::{MatterId, PriorStepId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Kind, Refuse};
+use crate::refusals;
 use crate::rules::{RuleRef, Ruled, Step, StepBody};
 use crate::time::{Day, Timestamp};
 use uuid::Uuid;
@@ -13,9 +13,7 @@ pub const DOCUMENT_MAX: usize = 200;
 /// A step that was taken.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PriorStep {
-    /// Its id.
     pub id: PriorStepId,
-    /// In which matter.
     pub matter: MatterId,
     /// What the form said.
     pub taken: Taken,
@@ -26,13 +24,10 @@ pub struct PriorStep {
 /// What the form of a step says. Counts are asked for only where the rule needs them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Taken {
-    /// Which body.
     pub body: StepBody,
-    /// On which day.
     pub on: Day,
     /// How many members it has.
     pub eligible: Option<u32>,
-    /// How many were present.
     pub present: Option<u32>,
     /// How many agreed.
     pub in_favour: Option<u32>,
@@ -42,34 +37,16 @@ pub struct Taken {
     pub document: Option<String>,
 }
 
-/// Why a step is not entered.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PriorStepRefusal {
-    /// Its day is to come.
-    DayToCome,
-    /// More present than there are members.
-    MorePresent,
-    /// More votes than were present.
-    MoreVotes,
-}
-
-impl Refuse for PriorStepRefusal {
-    fn kind(&self) -> Kind {
-        Kind::Invalid
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::DayToCome => "refusal-prior-step-day-to-come",
-            Self::MorePresent => "refusal-prior-step-more-present",
-            Self::MoreVotes => "refusal-prior-step-more-votes",
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        Some(match self {
-            Self::DayToCome => "on",
-            Self::MorePresent => "present",
-            Self::MoreVotes => "in_favour",
-        })
+refusals! {
+    /// Why a step is not entered.
+    #[derive(Copy)]
+    pub enum PriorStepRefusal {
+        /// Its day is to come.
+        DayToCome => Invalid("refusal-prior-step-day-to-come").field("on"),
+        /// More present than there are members.
+        MorePresent => Invalid("refusal-prior-step-more-present").field("present"),
+        /// More votes than were present.
+        MoreVotes => Invalid("refusal-prior-step-more-votes").field("in_favour"),
     }
 }
 
@@ -101,7 +78,6 @@ pub fn record(
 /// What is missing of a step that is asked for. Pages show it from the day the topic is set; a resolution is not made over it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gap {
-    /// Which step.
     pub step: Step,
     /// The rule that asks for it.
     pub rule: RuleRef,
@@ -122,17 +98,11 @@ pub enum Lack {
     /// Counts are needed and not there.
     NoCounts,
     /// Too few members were present.
-    TooFewPresent {
-        /// How many were.
-        present: u32,
-        /// How many are needed.
-        needed: i64,
-    },
+    TooFewPresent { present: u32, needed: i64 },
     /// Too few of all members agreed.
     TooFewAgreed {
         /// How many did.
         in_favour: u32,
-        /// How many are needed.
         needed: i64,
     },
 }

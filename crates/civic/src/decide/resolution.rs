@@ -6,10 +6,9 @@ use super::motion::{Count, Motion, Outcome};
 use super::prior_step::Gap;
 use crate::id::{CountId, FileId, MatterId, MeetingId, MotionId, PlaceId, ResolutionId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::rules::{RuleRef, StepBody};
 use crate::time::{Day, Timestamp};
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -33,35 +32,26 @@ pub const WHO_MAX: usize = 80;
 /// A resolution. From it one walks back to the count, the motion, the meeting and the matter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resolution {
-    /// Its id.
     pub id: ResolutionId,
-    /// In which matter.
     pub matter: MatterId,
-    /// Where.
     pub place: PlaceId,
-    /// Of which meeting.
     pub meeting: MeetingId,
     /// From which motion.
     pub motion: MotionId,
-    /// By which count.
     pub count: CountId,
     /// What was resolved, at most [`TEXT_MAX`] characters.
     pub text: String,
     /// Who acts (a body or a function), at most [`WHO_MAX`] characters.
     pub who_acts: String,
-    /// By when.
     pub deadline: Option<Day>,
     /// The day of the meeting.
     pub resolved_on: Day,
     /// From which day it binds.
     pub effective_on: Day,
-    /// Where it stands.
     pub state: ResolutionState,
     /// The photos of the signed paper that count, page by page; none before it was handed in and after a recount.
     pub scans: Vec<FileId>,
-    /// When it was entered.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
@@ -70,100 +60,32 @@ pub struct Resolution {
 pub struct Resolved {
     /// What was resolved.
     pub text: String,
-    /// Who acts.
     pub who_acts: String,
-    /// By when.
     pub deadline: Option<Day>,
     /// From which day it binds; the day of the meeting when nothing is said.
     pub effective_on: Option<Day>,
 }
 
-/// Why a resolution is not made or changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ResolutionRefusal {
-    /// The meeting is neither going on nor regularly over.
-    Meeting {
-        /// Where it stands.
-        state: MeetingState,
-    },
-    /// The motion did not pass.
-    NotPassed {
-        /// What the count says.
-        outcome: Option<Outcome>,
-    },
-    /// The count is not the last one of this motion.
-    OldCount,
-    /// A step that was asked for before the decision is missing.
-    StepMissing {
-        /// Which body's.
-        body: StepBody,
-        /// How many steps are missing or lacking.
-        missing: i64,
-        /// The rule.
-        rule: RuleRef,
-    },
-    /// Its day lies before the meeting.
-    Deadline {
-        /// The day of the meeting.
-        resolved_on: Day,
-    },
-    /// It cannot bind before it was resolved.
-    Effective {
-        /// The day of the meeting.
-        resolved_on: Day,
-    },
-    /// It is void.
-    Void,
-    /// There is no photo of the signed paper.
-    NoScan,
-}
-
-impl Refuse for ResolutionRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Deadline { .. } | Self::Effective { .. } | Self::NoScan => Kind::Invalid,
-            _ => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Meeting { .. } => "refusal-resolution-meeting",
-            Self::NotPassed { .. } => "refusal-resolution-not-passed",
-            Self::OldCount => "refusal-resolution-old-count",
-            Self::StepMissing { .. } => "refusal-resolution-step-missing",
-            Self::Deadline { .. } => "refusal-resolution-deadline",
-            Self::Effective { .. } => "refusal-resolution-effective",
-            Self::Void => "refusal-resolution-void",
-            Self::NoScan => "scan-missing",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Meeting { state } => vec![("state", Value::Word(state.key()))],
-            Self::NotPassed { outcome: Some(outcome) } => vec![("outcome", Value::Word(outcome.key()))],
-            // What each step lacks is a sentence of its own, with its own numbers; the form lists them all.
-            Self::StepMissing { body, missing, .. } => {
-                vec![("body", Value::Word(body.key())), ("missing", Value::Int(*missing))]
-            }
-            Self::Deadline { resolved_on } | Self::Effective { resolved_on } => {
-                vec![("day", Value::Day(*resolved_on))]
-            }
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Deadline { .. } => Some("deadline"),
-            Self::Effective { .. } => Some("effective_on"),
-            Self::NoScan => Some("photo"),
-            _ => None,
-        }
-    }
-    fn rule(&self) -> Option<&str> {
-        match self {
-            Self::StepMissing { rule, .. } => Some(&rule.id),
-            _ => None,
-        }
+refusals! {
+    /// Why a resolution is not made or changed.
+    pub enum ResolutionRefusal {
+        /// The meeting is neither going on nor regularly over.
+        Meeting { state: MeetingState } => Conflict("refusal-resolution-meeting").values(state),
+        /// The motion did not pass.
+        NotPassed { outcome: Option<Outcome> } => Conflict("refusal-resolution-not-passed").values(outcome),
+        /// The count is not the last one of this motion.
+        OldCount => Conflict("refusal-resolution-old-count"),
+        /// A step that was asked for before the decision is missing.
+        StepMissing { body: StepBody, missing: i64, rule: RuleRef } => Conflict("refusal-resolution-step-missing").values(body, missing)
+            .rule(rule),
+        /// Its day lies before the meeting.
+        Deadline { resolved_on: Day } => Invalid("refusal-resolution-deadline").field("deadline").values(day = resolved_on),
+        /// It cannot bind before it was resolved.
+        Effective { resolved_on: Day } => Invalid("refusal-resolution-effective").field("effective_on").values(day = resolved_on),
+        /// It is void.
+        Void => Conflict("refusal-resolution-void"),
+        /// There is no photo of the signed paper.
+        NoScan => Invalid("scan-missing").field("photo"),
     }
 }
 
@@ -275,13 +197,6 @@ pub fn sent_back(matter: &Matter) -> Result<Matter, MatterRefusal> {
     }
 }
 
-impl Resolution {
-    /// Whether it binds on `day`.
-    pub fn binds_on(&self, day: Day) -> bool {
-        self.state != ResolutionState::Void && self.effective_on <= day
-    }
-}
-
 impl Recorded for Resolution {
     const NOUN: Noun = Noun::Resolution;
     fn noun_id(&self) -> Uuid {
@@ -316,8 +231,10 @@ mod tests {
     use super::super::prior_step;
     use super::super::trial::{self, day, demo, id, now};
     use super::*;
+    use crate::refusal::{Refuse, Value};
     use crate::rules::Body;
     use crate::states;
+    use crate::token::Token;
 
     fn resolved() -> Resolved {
         Resolved {
@@ -338,7 +255,7 @@ mod tests {
         let resolution = make(35, &[], resolved()).unwrap();
         assert_eq!((resolution.state, resolution.scans.as_slice()), (ResolutionState::Recorded, &[][..]));
         assert_eq!(resolution.effective_on, day("2026-04-12"));
-        assert!(resolution.binds_on(day("2026-04-12")) && !resolution.binds_on(day("2026-04-11")));
+        assert_eq!(resolution.effective_on, day("2026-04-12"));
         assert_eq!(certify(&resolution, Vec::new()), Err(ResolutionRefusal::NoScan));
         let certified = certify(&resolution, vec![id(80), id(81)]).unwrap();
         assert_eq!((certified.state, certified.scans.as_slice()), (ResolutionState::Certified, &[id(80), id(81)][..]));
@@ -395,7 +312,6 @@ mod tests {
         assert_eq!((still.state, still.scans.len(), still.count), (ResolutionState::Recorded, 0, id(51)));
         let void = follow(&resolution, &recounted(Outcome::NotPassed)).unwrap();
         assert_eq!(void.state, ResolutionState::Void);
-        assert!(!void.binds_on(day("2027-01-01")));
         assert_eq!(certify(&void, vec![id(81)]), Err(ResolutionRefusal::Void));
         assert_eq!(follow(&resolution, &first), Err(ResolutionRefusal::OldCount));
     }

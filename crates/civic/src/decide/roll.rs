@@ -3,7 +3,7 @@
 use super::meeting::{Meeting, MeetingState, Sort};
 use crate::id::{HouseholdId, MatterId, MeetingId, ResidentId, RollId};
 use crate::record::{Hash, Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::rules::Mode;
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
@@ -41,9 +41,7 @@ impl Weight {
 /// A frozen roll.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Roll {
-    /// Its id.
     pub id: RollId,
-    /// Of which meeting.
     pub meeting: MeetingId,
     /// The matters of that meeting.
     pub matters: Vec<MatterId>,
@@ -55,7 +53,6 @@ pub struct Roll {
     pub size: Weight,
     /// SHA-256 over mode, day and rows; an edited roll shows.
     pub digest: [u8; 32],
-    /// When it was frozen.
     pub frozen_at: Timestamp,
 }
 
@@ -82,9 +79,7 @@ impl RollRow {
 /// belong here too, so that a household whose members are all gone is named and not merely absent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Candidate {
-    /// Who.
     pub resident: ResidentId,
-    /// Of which household.
     pub household: Option<HouseholdId>,
     /// From which day they count as adult.
     pub adult_from: Day,
@@ -108,7 +103,6 @@ pub enum LeftOut {
 /// A roll with its rows and with whom it leaves out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frozen {
-    /// The roll.
     pub roll: Roll,
     /// Its rows, in the order of their ids.
     pub rows: Vec<RollRow>,
@@ -116,46 +110,20 @@ pub struct Frozen {
     pub left_out: Vec<(Uuid, LeftOut)>,
 }
 
-/// Why a roll is not frozen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RollRefusal {
-    /// A talk counts nobody.
-    Talk,
-    /// The meeting has no day yet, or is over.
-    NotConvened,
-    /// Nobody would stand on it.
-    Empty,
-    /// More units than [`ROLL_MAX`].
-    TooLarge,
-    /// Owners whose area nobody entered; without it their share cannot be told.
-    AreaMissing {
-        /// How many of them.
-        owners: i64,
-    },
-}
-
-impl Refuse for RollRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Talk | Self::NotConvened => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Talk => "refusal-roll-talk",
-            Self::NotConvened => "refusal-roll-not-convened",
-            Self::Empty => "refusal-roll-empty",
-            Self::TooLarge => "refusal-roll-too-large",
-            Self::AreaMissing { .. } => "refusal-roll-area-missing",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::AreaMissing { owners } => vec![("owners", Value::Int(*owners))],
-            Self::TooLarge => vec![("max", Value::Int(i64::try_from(ROLL_MAX).unwrap_or(i64::MAX)))],
-            _ => Vec::new(),
-        }
+refusals! {
+    /// Why a roll is not frozen.
+    #[derive(Copy)]
+    pub enum RollRefusal {
+        /// A talk counts nobody.
+        Talk => Conflict("refusal-roll-talk"),
+        /// The meeting has no day yet, or is over.
+        NotConvened => Conflict("refusal-roll-not-convened"),
+        /// Nobody would stand on it.
+        Empty => Invalid("refusal-roll-empty"),
+        /// More units than [`ROLL_MAX`].
+        TooLarge => Invalid("refusal-roll-too-large").values(max = ROLL_MAX),
+        /// Owners whose area nobody entered; without it their share cannot be told.
+        AreaMissing { owners: i64 } => Invalid("refusal-roll-area-missing").values(owners),
     }
 }
 

@@ -1,14 +1,14 @@
-//! A topic: a public matter put to everybody's word, with its background and the options under it (domain: F03, §2.1 step 4).
+//! A topic: a public matter put to everybody's word, with its background and the options under it.
 
 use crate::decide::matter::{Matter, MatterRefusal, PlanState};
 use crate::decide::need::Need;
 use crate::decide::option::{OPTIONS_MAX, TopicOption};
 use crate::id::{MatterId, NeedId, PlaceId, TopicId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -38,9 +38,7 @@ tokens! {
 /// A topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Topic {
-    /// Its id.
     pub id: TopicId,
-    /// Its matter.
     pub matter: MatterId,
     /// The need that it comes from, if from one.
     pub need: Option<NeedId>,
@@ -54,88 +52,33 @@ pub struct Topic {
     pub affected_households: Option<u32>,
     /// Which ones, in words (`西巷口12户`), so that they can be asked.
     pub affected: String,
-    /// Where it is.
     pub state: TopicState,
     /// The day on which it was begun.
     pub created: Day,
-    /// The day on which it was opened.
     pub opened: Option<Day>,
     /// The day on which it was decided or dropped.
     pub ended: Option<Day>,
     /// Why it was dropped.
     pub reason: Option<String>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with a topic.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TopicRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// Something stands in the way at its matter.
-    Matter(MatterRefusal),
-    /// A count of households that cannot be.
-    Households {
-        /// The most.
-        max: u32,
-    },
-    /// The need belongs to another matter.
-    OtherMatter,
-    /// It is not in the state for this.
-    State {
-        /// Where it is.
-        at: TopicState,
-    },
-    /// There is nothing to choose from or to agree to.
-    NoOption,
-}
-
-impl From<TextFault> for TopicRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<MatterRefusal> for TopicRefusal {
-    fn from(refusal: MatterRefusal) -> Self {
-        Self::Matter(refusal)
-    }
-}
-
-impl Refuse for TopicRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) | Self::Households { .. } => Kind::Invalid,
-            Self::Matter(refusal) => refusal.kind(),
-            Self::OtherMatter | Self::State { .. } | Self::NoOption => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Matter(refusal) => refusal.key(),
-            Self::Households { .. } => "refusal-topic-households",
-            Self::OtherMatter => "refusal-topic-other-matter",
-            Self::State { .. } => "refusal-topic-state",
-            Self::NoOption => "refusal-topic-no-option",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Matter(refusal) => refusal.values(),
-            Self::Households { max } => vec![("max", Value::Int(i64::from(*max)))],
-            Self::State { at } => vec![("at", Value::Word(at.key()))],
-            Self::OtherMatter | Self::NoOption => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Matter(refusal) => refusal.field(),
-            Self::Households { .. } => Some("affected_households"),
-            _ => None,
-        }
+refusals! {
+    /// Why something is not done with a topic.
+    pub enum TopicRefusal {
+        /// A count of households that cannot be.
+        Households { max: u32 } => Invalid("refusal-topic-households").field("affected_households").values(max),
+        /// The need belongs to another matter.
+        OtherMatter => Conflict("refusal-topic-other-matter"),
+        /// It is not in the state for this.
+        State { at: TopicState } => Conflict("refusal-topic-state").values(at),
+        /// There is nothing to choose from or to agree to.
+        NoOption => Conflict("refusal-topic-no-option"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// Something stands in the way at its matter.
+        Matter(MatterRefusal),
     }
 }
 
@@ -318,6 +261,7 @@ pub(crate) mod tests {
     use crate::decide::matter::tests::{day, public, raised};
     use crate::decide::need::tests::answered_need;
     use crate::decide::option;
+    use crate::refusal::Refuse;
 
     fn form() -> TopicForm<'static> {
         TopicForm {

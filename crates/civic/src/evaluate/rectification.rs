@@ -1,4 +1,4 @@
-//! Rectification (domain: F29): something that is not as it should be, who puts it right until when, what was done, and what somebody
+//! Rectification: something that is not as it should be, who puts it right until when, what was done, and what somebody
 //! else found when looking again.
 //!
 //! States and what is left out: `docs/states/rectification.md`.
@@ -6,7 +6,8 @@
 use crate::decide::matter::Matter;
 use crate::id::{AccountId, MatterId, RectificationId, SurveyId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::stage::{Stage, StageRefusal};
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -42,9 +43,7 @@ tokens! {
 /// Something to be put right.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rectification {
-    /// Its id.
     pub id: RectificationId,
-    /// In which matter.
     pub matter: MatterId,
     /// What it comes from.
     pub cause: Cause,
@@ -56,11 +55,9 @@ pub struct Rectification {
     pub owner: String,
     /// Until when.
     pub due: Day,
-    /// How far it is.
     pub state: RectificationState,
     /// What was done.
     pub evidence: Option<String>,
-    /// On which day it was done.
     pub done_on: Option<Day>,
     /// The account that said it was done: whoever looks again is another one.
     pub done_by: Option<AccountId>,
@@ -72,78 +69,28 @@ pub struct Rectification {
     pub rechecked_on: Option<Day>,
     /// How often it was sent back.
     pub reopened: i64,
-    /// When it was made.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why it is not made or moved on.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RectificationRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The stage is not open.
-    Stage(StageRefusal),
-    /// The last day lies behind.
-    DueBehind,
-    /// It is not open.
-    NotOpen,
-    /// Nobody said yet that it is done.
-    NotDone,
-    /// Whoever did it does not look again.
-    Own,
-    /// More content than asked.
-    Numbers,
-}
-
-impl From<TextFault> for RectificationRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<StageRefusal> for RectificationRefusal {
-    fn from(refusal: StageRefusal) -> Self {
-        Self::Stage(refusal)
-    }
-}
-
-impl Refuse for RectificationRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Stage(refusal) => refusal.kind(),
-            Self::Text(_) | Self::DueBehind | Self::Numbers => Kind::Invalid,
-            Self::NotOpen | Self::NotDone => Kind::Conflict,
-            Self::Own => Kind::Forbidden,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Stage(refusal) => refusal.key(),
-            Self::DueBehind => "refusal-rectification-due-behind",
-            Self::NotOpen => "refusal-rectification-not-open",
-            Self::NotDone => "refusal-rectification-not-done",
-            Self::Own => "refusal-rectification-own",
-            Self::Numbers => "refusal-rectification-numbers",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Stage(refusal) => refusal.values(),
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::DueBehind => Some("due"),
-            Self::Numbers => Some("content"),
-            Self::Own | Self::NotDone => Some("finding"),
-            Self::NotOpen => Some("evidence"),
-            Self::Stage(_) => None,
-        }
+refusals! {
+    /// Why it is not made or moved on.
+    pub enum RectificationRefusal {
+        /// The last day lies behind.
+        DueBehind => Invalid("refusal-rectification-due-behind").field("due"),
+        /// It is not open.
+        NotOpen => Conflict("refusal-rectification-not-open").field("evidence"),
+        /// Nobody said yet that it is done.
+        NotDone => Conflict("refusal-rectification-not-done").field("finding"),
+        /// Whoever did it does not look again.
+        Own => Forbidden("refusal-rectification-own").field("finding"),
+        /// More content than asked.
+        Numbers => Invalid("refusal-rectification-numbers").field("content"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// The stage is not open.
+        Stage(StageRefusal) where _ => field(None),
     }
 }
 
@@ -200,7 +147,7 @@ pub fn note(
 }
 
 impl Rectification {
-    /// Whether its last day is over and nobody did it: then the committee's side turns amber, never a resident (domain: AF9).
+    /// Whether its last day is over and nobody did it: then the committee's side turns amber, never a resident (limit AF9).
     pub fn is_late(&self, today: Day) -> bool {
         self.state == RectificationState::Open && self.due < today
     }
@@ -230,7 +177,7 @@ impl Rectification {
         if self.state != RectificationState::Done {
             return Err(RectificationRefusal::NotDone);
         }
-        // Whoever confirms is never who gave (design: §4.2).
+        // Whoever confirms is never who gave.
         if self.done_by == Some(by) {
             return Err(RectificationRefusal::Own);
         }
@@ -281,6 +228,7 @@ impl Recorded for Rectification {
 mod tests {
     use super::*;
     use crate::decide::matter::tests::{day, public};
+    use crate::refusal::Refuse;
     use crate::stage::Condition;
     use crate::states;
     use crate::token::Token;

@@ -1,6 +1,6 @@
-//! The satisfaction survey of a matter (domain: F27, M15): anonymous, of every household or every person of a place, shown with n of N.
+//! The satisfaction survey of a matter: anonymous, of every household or every person of a place, shown with n of N.
 //!
-//! Who took part and what was chosen never stand together (domain: E5; design: §4.6). An answer is a [`Choice`]: an id by chance, no
+//! Who took part and what was chosen never stand together (limit E5). An answer is a [`Choice`]: an id by chance, no
 //! time, nobody. Words are a [`Remark`] of their own, so that not even the answers of one sheet lead to its words.
 //!
 //! States and what is left out: `docs/states/survey.md`.
@@ -10,7 +10,8 @@ use crate::few::{self, Figure};
 use crate::hex::hex;
 use crate::id::{Chance, MatterId, PlaceId, SurveyId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::rules::{RuleRef, Ruled};
 use crate::stage::{Stage, StageRefusal};
 use crate::text;
@@ -19,7 +20,7 @@ use crate::tokens;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-/// The items that every survey has (domain: M15): gain, happiness, security.
+/// The items that every survey has: gain, happiness, security.
 pub const STANDARD: usize = 3;
 /// The most items of one's own.
 pub const OWN_MAX: usize = 5;
@@ -33,7 +34,7 @@ pub const WORDS_MAX: usize = 300;
 pub const SHEETS_MAX: usize = 200;
 /// How long the single answers are kept after the last day.
 pub const KEPT_DAYS: u16 = 90;
-/// How many surveys one household is asked in a quarter where no rule says it (domain: AF15).
+/// How many surveys one household is asked in a quarter where no rule says it (limit AF15).
 pub const A_QUARTER: u16 = 2;
 /// The longest time to answer, in days.
 pub const DAYS_MAX: i32 = 60;
@@ -76,7 +77,6 @@ pub struct Outcome {
 /// A survey.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Survey {
-    /// Its id.
     pub id: SurveyId,
     /// The matter that is judged.
     pub matter: MatterId,
@@ -86,7 +86,7 @@ pub struct Survey {
     pub frame: Frame,
     /// How many are asked: a count of the roll on the day on which the survey was made.
     pub invited: i64,
-    /// When the measures were agreed on. They are agreed before anybody is asked (domain: §2.4).
+    /// When the measures were agreed on. They are agreed before anybody is asked.
     pub agreed_on: Day,
     /// By whom they were agreed on: a meeting, a body.
     pub agreed_by: String,
@@ -100,13 +100,10 @@ pub struct Survey {
     pub sheets: i64,
     /// On which day the single answers are deleted.
     pub delete_on: Day,
-    /// How far it is.
     pub state: SurveyState,
     /// What came of it, once it is counted.
     pub outcome: Option<Outcome>,
-    /// When it was made.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
@@ -124,142 +121,47 @@ pub struct Choice {
 pub struct Remark {
     /// An id by chance alone, another one than the choice's.
     pub id: Uuid,
-    /// The words.
     pub words: String,
 }
 
-/// Why a survey is not made, answered or counted.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SurveyRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The stage is not open.
-    Stage(StageRefusal),
-    /// The last day is before the first one or too far away.
-    Days,
-    /// The measures are to be agreed on before the first day.
-    AgreedLate,
-    /// More items than are answered with patience.
-    TooManyItems,
-    /// Nobody is on the roll of the place.
-    NobodyThere,
-    /// These households were asked often enough in that quarter.
-    AskedEnough {
-        /// How often at most.
-        max: u16,
-        /// The rule, where a pack has one.
-        rule: Option<RuleRef>,
-    },
-    /// Answers are taken from another day on.
-    NotYet {
-        /// From which day.
-        from: Day,
-    },
-    /// Its last day is over.
-    Over {
-        /// Its last day.
-        until: Day,
-    },
-    /// Who answers is not among those asked.
-    NotAsked,
-    /// The household or the person has answered: final once cast.
-    Answered,
-    /// Nothing was chosen.
-    Nothing,
-    /// A line of the sheets cannot be read.
-    Line {
-        /// Which line, from 1.
-        line: i64,
-    },
-    /// More answers than were asked.
-    TooMany {
-        /// How many are asked.
-        invited: i64,
-    },
-    /// Its days are not over: nobody sees how it stands before.
-    Running {
-        /// Its last day.
-        until: Day,
-    },
-    /// It was counted already, or its answers are gone.
-    Counted,
-    /// Its answers are not to be deleted yet.
-    Kept {
-        /// On which day.
-        until: Day,
-    },
-}
-
-impl From<TextFault> for SurveyRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<StageRefusal> for SurveyRefusal {
-    fn from(refusal: StageRefusal) -> Self {
-        Self::Stage(refusal)
-    }
-}
-
-impl Refuse for SurveyRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Stage(refusal) => refusal.kind(),
-            Self::NotAsked => Kind::Forbidden,
-            Self::NotYet { .. } | Self::Over { .. } | Self::Answered | Self::Running { .. } => Kind::Conflict,
-            Self::Counted | Self::Kept { .. } | Self::AskedEnough { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Stage(refusal) => refusal.key(),
-            Self::Days => "refusal-survey-days",
-            Self::AgreedLate => "refusal-survey-agreed-late",
-            Self::TooManyItems => "refusal-survey-too-many-items",
-            Self::NobodyThere => "refusal-survey-nobody-there",
-            Self::AskedEnough { .. } => "refusal-survey-asked-enough",
-            Self::NotYet { .. } => "refusal-survey-not-yet",
-            Self::Over { .. } => "refusal-survey-over",
-            Self::NotAsked => "refusal-survey-not-asked",
-            Self::Answered => "refusal-survey-answered",
-            Self::Nothing => "refusal-survey-nothing",
-            Self::Line { .. } => "refusal-survey-line",
-            Self::TooMany { .. } => "refusal-survey-too-many",
-            Self::Running { .. } => "refusal-survey-running",
-            Self::Counted => "refusal-survey-counted",
-            Self::Kept { .. } => "refusal-survey-kept",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Stage(refusal) => refusal.values(),
-            Self::AskedEnough { max, .. } => vec![("max", Value::Int(i64::from(*max)))],
-            Self::NotYet { from } => vec![("day", Value::Day(*from))],
-            Self::Over { until } | Self::Running { until } | Self::Kept { until } => vec![("day", Value::Day(*until))],
-            Self::Line { line } => vec![("line", Value::Int(*line))],
-            Self::TooMany { invited } => vec![("n", Value::Int(*invited))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Days | Self::AskedEnough { .. } => Some("from"),
-            Self::AgreedLate => Some("agreed_on"),
-            Self::TooManyItems => Some("own"),
-            Self::Line { .. } | Self::TooMany { .. } => Some("sheets"),
-            Self::Nothing => Some("pick-1"),
-            _ => None,
-        }
-    }
-    fn rule(&self) -> Option<&str> {
-        match self {
-            Self::AskedEnough { rule: Some(rule), .. } => Some(&rule.id),
-            _ => None,
-        }
+refusals! {
+    /// Why a survey is not made, answered or counted.
+    pub enum SurveyRefusal {
+        /// The last day is before the first one or too far away.
+        Days => Invalid("refusal-survey-days").field("from"),
+        /// The measures are to be agreed on before the first day.
+        AgreedLate => Invalid("refusal-survey-agreed-late").field("agreed_on"),
+        /// More items than are answered with patience.
+        TooManyItems => Invalid("refusal-survey-too-many-items").field("own"),
+        /// Nobody is on the roll of the place.
+        NobodyThere => Invalid("refusal-survey-nobody-there"),
+        /// These households were asked often enough in that quarter.
+        AskedEnough { max: u16, rule: Option<RuleRef> } => Conflict("refusal-survey-asked-enough").field("from").values(max).rule(rule),
+        /// Answers are taken from another day on.
+        NotYet { from: Day } => Conflict("refusal-survey-not-yet").values(day = from),
+        /// Its last day is over.
+        Over { until: Day } => Conflict("refusal-survey-over").values(day = until),
+        /// Who answers is not among those asked.
+        NotAsked => Forbidden("refusal-survey-not-asked"),
+        /// The household or the person has answered: final once cast.
+        Answered => Conflict("refusal-survey-answered"),
+        /// Nothing was chosen.
+        Nothing => Invalid("refusal-survey-nothing").field("pick-1"),
+        /// A line of the sheets cannot be read.
+        Line { line: i64 } => Invalid("refusal-survey-line").field("sheets").values(line),
+        /// More answers than were asked.
+        TooMany { invited: i64 } => Invalid("refusal-survey-too-many").field("sheets").values(n = invited),
+        /// Its days are not over: nobody sees how it stands before.
+        Running { until: Day } => Conflict("refusal-survey-running").values(day = until),
+        /// It was counted already, or its answers are gone.
+        Counted => Conflict("refusal-survey-counted"),
+        /// Its answers are not to be deleted yet.
+        Kept { until: Day } => Conflict("refusal-survey-kept").values(day = until),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// The stage is not open.
+        Stage(StageRefusal) where _ => field(None),
     }
 }
 
@@ -270,7 +172,6 @@ pub struct SurveyForm<'a> {
     pub frame: Frame,
     /// When the measures were agreed on.
     pub agreed_on: Day,
-    /// By whom.
     pub agreed_by: &'a str,
     /// First day to answer.
     pub from: Day,

@@ -1,4 +1,4 @@
-//! Upkeep conventions: what the users of a facility agreed to do for it, how often and with what money (domain: §2.3, F22).
+//! Upkeep conventions: what the users of a facility agreed to do for it, how often and with what money.
 //!
 //! A convention is an agreement and punishes nobody: texts that threaten with fines, loss of welfare or shame are refused, with the words
 //! and the law ([`crate::wording`]). What is in force is never rewritten: a correction is a new one that takes the place of the old, with its
@@ -10,11 +10,11 @@ use super::facility::{Facility, FacilityState};
 use crate::decide::meeting::{Meeting, MeetingState, Sort};
 use crate::id::{ConventionId, FacilityId, MatterId, MeetingId, PlaceId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::rules::Body;
 use crate::text;
 use crate::time::{Day, Timestamp};
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -44,13 +44,11 @@ pub struct Terms {
     pub area: String,
     /// What is to be done.
     pub what: String,
-    /// How often.
     pub how_often: String,
     /// With what money.
     pub money: String,
     /// How trouble is settled.
     pub trouble: String,
-    /// From which day.
     pub from: Day,
     /// To which day; open when `None`.
     pub until: Option<Day>,
@@ -67,7 +65,6 @@ pub struct Terms {
 /// A convention.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Convention {
-    /// Its id.
     pub id: ConventionId,
     /// About which facility.
     pub facility: FacilityId,
@@ -81,98 +78,41 @@ pub struct Convention {
     pub replaces: Option<ConventionId>,
     /// Why it takes its place.
     pub reason: Option<String>,
-    /// Where it stands.
     pub state: ConventionState,
     /// Since when it is in force.
     pub in_force_on: Option<Day>,
-    /// When it ended.
     pub ended_on: Option<Day>,
-    /// Why it ended.
     pub ended_because: Option<String>,
-    /// When it was written.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with a convention.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ConventionRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The first day is missing.
-    DayMissing,
-    /// It would end before it begins.
-    Ends {
-        /// Its first day.
-        from: Day,
-    },
-    /// Neither a meeting nor those who agreed.
-    NobodyAgreed,
-    /// That meeting is not held or is none of the matter.
-    Meeting,
-    /// Village rules are adopted by the assembly and by nobody else.
-    RulesAssembly,
-    /// Village rules without the number of their filing.
-    RulesFiling,
-    /// It is not in a state for this.
-    State {
-        /// Where it stands.
-        state: ConventionState,
-    },
-    /// What it would replace is not in force any more.
-    Replaced,
-    /// Another one is in force: it is corrected and not passed by.
-    Another,
-    /// The facility is no more.
-    Gone,
-}
-
-impl From<TextFault> for ConventionRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for ConventionRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::State { .. } | Self::Replaced | Self::Another | Self::Gone => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::DayMissing => "field-day-empty",
-            Self::Ends { .. } => "refusal-convention-ends",
-            Self::NobodyAgreed => "refusal-convention-nobody-agreed",
-            Self::Meeting => "refusal-convention-meeting",
-            Self::RulesAssembly => "refusal-convention-rules-assembly",
-            Self::RulesFiling => "refusal-convention-rules-filing",
-            Self::State { .. } => "refusal-convention-state",
-            Self::Replaced => "refusal-convention-replaced",
-            Self::Another => "refusal-convention-another",
-            Self::Gone => "refusal-convention-gone",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Ends { from } => vec![("from", Value::Day(*from))],
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::DayMissing => Some("from"),
-            Self::Ends { .. } => Some("until"),
-            Self::NobodyAgreed | Self::Meeting | Self::RulesAssembly => Some("meeting"),
-            Self::RulesFiling => Some("filing"),
-            _ => None,
-        }
+refusals! {
+    /// Why something is not done with a convention.
+    pub enum ConventionRefusal {
+        /// The first day is missing.
+        DayMissing => Invalid("field-day-empty").field("from"),
+        /// It would end before it begins.
+        Ends { from: Day } => Invalid("refusal-convention-ends").field("until").values(from),
+        /// Neither a meeting nor those who agreed.
+        NobodyAgreed => Invalid("refusal-convention-nobody-agreed").field("meeting"),
+        /// That meeting is not held or is none of the matter.
+        Meeting => Invalid("refusal-convention-meeting").field("meeting"),
+        /// Village rules are adopted by the assembly and by nobody else.
+        RulesAssembly => Invalid("refusal-convention-rules-assembly").field("meeting"),
+        /// Village rules without the number of their filing.
+        RulesFiling => Invalid("refusal-convention-rules-filing").field("filing"),
+        /// It is not in a state for this.
+        State { state: ConventionState } => Conflict("refusal-convention-state").values(state),
+        /// What it would replace is not in force any more.
+        Replaced => Conflict("refusal-convention-replaced"),
+        /// Another one is in force: it is corrected and not passed by.
+        Another => Conflict("refusal-convention-another"),
+        /// The facility is no more.
+        Gone => Conflict("refusal-convention-gone"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -185,15 +125,12 @@ pub struct ConventionForm<'a> {
     pub area: &'a str,
     /// What is to be done.
     pub what: &'a str,
-    /// How often.
     pub how_often: &'a str,
     /// With what money.
     pub money: &'a str,
     /// How trouble is settled.
     pub trouble: &'a str,
-    /// From which day.
     pub from: Option<Day>,
-    /// To which day.
     pub until: Option<Day>,
     /// Whether it is part of the village rules.
     pub village_rules: bool,
@@ -418,8 +355,10 @@ mod tests {
     use super::*;
     use crate::decide::matter::tests::day;
     use crate::decide::trial::{formal, id, now};
+    use crate::refusal::Refuse;
     use crate::rules::Mode;
     use crate::states;
+    use crate::token::Token;
 
     fn form() -> ConventionForm<'static> {
         ConventionForm {

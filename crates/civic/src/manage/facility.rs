@@ -1,4 +1,4 @@
-//! Facilities: what was built and is looked after, each with its number, its plate and who is to be called (domain: §2.3, F21).
+//! Facilities: what was built and is looked after, each with its number, its plate and who is to be called.
 //!
 //! A facility grows out of a project; what stood before there were projects here is entered by the committee, with the reason. It has
 //! a public number of the same series as matters, so that a number read aloud is never two things.
@@ -12,11 +12,11 @@ use crate::id::{FacilityId, FileId, MatterId, PlaceId, ProjectId};
 use crate::money::Fen;
 use crate::point::Point;
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::stage::{Stage, StageRefusal};
 use crate::text;
 use crate::time::Day;
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -57,7 +57,7 @@ tokens! {
         /// Something else.
         Other = "other",
     }
-    /// By whom it is looked after (three modes of practice, domain: §2.3).
+    /// By whom it is looked after (three modes of practice).
     pub enum UpkeepMode = "upkeep-mode" {
         /// By people whose trade it is.
         Professional = "professional",
@@ -98,7 +98,6 @@ pub struct Entered {
     pub contact: String,
     /// To what standard it is kept.
     pub standard: String,
-    /// By whom.
     pub mode: UpkeepMode,
     /// What a year of it costs, where that is known.
     pub yearly_cost: Option<Fen>,
@@ -113,11 +112,9 @@ pub struct Entered {
 /// A facility.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Facility {
-    /// Its id.
     pub id: FacilityId,
     /// Where it belongs.
     pub place: PlaceId,
-    /// Its public number.
     pub number: PublicNumber,
     /// The matter that it came of.
     pub matter: Option<MatterId>,
@@ -129,93 +126,33 @@ pub struct Facility {
     pub sheet: Entered,
     /// Photos of the thing.
     pub photos: Vec<FileId>,
-    /// Where it stands.
     pub state: FacilityState,
     /// Why it is closed or gone.
     pub state_reason: Option<String>,
-    /// When it was entered.
     pub entered_on: Day,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with a facility.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum FacilityRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// No amount.
-    Amount,
-    /// No point of the country.
-    At,
-    /// An amount without where it comes from, or a source without its amount.
-    CostHalf,
-    /// The project is not built.
-    NotBuilt,
-    /// It is not in a state for this.
-    State {
-        /// Where it stands.
-        state: FacilityState,
-    },
-    /// Too many photos.
-    TooManyPhotos {
-        /// The most.
-        max: i64,
-    },
-    /// The matter's stage says no.
-    Stage(StageRefusal),
-}
-
-impl From<TextFault> for FacilityRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<StageRefusal> for FacilityRefusal {
-    fn from(refusal: StageRefusal) -> Self {
-        Self::Stage(refusal)
-    }
-}
-
-impl Refuse for FacilityRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::State { .. } | Self::NotBuilt => Kind::Conflict,
-            Self::Stage(stage) => stage.kind(),
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Amount => "refusal-facility-amount",
-            Self::At => "refusal-facility-at",
-            Self::CostHalf => "refusal-facility-cost-half",
-            Self::NotBuilt => "refusal-facility-not-built",
-            Self::State { .. } => "refusal-facility-state",
-            Self::TooManyPhotos { .. } => "refusal-facility-photos",
-            Self::Stage(stage) => stage.key(),
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            Self::TooManyPhotos { max } => vec![("max", Value::Int(*max))],
-            Self::Stage(stage) => stage.values(),
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Amount => Some("cost"),
-            Self::At => Some("at"),
-            Self::CostHalf => Some("cost_source"),
-            Self::TooManyPhotos { .. } => Some("photo"),
-            Self::NotBuilt => Some("project"),
-            Self::State { .. } | Self::Stage(_) => None,
-        }
+refusals! {
+    /// Why something is not done with a facility.
+    pub enum FacilityRefusal {
+        /// No amount.
+        Amount => Invalid("refusal-facility-amount").field("cost"),
+        /// No point of the country.
+        At => Invalid("refusal-facility-at").field("at"),
+        /// An amount without where it comes from, or a source without its amount.
+        CostHalf => Invalid("refusal-facility-cost-half").field("cost_source"),
+        /// The project is not built.
+        NotBuilt => Conflict("refusal-facility-not-built").field("project"),
+        /// It is not in a state for this.
+        State { state: FacilityState } => Conflict("refusal-facility-state").values(state),
+        /// Too many photos.
+        TooManyPhotos { max: i64 } => Invalid("refusal-facility-photos").field("photo").values(max),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// The matter's stage says no.
+        Stage(StageRefusal) where _ => field(None),
     }
 }
 
@@ -226,9 +163,7 @@ pub struct FacilityForm<'a> {
     pub name: &'a str,
     /// What kind of thing it is.
     pub kind: FacilityKind,
-    /// Where it is.
     pub spot: &'a str,
-    /// Whose it is.
     pub owner: &'a str,
     /// Who uses it.
     pub user: &'a str,
@@ -238,7 +173,6 @@ pub struct FacilityForm<'a> {
     pub contact: &'a str,
     /// To what standard it is kept.
     pub standard: &'a str,
-    /// By whom.
     pub mode: UpkeepMode,
     /// What a year costs, in yuan; empty when it is not known.
     pub cost: &'a str,
@@ -464,8 +398,10 @@ pub(crate) mod tests {
     use super::*;
     use crate::decide::matter::tests::{day, number, public};
     use crate::id::Id;
+    use crate::refusal::Refuse;
     use crate::stage::Condition;
     use crate::states;
+    use crate::token::Token;
 
     pub(crate) fn form() -> FacilityForm<'static> {
         FacilityForm {

@@ -1,4 +1,4 @@
-//! Inspection notes: somebody was there and saw that all is well, or that something is broken (domain: §2.3, F24, F25).
+//! Inspection notes: somebody was there and saw that all is well, or that something is broken.
 //!
 //! Anybody notes, by the code on the plate, with or without a name. Who it was is for those who handle it and nobody else; what
 //! everybody reads is the answer. The clock runs on the side of who looks after the facility.
@@ -10,11 +10,11 @@ use crate::decide::code::SlipCode;
 use crate::decide::convocation::rule_word;
 use crate::id::{AccountId, FacilityId, FileId, InspectionId, MatterId, PlaceId, ResidentId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Kind, Refuse, TextFault, Value};
+use crate::refusal::TextFault;
+use crate::refusals;
 use crate::rules::{InForce, RuleRef};
 use crate::text;
 use crate::time::{Day, Timestamp};
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -47,7 +47,6 @@ tokens! {
 /// A note.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Inspection {
-    /// Its id.
     pub id: InspectionId,
     /// About which facility.
     pub facility: FacilityId,
@@ -67,13 +66,11 @@ pub struct Inspection {
     pub resident: Option<ResidentId>,
     /// The helper who entered it.
     pub helper: Option<AccountId>,
-    /// On which day.
     pub noted_on: Day,
     /// Until when an answer is owed, or by when it is to be mended.
     pub due_on: Option<Day>,
     /// The rule that made the day.
     pub due_rule: Option<RuleRef>,
-    /// Where it stands.
     pub state: InspectionState,
     /// The answer, for everybody.
     pub answer: Option<String>,
@@ -83,83 +80,27 @@ pub struct Inspection {
     pub settled_on: Option<Day>,
     /// When it was entered.
     pub recorded_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with a note.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum InspectionRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// A defect without words and without a photo.
-    NothingSaid,
-    /// It is not in a state for this.
-    State {
-        /// Where it stands.
-        state: InspectionState,
-    },
-    /// A day that is not yet.
-    DayToCome,
-    /// A day before the note.
-    TooEarly {
-        /// The day of the note.
-        day: Day,
-    },
-    /// A promise for a day that is past.
-    PromisePast,
-    /// The facility says no.
-    Facility(FacilityRefusal),
-}
-
-impl From<TextFault> for InspectionRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<FacilityRefusal> for InspectionRefusal {
-    fn from(refusal: FacilityRefusal) -> Self {
-        Self::Facility(refusal)
-    }
-}
-
-impl Refuse for InspectionRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::State { .. } => Kind::Conflict,
-            Self::Facility(facility) => facility.kind(),
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::NothingSaid => "refusal-inspection-nothing-said",
-            Self::State { .. } => "refusal-inspection-state",
-            Self::DayToCome => "refusal-inspection-day-to-come",
-            Self::TooEarly { .. } => "refusal-inspection-too-early",
-            Self::PromisePast => "refusal-inspection-promise-past",
-            Self::Facility(facility) => facility.key(),
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::State { state } => vec![("state", Value::Word(state.key()))],
-            Self::TooEarly { day } => vec![("day", Value::Day(*day))],
-            Self::Facility(facility) => facility.values(),
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::NothingSaid => Some("words"),
-            Self::DayToCome | Self::TooEarly { .. } => Some("day"),
-            Self::PromisePast => Some("promised"),
-            Self::Facility(facility) => facility.field(),
-            _ => None,
-        }
+refusals! {
+    /// Why something is not done with a note.
+    pub enum InspectionRefusal {
+        /// A defect without words and without a photo.
+        NothingSaid => Invalid("refusal-inspection-nothing-said").field("words"),
+        /// It is not in a state for this.
+        State { state: InspectionState } => Conflict("refusal-inspection-state").values(state),
+        /// A day that is not yet.
+        DayToCome => Invalid("refusal-inspection-day-to-come").field("day"),
+        /// A day before the note.
+        TooEarly { day: Day } => Invalid("refusal-inspection-too-early").field("day").values(day),
+        /// A promise for a day that is past.
+        PromisePast => Invalid("refusal-inspection-promise-past").field("promised"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// The facility says no.
+        Facility(FacilityRefusal),
     }
 }
 
@@ -168,11 +109,9 @@ impl Refuse for InspectionRefusal {
 pub struct NoteForm<'a> {
     /// What was found.
     pub finding: Finding,
-    /// In which words.
     pub words: &'a str,
     /// A photo of the thing.
     pub photo: Option<FileId>,
-    /// Who it was.
     pub resident: Option<ResidentId>,
     /// The helper who enters it.
     pub helper: Option<AccountId>,
@@ -325,6 +264,7 @@ mod tests {
     use super::*;
     use crate::decide::trial::{day, demo, id, law, now};
     use crate::states;
+    use crate::token::Token;
 
     const TODAY: &str = "2026-07-06";
     fn form(finding: Finding, words: &'static str) -> NoteForm<'static> {

@@ -1,4 +1,4 @@
-//! Rosters: turns that people take by choice (domain: §2.3, F23; R-V-1).
+//! Rosters: turns that people take by choice (R-V-1).
 //!
 //! Nobody is put on a roster by somebody else (Regulations on Volunteer Services art. 25): a turn is taken by the person, from a
 //! phone or with a helper who has that person's consent. Who steps back does so without a reason and without a trace. Nothing counts who
@@ -9,7 +9,8 @@
 use super::facility::{Facility, FacilityState};
 use crate::id::{AccountId, FacilityId, MatterId, PlaceId, ResidentId, RosterId, SignUpId, SlotId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
@@ -55,9 +56,7 @@ tokens! {
 /// A roster of one facility.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Roster {
-    /// Its id.
     pub id: RosterId,
-    /// Of which facility.
     pub facility: FacilityId,
     /// The facility's matter.
     pub matter: Option<MatterId>,
@@ -67,18 +66,14 @@ pub struct Roster {
     pub title: String,
     /// What to take care of: risks are told before somebody takes a turn (R-V-2).
     pub care: Option<String>,
-    /// Where it stands.
     pub state: RosterState,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
 /// A turn.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slot {
-    /// Its id.
     pub id: SlotId,
-    /// Of which roster.
     pub roster: RosterId,
     /// The roster's matter.
     pub matter: Option<MatterId>,
@@ -90,9 +85,7 @@ pub struct Slot {
     pub task: String,
     /// How many people it takes.
     pub people: u32,
-    /// Where it stands.
     pub state: SlotState,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
@@ -100,11 +93,9 @@ pub struct Slot {
 /// [`KEPT_DAYS`] days after the turn.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SignUp {
-    /// Its id.
     pub id: SignUpId,
     /// Which turn.
     pub slot: SlotId,
-    /// Who.
     pub resident: ResidentId,
     /// The helper who entered it with that person's consent.
     pub helper: Option<AccountId>,
@@ -118,100 +109,40 @@ pub struct SignUp {
     pub until: Day,
 }
 
-/// Why something is not done with a roster.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RosterRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The first day is missing.
-    DayMissing,
-    /// The first day is past.
-    DayPast,
-    /// How many people.
-    People {
-        /// The most.
-        max: i64,
-    },
-    /// How many turns.
-    Times {
-        /// The most.
-        max: i64,
-    },
-    /// The roster has as many turns ahead as it can have.
-    TooMany {
-        /// The most.
-        max: i64,
-    },
-    /// The roster is closed.
-    Closed,
-    /// The turn falls out.
-    CalledOff,
-    /// The turn is over.
-    Over,
-    /// Everybody that it takes is there.
-    Full,
-    /// The person has it already.
-    Taken,
-    /// The person does not have it.
-    NotTaken,
-    /// Nobody offers it.
-    NotOffered,
-    /// Only residents of the village take turns, and only the person or a helper with consent enters it.
-    NoResident,
-    /// The facility is no more.
-    Gone,
-}
-
-impl From<TextFault> for RosterRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for RosterRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) | Self::DayMissing | Self::DayPast | Self::People { .. } | Self::Times { .. } => {
-                Kind::Invalid
-            }
-            Self::NoResident => Kind::Forbidden,
-            _ => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::DayMissing => "field-day-empty",
-            Self::DayPast => "refusal-roster-day-past",
-            Self::People { .. } => "refusal-roster-people",
-            Self::Times { .. } => "refusal-roster-times",
-            Self::TooMany { .. } => "refusal-roster-too-many",
-            Self::Closed => "refusal-roster-closed",
-            Self::CalledOff => "refusal-roster-called-off",
-            Self::Over => "refusal-roster-over",
-            Self::Full => "refusal-roster-full",
-            Self::Taken => "refusal-roster-taken",
-            Self::NotTaken => "refusal-roster-not-taken",
-            Self::NotOffered => "refusal-roster-not-offered",
-            Self::NoResident => "refusal-roster-no-resident",
-            Self::Gone => "refusal-roster-gone",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::People { max } | Self::Times { max } | Self::TooMany { max } => vec![("max", Value::Int(*max))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::DayMissing | Self::DayPast => Some("from"),
-            Self::People { .. } => Some("people"),
-            Self::Times { .. } | Self::TooMany { .. } => Some("times"),
-            _ => None,
-        }
+refusals! {
+    /// Why something is not done with a roster.
+    pub enum RosterRefusal {
+        /// The first day is missing.
+        DayMissing => Invalid("field-day-empty").field("from"),
+        /// The first day is past.
+        DayPast => Invalid("refusal-roster-day-past").field("from"),
+        /// How many people.
+        People { max: i64 } => Invalid("refusal-roster-people").field("people").values(max),
+        /// How many turns.
+        Times { max: i64 } => Invalid("refusal-roster-times").field("times").values(max),
+        /// The roster has as many turns ahead as it can have.
+        TooMany { max: i64 } => Conflict("refusal-roster-too-many").field("times").values(max),
+        /// The roster is closed.
+        Closed => Conflict("refusal-roster-closed"),
+        /// The turn falls out.
+        CalledOff => Conflict("refusal-roster-called-off"),
+        /// The turn is over.
+        Over => Conflict("refusal-roster-over"),
+        /// Everybody that it takes is there.
+        Full => Conflict("refusal-roster-full"),
+        /// The person has it already.
+        Taken => Conflict("refusal-roster-taken"),
+        /// The person does not have it.
+        NotTaken => Conflict("refusal-roster-not-taken"),
+        /// Nobody offers it.
+        NotOffered => Conflict("refusal-roster-not-offered"),
+        /// Only residents of the village take turns, and only the person or a helper with consent enters it.
+        NoResident => Forbidden("refusal-roster-no-resident"),
+        /// The facility is no more.
+        Gone => Conflict("refusal-roster-gone"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -334,7 +265,6 @@ impl Slot {
 /// Somebody who takes a turn: who is signed in, or whose helper is.
 #[derive(Clone, Copy, Debug)]
 pub struct Taker<'a> {
-    /// Who.
     pub resident: ResidentId,
     /// Where that person belongs, with the places above.
     pub home: &'a [PlaceId],
@@ -467,6 +397,7 @@ mod tests {
     use super::*;
     use crate::decide::matter::tests::day;
     use crate::decide::trial::id;
+    use crate::refusal::{Kind, Refuse};
     use crate::states;
     use crate::token::Token;
     use proptest::prelude::*;

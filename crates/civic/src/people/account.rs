@@ -4,7 +4,8 @@
 use crate::id::{AccountId, MatterId, PlaceId, ResidentId};
 use crate::people::resident::NAME_MAX;
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::token::Token;
@@ -42,7 +43,6 @@ tokens! {
 /// An account.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Account {
-    /// Its id.
     pub id: AccountId,
     /// By what one signs in.
     pub kind: AccountKind,
@@ -60,104 +60,45 @@ pub struct Account {
     pub state: AccountState,
     /// The day on which it came to be.
     pub created: Day,
-    /// The day on which it was closed.
     pub closed: Option<Day>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
 /// That an account serves a resident, from a day until a day.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AccountResident {
-    /// The account.
     pub account: AccountId,
-    /// The resident.
     pub resident: ResidentId,
     /// The first day.
     pub from: Day,
     /// The last day; open when `None`.
     pub until: Option<Day>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with an account.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AccountRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// It is no mobile number.
-    Phone,
-    /// A staff name is too short or holds other characters than letters, digits, `.`, `-`, `_`.
-    Login {
-        /// The fewest characters.
-        min: usize,
-    },
-    /// It is closed.
-    Closed,
-    /// The village has not said yet who it is.
-    Waiting,
-    /// It is not in the state for this.
-    State {
-        /// Where it is.
-        at: AccountState,
-    },
-    /// It does not serve this resident.
-    NotServed,
-    /// It serves this resident already.
-    Served,
-    /// It serves as many as it can.
-    TooMany {
-        /// The most.
-        max: usize,
-    },
-}
-
-impl From<TextFault> for AccountRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for AccountRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) | Self::Phone | Self::Login { .. } => Kind::Invalid,
-            Self::Waiting | Self::NotServed => Kind::Forbidden,
-            Self::Closed | Self::State { .. } | Self::Served | Self::TooMany { .. } => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Phone => "refusal-account-phone",
-            Self::Login { .. } => "refusal-account-login",
-            Self::Closed => "refusal-account-closed",
-            Self::Waiting => "refusal-account-waiting",
-            Self::State { .. } => "refusal-account-state",
-            Self::NotServed => "refusal-account-not-served",
-            Self::Served => "refusal-account-served",
-            Self::TooMany { .. } => "refusal-account-too-many",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        let int = |n: usize| Value::Int(i64::try_from(n).unwrap_or(i64::MAX));
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Login { min } => vec![("min", int(*min)), ("max", int(LOGIN_MAX))],
-            Self::State { at } => vec![("at", Value::Word(at.key()))],
-            Self::TooMany { max } => vec![("max", int(*max))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Phone => Some("phone"),
-            Self::Login { .. } => Some("login"),
-            Self::NotServed => Some("resident"),
-            _ => None,
-        }
+refusals! {
+    /// Why something is not done with an account.
+    #[derive(Copy)]
+    pub enum AccountRefusal {
+        /// It is no mobile number.
+        Phone => Invalid("refusal-account-phone").field("phone"),
+        /// A staff name is too short or holds other characters than letters, digits, `.`, `-`, `_`.
+        Login { min: usize } => Invalid("refusal-account-login").field("login").values(min, max = LOGIN_MAX),
+        /// It is closed.
+        Closed => Conflict("refusal-account-closed"),
+        /// The village has not said yet who it is.
+        Waiting => Forbidden("refusal-account-waiting"),
+        /// It is not in the state for this.
+        State { at: AccountState } => Conflict("refusal-account-state").values(at),
+        /// It does not serve this resident.
+        NotServed => Forbidden("refusal-account-not-served").field("resident"),
+        /// It serves this resident already.
+        Served => Conflict("refusal-account-served"),
+        /// It serves as many as it can.
+        TooMany { max: usize } => Conflict("refusal-account-too-many").values(max),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -269,14 +210,6 @@ impl Account {
         }
     }
 
-    /// Puts the phone right.
-    pub fn with_new_phone(&self, phone: &str) -> Result<Self, AccountRefusal> {
-        if self.state == AccountState::Closed {
-            return Err(AccountRefusal::Closed);
-        }
-        Ok(Self { phone: Some(text::phone(phone).ok_or(AccountRefusal::Phone)?), ..self.clone() })
-    }
-
     /// Lets it serve a resident. `links` are its links so far.
     pub fn serve(
         &self,
@@ -353,6 +286,7 @@ impl Recorded for Account {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::refusal::Refuse;
     use crate::states;
 
     fn day(text: &str) -> Day {

@@ -1,9 +1,10 @@
-//! What an organisation does: a calendar and a log of activities. People are a number in it and never a name (domain: M38, E1).
+//! What an organisation does: a calendar and a log of activities. People are a number in it and never a name (limit E1).
 
 use super::organisation::{Organisation, OrganisationState};
 use crate::id::{ActivityId, MatterId, OrganisationId, PlaceId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
@@ -53,17 +54,11 @@ tokens! {
 /// An activity.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Activity {
-    /// Its id.
     pub id: ActivityId,
-    /// Of which organisation.
     pub organisation: OrganisationId,
-    /// What kind.
     pub kind: ActivityKind,
-    /// On which day.
     pub held: Day,
-    /// Where.
     pub place: PlaceId,
-    /// What it is for.
     pub purpose: String,
     /// Who may come.
     pub open_to: OpenTo,
@@ -73,97 +68,41 @@ pub struct Activity {
     pub organisations: Option<u32>,
     /// How many people came, as counted at a glance.
     pub people: Option<u32>,
-    /// Where it stands.
     pub state: ActivityState,
     /// Why it was struck.
     pub reason: Option<String>,
     /// When it was entered.
     pub recorded_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why an activity is not entered or changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ActivityRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The organisation is not set up yet, or no more.
-    NotAtWork {
-        /// Where it is in its life.
-        state: OrganisationState,
-    },
-    /// A matter was carried on, and nobody says which.
-    NoMatter,
-    /// Its day is too far ahead.
-    TooFar {
-        /// The last day that can be.
-        until: Day,
-    },
-    /// How many people came is known once it was held.
-    ToCome,
-    /// How many people came is missing, or how many organisations.
-    Uncounted,
-    /// It was struck or held already.
-    OutOfOrder {
-        /// Where it stands.
-        from: ActivityState,
-    },
-}
-
-impl From<TextFault> for ActivityRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for ActivityRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::NotAtWork { .. } | Self::OutOfOrder { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::NotAtWork { .. } => "refusal-activity-not-at-work",
-            Self::NoMatter => "refusal-activity-no-matter",
-            Self::TooFar { .. } => "refusal-activity-too-far",
-            Self::ToCome => "refusal-activity-to-come",
-            Self::Uncounted => "refusal-activity-uncounted",
-            Self::OutOfOrder { .. } => "refusal-activity-out-of-order",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        use crate::token::Token;
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::NotAtWork { state } => vec![("state", Value::Word(state.key()))],
-            Self::TooFar { until } => vec![("until", Value::Day(*until))],
-            Self::OutOfOrder { from } => vec![("from", Value::Word(from.key()))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::NoMatter => Some("matter"),
-            Self::TooFar { .. } | Self::ToCome => Some("held"),
-            Self::Uncounted => Some("people"),
-            Self::NotAtWork { .. } | Self::OutOfOrder { .. } => None,
-        }
+refusals! {
+    /// Why an activity is not entered or changed.
+    #[derive(Copy)]
+    pub enum ActivityRefusal {
+        /// The organisation is not set up yet, or no more.
+        NotAtWork { state: OrganisationState } => Conflict("refusal-activity-not-at-work").values(state),
+        /// A matter was carried on, and nobody says which.
+        NoMatter => Invalid("refusal-activity-no-matter").field("matter"),
+        /// Its day is too far ahead.
+        TooFar { until: Day } => Invalid("refusal-activity-too-far").field("held").values(until),
+        /// How many people came is known once it was held.
+        ToCome => Invalid("refusal-activity-to-come").field("held"),
+        /// How many people came is missing, or how many organisations.
+        Uncounted => Invalid("refusal-activity-uncounted").field("people"),
+        /// It was struck or held already.
+        OutOfOrder { from: ActivityState } => Conflict("refusal-activity-out-of-order").values(from),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
 /// What is written about an activity.
 #[derive(Clone, Debug)]
 pub struct ActivityForm {
-    /// What kind.
     pub kind: ActivityKind,
-    /// On which day.
     pub held: Day,
-    /// Where.
     pub place: PlaceId,
     /// What it is for, as typed.
     pub purpose: String,
@@ -180,7 +119,6 @@ pub struct ActivityForm {
 pub struct Came {
     /// Organisations, the own one among them.
     pub organisations: u32,
-    /// People.
     pub people: u32,
 }
 

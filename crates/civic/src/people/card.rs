@@ -3,7 +3,7 @@
 use crate::id::{AccountId, CardId, Chance, MatterId, ResidentId};
 use crate::people::sign_in::{Secret, keyed};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
@@ -105,79 +105,39 @@ tokens! {
 /// A card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Card {
-    /// Its id.
     pub id: CardId,
-    /// Whose.
     pub resident: ResidentId,
     /// The account that its use opened.
     pub account: Option<AccountId>,
     /// The keyed hash of its code.
     pub hash: [u8; 32],
-    /// Where it is in its life.
     pub state: CardState,
     /// The day on which it was handed out.
     pub issued: Day,
     /// The last day on which it can be used.
     pub until: Day,
-    /// The day on which it was used.
     pub used: Option<Day>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a card does not open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CardRefusal {
-    /// Too few or too many characters.
-    Length {
-        /// How many were typed.
-        typed: usize,
-    },
-    /// A character that no code holds.
-    Characters,
-    /// A character is wrong, or two are swapped.
-    Check,
-    /// There is no such card.
-    Unknown,
-    /// It was used already; the village hands out another one.
-    Used,
-    /// Another one was handed out in its place.
-    Replaced,
-    /// It was not used in time.
-    Expired {
-        /// Its last day.
-        until: Day,
-    },
-}
-
-impl Refuse for CardRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Used | Self::Replaced | Self::Expired { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Length { .. } => "refusal-card-length",
-            Self::Characters => "refusal-card-characters",
-            Self::Check => "refusal-card-check",
-            Self::Unknown => "refusal-card-unknown",
-            Self::Used => "refusal-card-used",
-            Self::Replaced => "refusal-card-replaced",
-            Self::Expired { .. } => "refusal-card-expired",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        let int = |n: usize| Value::Int(i64::try_from(n).unwrap_or(i64::MAX));
-        match self {
-            Self::Length { typed } => vec![("typed", int(*typed)), ("needed", int(CardCode::LENGTH))],
-            Self::Expired { until } => vec![("until", Value::Day(*until))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        Some("card")
+refusals! {
+    /// Why a card does not open.
+    #[derive(Copy)]
+    pub enum CardRefusal {
+        /// Too few or too many characters.
+        Length { typed: usize } => Invalid("refusal-card-length").field("card").values(typed, needed = CardCode::LENGTH),
+        /// A character that no code holds.
+        Characters => Invalid("refusal-card-characters").field("card"),
+        /// A character is wrong, or two are swapped.
+        Check => Invalid("refusal-card-check").field("card"),
+        /// There is no such card.
+        Unknown => Invalid("refusal-card-unknown").field("card"),
+        /// It was used already; the village hands out another one.
+        Used => Conflict("refusal-card-used").field("card"),
+        /// Another one was handed out in its place.
+        Replaced => Conflict("refusal-card-replaced").field("card"),
+        /// It was not used in time.
+        Expired { until: Day } => Conflict("refusal-card-expired").field("card").values(until),
     }
 }
 

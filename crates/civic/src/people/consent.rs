@@ -4,7 +4,7 @@
 use crate::id::{AccountId, ConsentId, MatterId, NeedId, ResidentId};
 use crate::people::errand::{ERRAND_SECONDS, Errand};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse};
+use crate::refusals;
 use crate::time::Timestamp;
 use crate::token::Token;
 use crate::tokens;
@@ -34,7 +34,6 @@ tokens! {
 /// A consent. Of a resident on the roll, or, for somebody who is not on it or stays unnamed, for one need.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Consent {
-    /// Its id.
     pub id: ConsentId,
     /// What is allowed.
     pub kind: ConsentKind,
@@ -50,54 +49,32 @@ pub struct Consent {
     pub errand: Option<Errand>,
     /// Whether it stands until it is withdrawn. Otherwise it ends with its errand.
     pub lasting: bool,
-    /// When it was given.
     pub given: Timestamp,
     /// When it was withdrawn. From that instant it allows nothing; what was done before stays done.
     pub withdrawn: Option<Timestamp>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done about a consent.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ConsentRefusal {
-    /// It was withdrawn already.
-    Withdrawn,
-    /// There is no consent for this helper and this person now.
-    NoConsent,
-    /// It says neither who gave it nor for which need.
-    NobodysConsent,
-    /// A helper's consent without a helper.
-    HelperMissing,
-    /// The surname or the phone is kept for one need; which one is missing.
-    NeedMissing,
-    /// This errand needs a new consent each time.
-    NotLasting,
-    /// The resident agreed to another errand.
-    OtherErrand,
-    /// The errand is done, or its time is over.
-    ErrandOver,
-}
-
-impl Refuse for ConsentRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Withdrawn | Self::ErrandOver => Kind::Conflict,
-            Self::NoConsent | Self::OtherErrand => Kind::Forbidden,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Withdrawn => "refusal-consent-withdrawn",
-            Self::NoConsent => "refusal-consent-none",
-            Self::NobodysConsent => "refusal-consent-nobodys",
-            Self::HelperMissing => "refusal-consent-helper-missing",
-            Self::NeedMissing => "refusal-consent-need-missing",
-            Self::NotLasting => "refusal-consent-not-lasting",
-            Self::OtherErrand => "refusal-consent-other-errand",
-            Self::ErrandOver => "refusal-consent-errand-over",
-        }
+refusals! {
+    /// Why something is not done about a consent.
+    #[derive(Copy)]
+    pub enum ConsentRefusal {
+        /// It was withdrawn already.
+        Withdrawn => Conflict("refusal-consent-withdrawn"),
+        /// There is no consent for this helper and this person now.
+        NoConsent => Forbidden("refusal-consent-none"),
+        /// It says neither who gave it nor for which need.
+        NobodysConsent => Invalid("refusal-consent-nobodys"),
+        /// A helper's consent without a helper.
+        HelperMissing => Invalid("refusal-consent-helper-missing"),
+        /// The surname or the phone is kept for one need; which one is missing.
+        NeedMissing => Invalid("refusal-consent-need-missing"),
+        /// This errand needs a new consent each time.
+        NotLasting => Invalid("refusal-consent-not-lasting"),
+        /// The resident agreed to another errand.
+        OtherErrand => Forbidden("refusal-consent-other-errand"),
+        /// The errand is done, or its time is over.
+        ErrandOver => Conflict("refusal-consent-errand-over"),
     }
 }
 
@@ -110,7 +87,6 @@ pub struct Given {
     pub resident: Option<ResidentId>,
     /// The one need that it is for.
     pub need: Option<NeedId>,
-    /// The helper's account.
     pub helper: Option<AccountId>,
     /// How it was given.
     pub way: ConsentWay,

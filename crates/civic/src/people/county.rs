@@ -1,9 +1,10 @@
-//! A county: one tenant of an installation. Nothing in it is seen from another one (design: decision 10).
+//! A county: one tenant of an installation. Nothing in it is seen from another one.
 
 use crate::id::{CountyId, MatterId};
 use crate::people::place::{Level, NAME_MAX, PlaceCode};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Zone};
 use uuid::Uuid;
@@ -11,11 +12,9 @@ use uuid::Uuid;
 /// A county.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct County {
-    /// Its id.
     pub id: CountyId,
     /// Its division code.
     pub code: PlaceCode,
-    /// Its name.
     pub name: String,
     /// The IANA name of the zone by which its days begin and end.
     pub zone: String,
@@ -23,54 +22,19 @@ pub struct County {
     pub demo: bool,
     /// The day on which it was set up.
     pub created: Day,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a county is not set up.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CountyRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The code is none of a county.
-    Code,
-    /// There is no such zone.
-    Zone {
-        /// What was given.
-        name: String,
-    },
-}
-
-impl From<TextFault> for CountyRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for CountyRefusal {
-    fn kind(&self) -> Kind {
-        Kind::Invalid
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Code => "refusal-county-code",
-            Self::Zone { .. } => "refusal-county-zone",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Code => Vec::new(),
-            Self::Zone { name } => vec![("name", Value::Text(name.clone()))],
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Code => Some("code"),
-            Self::Zone { .. } => Some("zone"),
-        }
+refusals! {
+    /// Why a county is not set up.
+    pub enum CountyRefusal {
+        /// The code is none of a county.
+        Code => Invalid("refusal-county-code").field("code"),
+        /// There is no such zone.
+        Zone { name: String } => Invalid("refusal-county-zone").field("zone").values(name),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -122,6 +86,7 @@ impl Recorded for County {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::refusal::Refuse;
 
     #[test]
     fn a_county_has_a_countys_code_a_name_and_a_zone() {

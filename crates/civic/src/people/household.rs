@@ -2,7 +2,8 @@
 
 use crate::id::{HouseholdId, MatterId, PlaceId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, TextFault, Value};
+use crate::refusal::TextFault;
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use uuid::Uuid;
@@ -13,7 +14,6 @@ pub const LABEL_MAX: usize = 40;
 /// A household.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Household {
-    /// Its id.
     pub id: HouseholdId,
     /// The hamlet, or the village where there are no hamlets.
     pub place: PlaceId,
@@ -23,72 +23,24 @@ pub struct Household {
     pub from: Day,
     /// Its last day; open when `None`.
     pub until: Option<Day>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with a household.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum HouseholdRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The place has one of that label.
-    LabelTaken,
-    /// It has ended.
-    Ended {
-        /// Its last day.
-        until: Day,
-    },
-    /// It would end before it began.
-    EndsBeforeItBegins {
-        /// Its first day.
-        from: Day,
-    },
-    /// Somebody still belongs to it.
-    NotEmpty {
-        /// How many.
-        people: usize,
-    },
-}
-
-impl From<TextFault> for HouseholdRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for HouseholdRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) | Self::LabelTaken | Self::EndsBeforeItBegins { .. } => Kind::Invalid,
-            Self::Ended { .. } | Self::NotEmpty { .. } => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::LabelTaken => "refusal-household-label-taken",
-            Self::Ended { .. } => "refusal-household-ended",
-            Self::EndsBeforeItBegins { .. } => "refusal-household-ends-before-it-begins",
-            Self::NotEmpty { .. } => "refusal-household-not-empty",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::LabelTaken => Vec::new(),
-            Self::Ended { until } => vec![("until", Value::Day(*until))],
-            Self::EndsBeforeItBegins { from } => vec![("from", Value::Day(*from))],
-            Self::NotEmpty { people } => vec![("people", Value::Int(i64::try_from(*people).unwrap_or(i64::MAX)))],
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::LabelTaken => Some("label"),
-            Self::EndsBeforeItBegins { .. } => Some("until"),
-            Self::Ended { .. } | Self::NotEmpty { .. } => None,
-        }
+refusals! {
+    /// Why something is not done with a household.
+    #[derive(Copy)]
+    pub enum HouseholdRefusal {
+        /// The place has one of that label.
+        LabelTaken => Invalid("refusal-household-label-taken").field("label"),
+        /// It has ended.
+        Ended { until: Day } => Conflict("refusal-household-ended").values(until),
+        /// It would end before it began.
+        EndsBeforeItBegins { from: Day } => Invalid("refusal-household-ends-before-it-begins").field("until").values(from),
+        /// Somebody still belongs to it.
+        NotEmpty { people: usize } => Conflict("refusal-household-not-empty").values(people),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 

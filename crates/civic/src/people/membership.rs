@@ -2,13 +2,11 @@
 //! never stored with the person.
 
 use crate::id::{HouseholdId, MatterId, MembershipId, PlaceId, ResidentId};
-use crate::people::resident::Resident;
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
-use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
 /// The largest area that an owner can hold: 100,000 square metres, in square centimetres.
@@ -48,9 +46,7 @@ tokens! {
 /// A membership.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Membership {
-    /// Its id.
     pub id: MembershipId,
-    /// Whose.
     pub resident: ResidentId,
     /// As what.
     pub kind: MembershipKind,
@@ -68,74 +64,27 @@ pub struct Membership {
     pub basis: Basis,
     /// The households for which an elected representative stands, where the village noted them.
     pub represents: Vec<HouseholdId>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with a membership.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MembershipRefusal {
-    /// An owner without an area, or an area of somebody who is no owner.
-    Area,
-    /// It does not rest on that: representatives are elected or belong to the committee, and nobody else is.
-    Basis,
-    /// Households are noted for elected representatives alone.
-    Represents,
-    /// A representative must be a villager or resident there.
-    NotOfPlace,
-    /// The same person is there as the same thing already.
-    Already {
-        /// Since when.
-        from: Day,
-    },
-    /// It has ended.
-    Ended {
-        /// Its last day.
-        until: Day,
-    },
-    /// It would end before it began.
-    EndsBeforeItBegins {
-        /// Its first day.
-        from: Day,
-    },
-}
-
-impl Refuse for MembershipRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Area | Self::Basis | Self::Represents | Self::NotOfPlace | Self::EndsBeforeItBegins { .. } => {
-                Kind::Invalid
-            }
-            Self::Already { .. } | Self::Ended { .. } => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Area => "refusal-membership-area",
-            Self::Basis => "refusal-membership-basis",
-            Self::Represents => "refusal-membership-represents",
-            Self::NotOfPlace => "refusal-membership-not-of-place",
-            Self::Already { .. } => "refusal-membership-already",
-            Self::Ended { .. } => "refusal-membership-ended",
-            Self::EndsBeforeItBegins { .. } => "refusal-membership-ends-before-it-begins",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Area => vec![("max", Value::Int(AREA_CM2_MAX / 10_000))],
-            Self::Already { from } | Self::EndsBeforeItBegins { from } => vec![("from", Value::Day(*from))],
-            Self::Ended { until } => vec![("until", Value::Day(*until))],
-            Self::Basis | Self::Represents | Self::NotOfPlace => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Area => Some("area"),
-            Self::Basis => Some("basis"),
-            Self::Represents | Self::NotOfPlace => Some("people"),
-            Self::EndsBeforeItBegins { .. } => Some("until"),
-            Self::Already { .. } | Self::Ended { .. } => None,
-        }
+refusals! {
+    /// Why something is not done with a membership.
+    #[derive(Copy)]
+    pub enum MembershipRefusal {
+        /// An owner without an area, or an area of somebody who is no owner.
+        Area => Invalid("refusal-membership-area").field("area").values(max = AREA_CM2_MAX / 10_000),
+        /// It does not rest on that: representatives are elected or belong to the committee, and nobody else is.
+        Basis => Invalid("refusal-membership-basis").field("basis"),
+        /// Households are noted for elected representatives alone.
+        Represents => Invalid("refusal-membership-represents").field("people"),
+        /// A representative must be a villager or resident there.
+        NotOfPlace => Invalid("refusal-membership-not-of-place").field("people"),
+        /// The same person is there as the same thing already.
+        Already { from: Day } => Conflict("refusal-membership-already").values(from),
+        /// It has ended.
+        Ended { until: Day } => Conflict("refusal-membership-ended").values(until),
+        /// It would end before it began.
+        EndsBeforeItBegins { from: Day } => Invalid("refusal-membership-ends-before-it-begins").field("until").values(from),
     }
 }
 
@@ -237,66 +186,6 @@ impl Membership {
     }
 }
 
-/// Somebody who counts at a meeting on its day.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Eligible {
-    /// Who.
-    pub resident: ResidentId,
-    /// By which membership.
-    pub membership: MembershipId,
-    /// Of which household.
-    pub household: Option<HouseholdId>,
-    /// With which area, in square centimetres.
-    pub area_cm2: Option<i64>,
-}
-
-/// Who counts as `kind` in one of `places` (a place and all below it) on `day`, in the order of ids. Villagers, residents and members
-/// count once and from the day of coming of age (Organic Law of Villagers' Committees art. 25); an owner counts once for every home,
-/// of whatever age, since a guardian votes for a child.
-pub fn eligible_on<'a>(
-    kind: MembershipKind,
-    places: &[PlaceId],
-    day: Day,
-    people: impl IntoIterator<Item = (&'a Membership, &'a Resident)>,
-) -> Vec<Eligible> {
-    let places: BTreeSet<PlaceId> = places.iter().copied().collect();
-    let mut eligible: Vec<Eligible> = people
-        .into_iter()
-        .filter(|(membership, resident)| {
-            membership.resident == resident.id
-                && membership.kind == kind
-                && membership.holds_on(day)
-                && places.contains(&membership.place)
-                && (kind == MembershipKind::Owner || resident.adult_on(day))
-        })
-        .map(|(membership, _)| Eligible {
-            resident: membership.resident,
-            membership: membership.id,
-            household: membership.household,
-            area_cm2: membership.area_cm2,
-        })
-        .collect();
-    eligible.sort_unstable();
-    if kind == MembershipKind::Owner {
-        eligible.dedup_by_key(|one| one.membership);
-    } else {
-        eligible.dedup_by_key(|one| one.resident);
-    }
-    eligible
-}
-
-/// The households that count where a meeting counts by households, each with who may stand in for it: any adult of it and nobody else.
-/// Whoever has no household is in none.
-pub fn households(eligible: &[Eligible]) -> BTreeMap<HouseholdId, Vec<ResidentId>> {
-    let mut households: BTreeMap<HouseholdId, Vec<ResidentId>> = BTreeMap::new();
-    for one in eligible {
-        if let Some(household) = one.household {
-            households.entry(household).or_default().push(one.resident);
-        }
-    }
-    households
-}
-
 impl Recorded for Membership {
     const NOUN: Noun = Noun::Membership;
     fn noun_id(&self) -> Uuid {
@@ -323,16 +212,12 @@ impl Recorded for Membership {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::people::resident;
 
     fn day(text: &str) -> Day {
         Day::parse(text).unwrap()
     }
     fn place(n: u128) -> PlaceId {
         PlaceId::from(Uuid::from_u128(n))
-    }
-    fn person(n: u128, adult_from: &str) -> Resident {
-        resident::note(ResidentId::from(Uuid::from_u128(n)), "葛小满", day(adult_from), day("2026-01-01")).unwrap()
     }
     fn membership(n: u128, resident: u128, kind: MembershipKind) -> Membership {
         Membership {
@@ -351,34 +236,15 @@ mod tests {
     }
 
     #[test]
-    fn a_villager_counts_from_the_day_of_coming_of_age_and_once() {
-        let young = person(1, "2026-04-12");
-        let here = membership(1, 1, MembershipKind::Villager);
-        let twice = membership(2, 1, MembershipKind::Villager);
-        let people = [(&here, &young), (&twice, &young)];
-        let on = |text| eligible_on(MembershipKind::Villager, &[place(1)], day(text), people);
-        assert!(on("2026-04-11").is_empty());
-        assert_eq!(on("2026-04-12").len(), 1);
-        assert!(eligible_on(MembershipKind::Villager, &[place(2)], day("2026-05-01"), people).is_empty());
-        assert!(eligible_on(MembershipKind::Collective, &[place(1)], day("2026-05-01"), people).is_empty());
-        assert_eq!(households(&on("2026-04-12")).len(), 1);
-    }
-
-    #[test]
     fn a_membership_counts_on_its_last_day_and_not_on_the_next() {
-        let old = person(1, "1980-01-01");
         let here = membership(1, 1, MembershipKind::Villager).ended(day("2026-04-12")).unwrap();
-        let on = |text| eligible_on(MembershipKind::Villager, &[place(1)], day(text), [(&here, &old)]).len();
-        assert_eq!((on("2026-04-12"), on("2026-04-13")), (1, 0));
+        assert!(here.holds_on(day("2026-04-12")) && !here.holds_on(day("2026-04-13")));
         assert!(here.ended(day("2026-05-01")).is_err());
     }
 
     #[test]
-    fn an_owner_counts_for_every_home_of_whatever_age() {
-        let child = person(1, "2040-01-01");
+    fn an_owner_may_hold_several_homes() {
         let (a, b) = (membership(1, 1, MembershipKind::Owner), membership(2, 1, MembershipKind::Owner));
-        let people = [(&a, &child), (&b, &child), (&a, &child)];
-        assert_eq!(eligible_on(MembershipKind::Owner, &[place(1)], day("2026-05-01"), people).len(), 2);
         assert!(begin(b, &[a]).is_ok());
     }
 

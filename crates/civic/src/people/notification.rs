@@ -61,7 +61,6 @@ pub struct Notification {
     pub deed: Deed,
     /// The member of staff who did it.
     pub staff: Option<AccountId>,
-    /// On which day.
     pub done_on: Day,
     /// The village in which a printed note still has to be delivered.
     pub print_at: Option<PlaceId>,

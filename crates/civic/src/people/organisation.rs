@@ -1,12 +1,12 @@
 //! Organisations: committees, councils, associations and their branches. Of organisations we know what they are and whether they
-//! work; of their members we know nothing (domain: E1).
+//! work; of their members we know nothing (limit E1).
 
 use crate::id::{MatterId, OrganisationId, PlaceId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
-use crate::token::Token;
 use crate::tokens;
 use uuid::Uuid;
 
@@ -16,7 +16,7 @@ pub const NAME_MAX: usize = 60;
 pub const CONTACT_MAX: usize = 60;
 
 tokens! {
-    /// What kind of organisation it is (domain: §1.2).
+    /// What kind of organisation it is.
     pub enum OrganisationKind = "organisation-kind" {
         /// Village Party organisation or Party branch, as a body.
         PartyBranch = "party_branch",
@@ -51,7 +51,7 @@ tokens! {
         /// Another one.
         Other = "other",
     }
-    /// Where an organisation is in its life (domain: M34).
+    /// Where an organisation is in its life.
     pub enum OrganisationState = "organisation-state" {
         /// Being set up.
         Preparing = "preparing",
@@ -76,13 +76,9 @@ impl OrganisationKind {
 /// An organisation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Organisation {
-    /// Its id.
     pub id: OrganisationId,
-    /// What kind it is.
     pub kind: OrganisationKind,
-    /// Its name.
     pub name: String,
-    /// The place that it is for.
     pub place: PlaceId,
     /// The organisation that it belongs to.
     pub parent: Option<OrganisationId>,
@@ -90,92 +86,41 @@ pub struct Organisation {
     pub branch: bool,
     /// How its office is reached: a post or a number of the office, never of a person.
     pub contact: Option<String>,
-    /// Where it is in its life.
     pub state: OrganisationState,
     /// Since when it is in that state.
     pub since: Day,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with an organisation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OrganisationRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// Only an association has branches, and a branch is of its parent's kind.
-    Branch,
-    /// It would belong to itself.
-    OwnParent,
-    /// It does not go from there to there.
-    OutOfOrder {
-        /// Where it is.
-        from: OrganisationState,
-        /// Where it should go.
-        to: OrganisationState,
-    },
-    /// Its day is to come.
-    DayToCome,
-    /// It would change before the last change.
-    TooEarly {
-        /// The first day that can be.
-        from: Day,
-    },
-}
-
-impl From<TextFault> for OrganisationRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for OrganisationRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::OutOfOrder { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Branch => "refusal-organisation-branch",
-            Self::OwnParent => "refusal-organisation-own-parent",
-            Self::OutOfOrder { .. } => "refusal-organisation-out-of-order",
-            Self::DayToCome => "refusal-organisation-day-to-come",
-            Self::TooEarly { .. } => "refusal-organisation-too-early",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::OutOfOrder { from, to } => vec![("from", Value::Word(from.key())), ("to", Value::Word(to.key()))],
-            Self::TooEarly { from } => vec![("from", Value::Day(*from))],
-            Self::Branch | Self::OwnParent | Self::DayToCome => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Branch | Self::OwnParent => Some("parent"),
-            Self::OutOfOrder { .. } => Some("state"),
-            Self::TooEarly { .. } | Self::DayToCome => Some("since"),
-        }
+refusals! {
+    /// Why something is not done with an organisation.
+    #[derive(Copy)]
+    pub enum OrganisationRefusal {
+        /// Only an association has branches, and a branch is of its parent's kind.
+        Branch => Invalid("refusal-organisation-branch").field("parent"),
+        /// It would belong to itself.
+        OwnParent => Invalid("refusal-organisation-own-parent").field("parent"),
+        /// It does not go from there to there.
+        OutOfOrder { from: OrganisationState, to: OrganisationState } => Conflict("refusal-organisation-out-of-order").field("state")
+            .values(from, to),
+        /// Its day is to come.
+        DayToCome => Invalid("refusal-organisation-day-to-come").field("since"),
+        /// It would change before the last change.
+        TooEarly { from: Day } => Invalid("refusal-organisation-too-early").field("since").values(from),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
 /// What is written about an organisation, as typed.
 #[derive(Clone, Copy, Debug)]
 pub struct OrganisationForm<'a> {
-    /// What kind it is.
     pub kind: OrganisationKind,
-    /// Its name.
     pub name: &'a str,
-    /// The place that it is for.
     pub place: PlaceId,
     /// The organisation that it belongs to.
     pub parent: Option<&'a Organisation>,
-    /// Whether it is a branch.
     pub branch: bool,
     /// How its office is reached.
     pub contact: &'a str,
@@ -269,6 +214,7 @@ impl Recorded for Organisation {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::token::Token;
     use OrganisationState::{Dissolved, Dormant, Established, Running};
 
     fn day(text: &str) -> Day {

@@ -3,7 +3,8 @@
 use crate::id::{MatterId, PlaceId};
 use crate::people::table::{Cell, Column, RowError, Table};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, TextFault, Value};
+use crate::refusal::TextFault;
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::token::Token;
@@ -169,11 +170,8 @@ impl fmt::Display for PlaceCode {
 /// A place. Its code may change, its id never does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
-    /// Its id.
     pub id: PlaceId,
-    /// What kind of place it is.
     pub kind: PlaceKind,
-    /// Its code.
     pub code: PlaceCode,
     /// Its name, as people say it.
     pub name: String,
@@ -187,50 +185,40 @@ pub struct Place {
     pub valid_until: Option<Day>,
     /// What it became when it ended: merged, renamed, given another code.
     pub became: Option<PlaceId>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with a place.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PlaceRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// A place beside it is called so.
-    NameTaken,
-    /// These are no two to six letters.
-    NoLetters,
-    /// The public numbers of another place begin with these letters.
-    LettersTaken,
-    /// This is no code.
-    NoCode,
-    /// The code belongs elsewhere.
-    CodeElsewhere,
-    /// Another place has or had the code.
-    CodeTaken,
-    /// There are as many hamlets as there are codes.
-    Full,
-    /// Nothing lies below a hamlet.
-    Lowest,
-    /// Something still stands there.
-    InUse(Left),
-    /// It has ended already.
-    Ended {
-        /// Its last day.
-        until: Day,
-    },
-    /// It would end before it began.
-    EndsBeforeItBegins {
-        /// Its first day.
-        from: Day,
-    },
-    /// It would become itself.
-    BecomesItself,
-}
-
-impl From<TextFault> for PlaceRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
+refusals! {
+    /// Why something is not done with a place.
+    pub enum PlaceRefusal {
+        /// A place beside it is called so.
+        NameTaken => Invalid("refusal-place-name-taken").field("name"),
+        /// These are no two to six letters.
+        NoLetters => Invalid("refusal-place-no-letters").field("letters"),
+        /// The public numbers of another place begin with these letters.
+        LettersTaken => Invalid("refusal-place-letters-taken").field("letters"),
+        /// This is no code.
+        NoCode => Invalid("refusal-place-no-code").field("code"),
+        /// The code belongs elsewhere.
+        CodeElsewhere => Invalid("refusal-place-code-elsewhere").field("code"),
+        /// Another place has or had the code.
+        CodeTaken => Invalid("refusal-place-code-taken").field("code"),
+        /// There are as many hamlets as there are codes.
+        Full => Conflict("refusal-place-full").field("name").values(max = HAMLETS_MAX),
+        /// Nothing lies below a hamlet.
+        Lowest => Invalid("refusal-place-lowest").field("name"),
+        /// Something still stands there.
+        InUse(left: Left) => Conflict("refusal-place-in-use").field("became")
+            .values(places = left.places, households = left.households, posts = left.posts),
+        /// It has ended already.
+        Ended { until: Day } => Conflict("refusal-place-ended").values(until),
+        /// It would end before it began.
+        EndsBeforeItBegins { from: Day } => Invalid("refusal-place-ends-before-it-begins").field("until").values(from),
+        /// It would become itself.
+        BecomesItself => Invalid("refusal-place-becomes-itself").field("became"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -248,7 +236,6 @@ pub struct Left {
 /// What a place is called, as typed.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Naming<'t> {
-    /// Its name.
     pub name: &'t str,
     /// The letters of its public numbers; nothing where it uses those of the place above.
     pub letters: &'t str,
@@ -282,57 +269,6 @@ impl Naming<'_> {
             refusals.push(PlaceRefusal::LettersTaken);
         }
         (name.unwrap_or_default(), letters)
-    }
-}
-
-impl Refuse for PlaceRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Ended { .. } | Self::Full | Self::InUse(_) => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::NameTaken => "refusal-place-name-taken",
-            Self::NoLetters => "refusal-place-no-letters",
-            Self::LettersTaken => "refusal-place-letters-taken",
-            Self::NoCode => "refusal-place-no-code",
-            Self::CodeElsewhere => "refusal-place-code-elsewhere",
-            Self::CodeTaken => "refusal-place-code-taken",
-            Self::Full => "refusal-place-full",
-            Self::Lowest => "refusal-place-lowest",
-            Self::InUse(_) => "refusal-place-in-use",
-            Self::Ended { .. } => "refusal-place-ended",
-            Self::EndsBeforeItBegins { .. } => "refusal-place-ends-before-it-begins",
-            Self::BecomesItself => "refusal-place-becomes-itself",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Ended { until } => vec![("until", Value::Day(*until))],
-            Self::EndsBeforeItBegins { from } => vec![("from", Value::Day(*from))],
-            Self::Text(fault) => fault.values(),
-            Self::Full => vec![("max", Value::Int(i64::from(HAMLETS_MAX)))],
-            Self::InUse(left) => vec![
-                ("places", Value::Int(left.places)),
-                ("households", Value::Int(left.households)),
-                ("posts", Value::Int(left.posts)),
-            ],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::NameTaken | Self::Full | Self::Lowest => Some("name"),
-            Self::NoLetters | Self::LettersTaken => Some("letters"),
-            Self::NoCode | Self::CodeElsewhere | Self::CodeTaken => Some("code"),
-            Self::Ended { .. } => None,
-            Self::EndsBeforeItBegins { .. } => Some("until"),
-            Self::BecomesItself | Self::InUse(_) => Some("became"),
-        }
     }
 }
 
@@ -459,11 +395,8 @@ impl Recorded for Place {
 /// One row of a file of places.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlaceRow {
-    /// Its code.
     pub code: PlaceCode,
-    /// Its kind.
     pub kind: PlaceKind,
-    /// Its name.
     pub name: String,
     /// The letters of its public numbers.
     pub abbreviation: Option<Abbreviation>,

@@ -1,11 +1,12 @@
 //! Practice bases: a place where organisations and residents work on something together. A base is held against the needs that it
-//! serves and the consultations that were held there, and lists both (domain: M59, M60).
+//! serves and the consultations that were held there, and lists both.
 
 use super::organisation::{Organisation, OrganisationState};
 use crate::id::{BaseId, MatterId, OrganisationId, PlaceId};
 use crate::programme::evidence::{self, Evidence};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
@@ -50,11 +51,9 @@ tokens! {
 /// A practice base.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PracticeBase {
-    /// Its id.
     pub id: BaseId,
     /// Where: a village or a hamlet.
     pub place: PlaceId,
-    /// Its name.
     pub name: String,
     /// What it works on.
     pub theme: Theme,
@@ -68,105 +67,43 @@ pub struct PracticeBase {
     pub results: Option<String>,
     /// Needs served and consultations held: public matters, meetings and postings.
     pub links: Vec<Evidence>,
-    /// Where it stands.
     pub state: BaseState,
-    /// Since when.
     pub since: Day,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a base is not made or changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BaseRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The organisation that should keep it is not at work.
-    HostNotAtWork,
-    /// The host is among the partners.
-    HostIsPartner,
-    /// Too many partners.
-    TooMany {
-        /// The most.
-        max: usize,
-    },
-    /// It works once it serves a need of residents and a consultation was held there; it names neither or only one.
-    ServesNobody,
-    /// It does not go from there to there.
-    OutOfOrder {
-        /// Where it stands.
-        from: BaseState,
-        /// Where it should go.
-        to: BaseState,
-    },
-    /// Before the last change.
-    TooEarly {
-        /// The first day that can be.
-        from: Day,
-    },
-    /// Its day is to come.
-    DayToCome,
-    /// It ended.
-    Ended,
-}
-
-impl From<TextFault> for BaseRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for BaseRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::OutOfOrder { .. } | Self::Ended => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::HostNotAtWork => "refusal-base-host-not-at-work",
-            Self::HostIsPartner => "refusal-base-host-is-partner",
-            Self::TooMany { .. } => "refusal-base-too-many",
-            Self::ServesNobody => "refusal-base-serves-nobody",
-            Self::OutOfOrder { .. } => "refusal-base-out-of-order",
-            Self::TooEarly { .. } => "refusal-base-too-early",
-            Self::DayToCome => "refusal-base-day-to-come",
-            Self::Ended => "refusal-base-ended",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        use crate::token::Token;
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::TooMany { max } => vec![("max", Value::Int(i64::try_from(*max).unwrap_or(i64::MAX)))],
-            Self::OutOfOrder { from, to } => vec![("from", Value::Word(from.key())), ("to", Value::Word(to.key()))],
-            Self::TooEarly { from } => vec![("from", Value::Day(*from))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::HostNotAtWork => Some("host"),
-            Self::HostIsPartner | Self::TooMany { .. } => Some("partners"),
-            Self::ServesNobody => Some("links"),
-            Self::OutOfOrder { .. } => Some("state"),
-            Self::TooEarly { .. } | Self::DayToCome => Some("since"),
-            Self::Ended => None,
-        }
+refusals! {
+    /// Why a base is not made or changed.
+    #[derive(Copy)]
+    pub enum BaseRefusal {
+        /// The organisation that should keep it is not at work.
+        HostNotAtWork => Invalid("refusal-base-host-not-at-work").field("host"),
+        /// The host is among the partners.
+        HostIsPartner => Invalid("refusal-base-host-is-partner").field("partners"),
+        /// Too many partners.
+        TooMany { max: usize } => Invalid("refusal-base-too-many").field("partners").values(max),
+        /// It works once it serves a need of residents and a consultation was held there; it names neither or only one.
+        ServesNobody => Invalid("refusal-base-serves-nobody").field("links"),
+        /// It does not go from there to there.
+        OutOfOrder { from: BaseState, to: BaseState } => Conflict("refusal-base-out-of-order").field("state").values(from, to),
+        /// Before the last change.
+        TooEarly { from: Day } => Invalid("refusal-base-too-early").field("since").values(from),
+        /// Its day is to come.
+        DayToCome => Invalid("refusal-base-day-to-come").field("since"),
+        /// It ended.
+        Ended => Conflict("refusal-base-ended"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
 /// What is written about a base, as typed.
 #[derive(Clone, Debug)]
 pub struct BaseForm {
-    /// Its name.
     pub name: String,
     /// What it works on.
     pub theme: Theme,
-    /// The partners.
     pub partners: Vec<OrganisationId>,
     /// What one finds there.
     pub services: String,
@@ -278,7 +215,7 @@ impl PracticeBase {
         if on < self.since {
             return Err(BaseRefusal::TooEarly { from: self.since });
         }
-        // A board at a door is no base: it serves somebody, and people met over what it does (domain: M60).
+        // A board at a door is no base: it serves somebody, and people met over what it does.
         if to == Running && !self.serves() {
             return Err(BaseRefusal::ServesNobody);
         }

@@ -1,6 +1,6 @@
-//! The hours in which a phone gets no messages (domain: AF14).
+//! The hours in which a phone gets no messages (limit AF14).
 
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::time::{Timestamp, Zone};
 
 /// The longest quiet time. Every day keeps some hours in which an answer or a reminder can arrive.
@@ -13,33 +13,14 @@ pub struct QuietHours {
     until: i8,
 }
 
-/// Why hours are not taken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum QuietHoursRefusal {
-    /// This field holds no hour from 0 to 23.
-    NoHour(&'static str),
-    /// The quiet time is longer than [`HOURS_MAX`].
-    TooLong,
-}
-
-impl Refuse for QuietHoursRefusal {
-    fn kind(&self) -> Kind {
-        Kind::Invalid
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::NoHour(_) => "field-choose",
-            Self::TooLong => "refusal-quiet-too-long",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        vec![("max", Value::Int(HOURS_MAX.into()))]
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::NoHour(field) => Some(field),
-            Self::TooLong => Some("until"),
-        }
+refusals! {
+    /// Why hours are not taken.
+    #[derive(Copy)]
+    pub enum QuietHoursRefusal {
+        /// This field holds no hour from 0 to 23.
+        NoHour(field: &'static str) => Invalid("field-choose").field(*field).values(max = HOURS_MAX),
+        /// The quiet time is longer than [`HOURS_MAX`].
+        TooLong => Invalid("refusal-quiet-too-long").field("until").values(max = HOURS_MAX),
     }
 }
 

@@ -3,7 +3,7 @@
 
 use crate::id::HouseholdId;
 use crate::people::membership::{self, Basis, Membership, MembershipKind, MembershipRefusal};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::rules::Composition;
 use crate::time::Day;
 use std::collections::BTreeSet;
@@ -11,54 +11,17 @@ use std::collections::BTreeSet;
 /// The most members of one meeting that are looked at: a village of 3,000 households has 600 at the very most.
 pub const SEATED_MAX: usize = 1_000;
 
-/// Why somebody does not take a seat.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RepresentativeRefusal {
-    /// The membership itself is not possible.
-    Membership(MembershipRefusal),
-    /// Another representative stands for that household at that time already.
-    Represented {
-        /// Which household.
-        household: HouseholdId,
-    },
-    /// The meeting is full.
-    TooMany,
-}
-
-impl From<MembershipRefusal> for RepresentativeRefusal {
-    fn from(refusal: MembershipRefusal) -> Self {
-        Self::Membership(refusal)
-    }
-}
-
-impl Refuse for RepresentativeRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Membership(refusal) => refusal.kind(),
-            Self::Represented { .. } | Self::TooMany => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Membership(refusal) => refusal.key(),
-            Self::Represented { .. } => "refusal-representative-represented",
-            Self::TooMany => "refusal-representative-too-many",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Membership(refusal) => refusal.values(),
-            Self::Represented { .. } => Vec::new(),
-            Self::TooMany => vec![("max", Value::Int(i64::try_from(SEATED_MAX).unwrap_or(i64::MAX)))],
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Membership(MembershipRefusal::Already { .. }) | Self::Represented { .. } | Self::TooMany => {
-                Some("people")
-            }
-            Self::Membership(refusal) => refusal.field(),
-        }
+refusals! {
+    /// Why somebody does not take a seat.
+    #[derive(Copy)]
+    pub enum RepresentativeRefusal {
+        /// Another representative stands for that household at that time already.
+        Represented { household: HouseholdId } => Conflict("refusal-representative-represented").field("people"),
+        /// The meeting is full.
+        TooMany => Conflict("refusal-representative-too-many").field("people").values(max = SEATED_MAX),
+    } wraps {
+        /// The membership itself is not possible.
+        Membership(MembershipRefusal) where MembershipRefusal::Already { .. } => field("people"),
     }
 }
 
@@ -98,7 +61,6 @@ pub struct Seats {
     pub elected: i64,
     /// How many households each of those has for whom the village noted any.
     pub households: Vec<i64>,
-    /// Households that are represented.
     pub represented: BTreeSet<HouseholdId>,
 }
 
@@ -107,7 +69,6 @@ pub struct Seats {
 pub enum SeatsLack {
     /// Too few of the members are elected.
     TooFewElected {
-        /// How many are.
         elected: i64,
         /// Of so many members.
         members: i64,
@@ -115,15 +76,9 @@ pub enum SeatsLack {
         needed: i64,
     },
     /// So many representatives stand for fewer households than the rule has for one.
-    FewHouseholds {
-        /// How many representatives.
-        representatives: i64,
-    },
+    FewHouseholds { representatives: i64 },
     /// So many stand for more.
-    ManyHouseholds {
-        /// How many representatives.
-        representatives: i64,
-    },
+    ManyHouseholds { representatives: i64 },
 }
 
 /// Counts who sits there on `day`.

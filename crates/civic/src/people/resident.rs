@@ -1,9 +1,10 @@
 //! A resident: a person of a place. A name and the day of coming of age, nothing else: no birthday, no number, no mark of any kind
-//! (domain: E1, E8).
+//! (limits E1, E8).
 
 use crate::id::{MatterId, ResidentId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use uuid::Uuid;
@@ -24,63 +25,26 @@ pub const KEPT_DAYS: i32 = 30;
 /// A resident. Where the person belongs stands in memberships, how the person signs in stands with the account.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resident {
-    /// Its id.
     pub id: ResidentId,
     /// The name as the village writes it. Kept while the person belongs to a place and [`KEPT_DAYS`] after, then
     /// erased.
     pub name: String,
     /// The first day on which the person is of age, rounded by [`rounded`]. Kept like the name.
     pub adult_from: Day,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why something is not done with a resident.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ResidentRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The day of coming of age lies further ahead than anybody's can.
-    AdultTooLate {
-        /// The latest that can be.
-        latest: Day,
-    },
-    /// A child is not taken in.
-    Child {
-        /// From which age on somebody is.
-        years: i16,
-    },
-}
-
-impl From<TextFault> for ResidentRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for ResidentRefusal {
-    fn kind(&self) -> Kind {
-        Kind::Invalid
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::AdultTooLate { .. } => "refusal-resident-adult-too-late",
-            Self::Child { .. } => "refusal-resident-child",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::AdultTooLate { latest } => vec![("latest", Value::Day(*latest))],
-            Self::Child { years } => vec![("years", Value::Int(i64::from(*years)))],
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::AdultTooLate { .. } | Self::Child { .. } => Some("adult_from"),
-        }
+refusals! {
+    /// Why something is not done with a resident.
+    #[derive(Copy)]
+    pub enum ResidentRefusal {
+        /// The day of coming of age lies further ahead than anybody's can.
+        AdultTooLate { latest: Day } => Invalid("refusal-resident-adult-too-late").field("adult_from").values(latest),
+        /// A child is not taken in.
+        Child { years: i16 } => Invalid("refusal-resident-child").field("adult_from").values(years),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -187,6 +151,7 @@ impl Recorded for Resident {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::refusal::Refuse;
 
     fn day(text: &str) -> Day {
         Day::parse(text).unwrap()

@@ -1,10 +1,11 @@
 //! Where there should be an association, and how far it is so. A gap is information and no fault; what is measured are organisations
-//! and places, never people (domain: M35, M37; section 5: effective coverage, done safely).
+//! and places, never people.
 
 use super::organisation::{OrganisationKind, OrganisationState};
 use crate::id::{MatterId, PlaceId, ShouldBuildId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::rules::EffectiveCoverage;
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -16,15 +17,11 @@ pub const REASON_MAX: usize = 200;
 /// A judgement whether a place should have an association of a kind. The last one counts; earlier ones stay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShouldBuild {
-    /// Its id.
     pub id: ShouldBuildId,
-    /// Where.
     pub place: PlaceId,
-    /// Of what kind.
     pub kind: OrganisationKind,
     /// Whether there should be one.
     pub should: bool,
-    /// Why.
     pub reason: String,
     /// The day of the judgement.
     pub judged: Day,
@@ -32,42 +29,15 @@ pub struct ShouldBuild {
     pub recorded_at: Timestamp,
 }
 
-/// Why a judgement is not taken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ShouldBuildRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// Only associations are built where there is need; bodies are there by law.
-    NoAssociation,
-}
-
-impl From<TextFault> for ShouldBuildRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for ShouldBuildRefusal {
-    fn kind(&self) -> Kind {
-        Kind::Invalid
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::NoAssociation => "refusal-should-build-no-association",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, crate::refusal::Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::NoAssociation => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::NoAssociation => Some("kind"),
-        }
+refusals! {
+    /// Why a judgement is not taken.
+    #[derive(Copy)]
+    pub enum ShouldBuildRefusal {
+        /// Only associations are built where there is need; bodies are there by law.
+        NoAssociation => Invalid("refusal-should-build-no-association").field("kind"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -112,9 +82,7 @@ impl Recorded for ShouldBuild {
 /// An association on some day, as coverage looks at it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Seen {
-    /// Where it is.
     pub place: PlaceId,
-    /// Of what kind.
     pub kind: OrganisationKind,
     /// Where it is in its life on that day.
     pub state: OrganisationState,

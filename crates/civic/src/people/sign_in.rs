@@ -2,7 +2,7 @@
 //! program's own and no law's.
 
 use crate::id::{AccountId, Chance, ResidentId};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::text::{self, TextError};
 use crate::time::Timestamp;
 use crate::tokens;
@@ -56,109 +56,49 @@ pub fn keyed(secret: &Secret, tag: &str, parts: &[&[u8]]) -> [u8; 32] {
     outer.finalize().into()
 }
 
-/// Why somebody is not signed in.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SignInRefusal {
-    /// No code was sent, it was used, or it is too old.
-    CodeGone,
-    /// It is another code.
-    CodeWrong {
-        /// How often one may still try.
-        left: u8,
-    },
-    /// It was typed wrong too often; another one has to be sent.
-    TooManyTries,
-    /// A code was sent a moment ago.
-    TooSoon {
-        /// In how many seconds another one may be sent.
-        seconds: i64,
-    },
-    /// It is no six-digit code.
-    CodeFormat,
-    /// The link was used or is too old.
-    LinkGone,
-    /// Name and password do not fit. Which of them is wrong is not said.
-    NameOrPassword,
-    /// The session is over.
-    SessionOver,
-    /// The password is too short.
-    PasswordShort {
-        /// The fewest characters.
-        min: usize,
-    },
-    /// The password is too long.
-    PasswordLong {
-        /// The most characters.
-        max: usize,
-    },
-    /// The password holds the name or the phone.
-    PasswordIsName,
-    /// The password is one character over and over, or a row of digits or letters.
-    PasswordSimple,
-    /// The password holds a character that cannot be typed again.
-    PasswordCharacters,
-}
-
-impl Refuse for SignInRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::TooSoon { .. } | Self::LinkGone | Self::SessionOver => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::CodeGone => "refusal-sign-in-code-gone",
-            Self::CodeWrong { .. } => "refusal-sign-in-code-wrong",
-            Self::TooManyTries => "refusal-sign-in-too-many-tries",
-            Self::TooSoon { .. } => "refusal-sign-in-too-soon",
-            Self::CodeFormat => "refusal-sign-in-code-format",
-            Self::LinkGone => "refusal-sign-in-link-gone",
-            Self::NameOrPassword => "refusal-sign-in-name-or-password",
-            Self::SessionOver => "refusal-sign-in-session-over",
-            Self::PasswordShort { .. } => "refusal-password-short",
-            Self::PasswordLong { .. } => "refusal-password-long",
-            Self::PasswordIsName => "refusal-password-is-name",
-            Self::PasswordSimple => "refusal-password-simple",
-            Self::PasswordCharacters => "refusal-password-characters",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        let int = |n: usize| Value::Int(i64::try_from(n).unwrap_or(i64::MAX));
-        match self {
-            Self::CodeWrong { left } => vec![("left", Value::Int(i64::from(*left)))],
-            Self::TooSoon { seconds } => vec![("seconds", Value::Int(*seconds))],
-            Self::PasswordShort { min } => vec![("min", int(*min))],
-            Self::PasswordLong { max } => vec![("max", int(*max))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::CodeGone | Self::CodeWrong { .. } | Self::TooManyTries | Self::CodeFormat => Some("code"),
-            Self::TooSoon { .. } => Some("phone"),
-            Self::PasswordShort { .. }
-            | Self::PasswordLong { .. }
-            | Self::PasswordIsName
-            | Self::PasswordSimple
-            | Self::PasswordCharacters => Some("password"),
-            Self::LinkGone | Self::NameOrPassword | Self::SessionOver => None,
-        }
+refusals! {
+    /// Why somebody is not signed in.
+    #[derive(Copy)]
+    pub enum SignInRefusal {
+        /// No code was sent, it was used, or it is too old.
+        CodeGone => Invalid("refusal-sign-in-code-gone").field("code"),
+        /// It is another code.
+        CodeWrong { left: u8 } => Invalid("refusal-sign-in-code-wrong").field("code").values(left),
+        /// It was typed wrong too often; another one has to be sent.
+        TooManyTries => Invalid("refusal-sign-in-too-many-tries").field("code"),
+        /// A code was sent a moment ago.
+        /// `seconds`: in how many seconds another one may be sent.
+        TooSoon { seconds: i64 } => Conflict("refusal-sign-in-too-soon").field("phone").values(seconds),
+        /// It is no six-digit code.
+        CodeFormat => Invalid("refusal-sign-in-code-format").field("code"),
+        /// The link was used or is too old.
+        LinkGone => Conflict("refusal-sign-in-link-gone"),
+        /// Name and password do not fit. Which of them is wrong is not said.
+        NameOrPassword => Invalid("refusal-sign-in-name-or-password"),
+        /// The session is over.
+        SessionOver => Conflict("refusal-sign-in-session-over"),
+        /// The password is too short.
+        PasswordShort { min: usize } => Invalid("refusal-password-short").field("password").values(min),
+        /// The password is too long.
+        PasswordLong { max: usize } => Invalid("refusal-password-long").field("password").values(max),
+        /// The password holds the name or the phone.
+        PasswordIsName => Invalid("refusal-password-is-name").field("password"),
+        /// The password is one character over and over, or a row of digits or letters.
+        PasswordSimple => Invalid("refusal-password-simple").field("password"),
+        /// The password holds a character that cannot be typed again.
+        PasswordCharacters => Invalid("refusal-password-characters").field("password"),
     }
 }
 
 /// A code that was sent to a phone. One stands for a phone at a time. Deleted when it is used or has run out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PhoneCode {
-    /// The phone.
     pub phone: String,
     /// The keyed hash of phone and code.
     pub hash: [u8; 32],
-    /// When it was sent.
     pub sent: Timestamp,
     /// How often it was typed wrong.
     pub wrong: u8,
-    /// Whether it was used.
     pub used: bool,
 }
 
@@ -217,11 +157,9 @@ impl PhoneCode {
 pub struct PasswordLink {
     /// The hash of its token.
     pub hash: [u8; 32],
-    /// For whom.
     pub account: AccountId,
     /// Until when it is good.
     pub until: Timestamp,
-    /// Whether it was used.
     pub used: bool,
 }
 
@@ -312,7 +250,7 @@ impl Lasting {
             Self::Short => 12 * HOUR,
         }
     }
-    /// How often its last use is noted. Only as fine as ending it needs: nobody's time online is recorded (domain: AF1).
+    /// How often its last use is noted. Only as fine as ending it needs: nobody's time online is recorded (limit AF1).
     pub const fn note_seconds(self) -> i64 {
         match self {
             Self::Long => 7 * DAY,
@@ -333,7 +271,6 @@ impl Lasting {
 pub struct Session {
     /// The hash of the cookie's token.
     pub hash: [u8; 32],
-    /// Whose.
     pub account: AccountId,
     /// Who one said one is, among the residents that the account serves.
     pub resident: Option<ResidentId>,

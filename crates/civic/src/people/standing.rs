@@ -3,7 +3,8 @@
 use crate::id::{AccountId, MatterId, OrganisationId, PlaceId, StandingId};
 use crate::people::place::Level;
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, TextFault, Value};
+use crate::refusal::TextFault;
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
@@ -157,15 +158,12 @@ tokens! {
 /// Who may do what where: an account holds a post at a place from a day until a day.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Standing {
-    /// Its id.
     pub id: StandingId,
-    /// Whose.
     pub account: AccountId,
     /// Where; it reaches every place below.
     pub place: PlaceId,
     /// For which organisation, if for one.
     pub organisation: Option<OrganisationId>,
-    /// In which post.
     pub post: Post,
     /// First day.
     pub from: Day,
@@ -185,74 +183,25 @@ impl Standing {
 /// The longest name of a document, in characters.
 pub const DOCUMENT_MAX: usize = 80;
 
-/// Why a standing does not begin or end.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StandingRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// There is no such post at a place of that kind.
-    PostNotThere,
-    /// Who gives it may not give this post: a county officer gives posts at county and township.
-    NotGiven,
-    /// The same person holds it there already.
-    Held {
-        /// Since when.
-        from: Day,
-    },
-    /// It has ended.
-    Ended {
-        /// Its last day.
-        until: Day,
-    },
-    /// It would end before it began.
-    EndsBeforeItBegins {
-        /// Its first day.
-        from: Day,
-    },
-    /// Nobody ends an own standing: a county would be without an officer.
-    Own,
-}
-
-impl From<TextFault> for StandingRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for StandingRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) | Self::PostNotThere | Self::EndsBeforeItBegins { .. } => Kind::Invalid,
-            Self::NotGiven => Kind::Forbidden,
-            Self::Held { .. } | Self::Ended { .. } | Self::Own => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::PostNotThere => "refusal-standing-post-not-there",
-            Self::NotGiven => "refusal-standing-not-given",
-            Self::Held { .. } => "refusal-standing-held",
-            Self::Ended { .. } => "refusal-standing-ended",
-            Self::EndsBeforeItBegins { .. } => "refusal-standing-ends-before-it-begins",
-            Self::Own => "refusal-standing-own",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Held { from } | Self::EndsBeforeItBegins { from } => vec![("from", Value::Day(*from))],
-            Self::Ended { until } => vec![("until", Value::Day(*until))],
-            Self::PostNotThere | Self::NotGiven | Self::Own => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::PostNotThere | Self::NotGiven => Some("post"),
-            Self::EndsBeforeItBegins { .. } | Self::Ended { .. } | Self::Own => Some("until"),
-            Self::Held { .. } => Some("login"),
-        }
+refusals! {
+    /// Why a standing does not begin or end.
+    #[derive(Copy)]
+    pub enum StandingRefusal {
+        /// There is no such post at a place of that kind.
+        PostNotThere => Invalid("refusal-standing-post-not-there").field("post"),
+        /// Who gives it may not give this post: a county officer gives posts at county and township.
+        NotGiven => Forbidden("refusal-standing-not-given").field("post"),
+        /// The same person holds it there already.
+        Held { from: Day } => Conflict("refusal-standing-held").field("login").values(from),
+        /// It has ended.
+        Ended { until: Day } => Conflict("refusal-standing-ended").field("until").values(until),
+        /// It would end before it began.
+        EndsBeforeItBegins { from: Day } => Invalid("refusal-standing-ends-before-it-begins").field("until").values(from),
+        /// Nobody ends an own standing: a county would be without an officer.
+        Own => Conflict("refusal-standing-own").field("until"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 

@@ -1,11 +1,12 @@
 //! Announcements: what county, township or village tells the places below, in words that can be read aloud. Nobody is asked whether
-//! they read it, and nothing counts readers (domain: M46, AF1).
+//! they read it, and nothing counts readers (limit AF1).
 
 use crate::id::{AnnouncementCorrectionId, AnnouncementId, MatterId, PlaceId};
 use crate::people::place::Level;
 use crate::people::standing::{Post, speaks_for};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
@@ -40,11 +41,9 @@ tokens! {
 /// An announcement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Announcement {
-    /// Its id.
     pub id: AnnouncementId,
     /// The place in whose name it is written; it is shown there and at every place below.
     pub place: PlaceId,
-    /// Its title.
     pub title: String,
     /// What it says in plain words and short sentences: what hangs on the board and is read over the loudspeaker.
     pub plain: String,
@@ -52,11 +51,9 @@ pub struct Announcement {
     pub original: Option<String>,
     /// Number or title of the document that it passes on.
     pub document: Option<String>,
-    /// The day on which it was published.
     pub published: Day,
     /// The last day on which it holds.
     pub until: Day,
-    /// Where it stands.
     pub state: AnnouncementState,
     /// The day on which it was ended early.
     pub ended: Option<Day>,
@@ -64,18 +61,14 @@ pub struct Announcement {
     pub reason: Option<String>,
     /// How many corrections it has had.
     pub corrections: u32,
-    /// When it was entered.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
 /// One correction of an announcement. What it said before stays readable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnnouncementCorrection {
-    /// Its id.
     pub id: AnnouncementCorrectionId,
-    /// Of which announcement.
     pub announcement: AnnouncementId,
     /// 1 for the first, and so on.
     pub turn: u32,
@@ -87,7 +80,6 @@ pub struct AnnouncementCorrection {
     pub until_before: Day,
     /// The last day after.
     pub until_after: Day,
-    /// Why.
     pub reason: String,
     /// The day of the correction.
     pub corrected: Day,
@@ -95,88 +87,26 @@ pub struct AnnouncementCorrection {
     pub recorded_at: Timestamp,
 }
 
-/// Why an announcement is not made or changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AnnouncementRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// A sentence of the plain text is too long to be understood when it is heard.
-    LongSentence {
-        /// How it begins.
-        begins: String,
-    },
-    /// Nobody announces anything in the name of another place, and nobody in the name of a hamlet.
-    NotInItsName,
-    /// It would end before it begins.
-    EndsBefore {
-        /// The first last day that can be.
-        from: Day,
-    },
-    /// Its last day is too far away.
-    TooLong {
-        /// The latest last day.
-        until: Day,
-    },
-    /// A correction that changes nothing.
-    Same,
-    /// Its last day is over.
-    Over {
-        /// The last day.
-        until: Day,
-    },
-    /// It was ended.
-    Ended {
-        /// On that day.
-        on: Day,
-    },
-}
-
-impl From<TextFault> for AnnouncementRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for AnnouncementRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Over { .. } | Self::Ended { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::LongSentence { .. } => "refusal-announcement-long-sentence",
-            Self::NotInItsName => "refusal-announcement-not-in-its-name",
-            Self::EndsBefore { .. } => "refusal-announcement-ends-before",
-            Self::TooLong { .. } => "refusal-announcement-too-long",
-            Self::Same => "refusal-announcement-same",
-            Self::Over { .. } => "refusal-announcement-over",
-            Self::Ended { .. } => "refusal-announcement-ended",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::LongSentence { begins } => vec![
-                ("begins", Value::Text(begins.clone())),
-                ("max", Value::Int(i64::try_from(SENTENCE_MAX).unwrap_or(i64::MAX))),
-            ],
-            Self::EndsBefore { from } => vec![("from", Value::Day(*from))],
-            Self::TooLong { until } | Self::Over { until } => vec![("until", Value::Day(*until))],
-            Self::Ended { on } => vec![("day", Value::Day(*on))],
-            Self::NotInItsName | Self::Same => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::LongSentence { .. } | Self::Same => Some("plain"),
-            Self::NotInItsName => Some("at"),
-            Self::EndsBefore { .. } | Self::TooLong { .. } => Some("until"),
-            Self::Over { .. } | Self::Ended { .. } => None,
-        }
+refusals! {
+    /// Why an announcement is not made or changed.
+    pub enum AnnouncementRefusal {
+        /// A sentence of the plain text is too long to be understood when it is heard.
+        LongSentence { begins: String } => Invalid("refusal-announcement-long-sentence").field("plain").values(begins, max = SENTENCE_MAX),
+        /// Nobody announces anything in the name of another place, and nobody in the name of a hamlet.
+        NotInItsName => Invalid("refusal-announcement-not-in-its-name").field("at"),
+        /// It would end before it begins.
+        EndsBefore { from: Day } => Invalid("refusal-announcement-ends-before").field("until").values(from),
+        /// Its last day is too far away.
+        TooLong { until: Day } => Invalid("refusal-announcement-too-long").field("until").values(until),
+        /// A correction that changes nothing.
+        Same => Invalid("refusal-announcement-same").field("plain"),
+        /// Its last day is over.
+        Over { until: Day } => Conflict("refusal-announcement-over").values(until),
+        /// It was ended.
+        Ended { on: Day } => Conflict("refusal-announcement-ended").values(day = on),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
@@ -189,7 +119,6 @@ pub struct Announced {
     pub level: Level,
     /// The post in which it is announced.
     pub post: Option<Post>,
-    /// Its title.
     pub title: String,
     /// The plain text.
     pub plain: String,
@@ -351,7 +280,6 @@ pub struct Correct {
     pub plain: String,
     /// The last day as it should be.
     pub until: Day,
-    /// Why.
     pub reason: String,
 }
 

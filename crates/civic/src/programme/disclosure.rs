@@ -1,5 +1,5 @@
-//! Disclosure of a village's affairs: what was decided, came in and was spent in a period, hung out for everybody in its time (domain:
-//! R-D-1 to R-D-4).
+//! Disclosure of a village's affairs: what was decided, came in and was spent in a period, hung out for everybody in its time
+//! (R-D-1 to R-D-4).
 //!
 //! The worker opens a sheet on the first day after a period, the committee writes it and hangs it out as an announcement, so that people
 //! can ask about it. What is owed and not there is seen by everybody.
@@ -8,7 +8,7 @@ use super::announcement::Announcement;
 use crate::decide::convocation::rule_word;
 use crate::id::{AnnouncementId, DisclosureId, MatterId, PlaceId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::rules::{RuleRef, Ruled};
 use crate::time::{Day, Timestamp};
 use crate::tokens;
@@ -37,9 +37,7 @@ tokens! {
 /// The affairs of one village in one period.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disclosure {
-    /// Its id.
     pub id: DisclosureId,
-    /// The village.
     pub village: PlaceId,
     /// What is disclosed.
     pub kind: DisclosureKind,
@@ -47,19 +45,15 @@ pub struct Disclosure {
     pub period: Period,
     /// The rule that asks for it.
     pub rule: RuleRef,
-    /// Where it stands.
     pub state: DisclosureState,
     /// The announcement by which it was hung out.
     pub announcement: Option<AnnouncementId>,
-    /// The day on which it was.
     pub disclosed: Option<Day>,
     /// It hangs to the end of this day at least.
     pub hangs_until: Option<Day>,
     /// The rule that says for how long.
     pub posting_rule: Option<RuleRef>,
-    /// When it was opened.
     pub opened_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
@@ -110,48 +104,17 @@ pub fn ended(months: u16, since: Day, today: Day) -> Vec<Period> {
     periods
 }
 
-/// Why a sheet is not hung out, or not taken down.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DisclosureRefusal {
-    /// It hangs already.
-    Disclosed {
-        /// Since that day.
-        on: Day,
-    },
-    /// It would come down too early.
-    TooShort {
-        /// It hangs to the end of this day at least.
-        until: Day,
-    },
-    /// It cannot be ended before its time: a wrong one is corrected.
-    Hangs {
-        /// To the end of this day.
-        until: Day,
-    },
-}
-
-impl Refuse for DisclosureRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::TooShort { .. } => Kind::Invalid,
-            Self::Disclosed { .. } | Self::Hangs { .. } => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Disclosed { .. } => "refusal-disclosure-disclosed",
-            Self::TooShort { .. } => "refusal-disclosure-too-short",
-            Self::Hangs { .. } => "refusal-disclosure-hangs",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Disclosed { on } => vec![("day", Value::Day(*on))],
-            Self::TooShort { until } | Self::Hangs { until } => vec![("until", Value::Day(*until))],
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        matches!(self, Self::TooShort { .. }).then_some("until")
+refusals! {
+    /// Why a sheet is not hung out, or not taken down.
+    #[derive(Copy)]
+    pub enum DisclosureRefusal {
+        /// It hangs already.
+        Disclosed { on: Day } => Conflict("refusal-disclosure-disclosed").values(day = on),
+        /// It would come down too early.
+        /// `until`: it hangs to the end of this day at least.
+        TooShort { until: Day } => Invalid("refusal-disclosure-too-short").field("until").values(until),
+        /// It cannot be ended before its time: a wrong one is corrected.
+        Hangs { until: Day } => Conflict("refusal-disclosure-hangs").values(until),
     }
 }
 

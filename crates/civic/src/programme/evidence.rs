@@ -1,5 +1,5 @@
 //! Evidence: a link to something that is public here already. There is no reporting form: what was done shows where it was done
-//! (domain: AF2, AF3).
+//! (limits AF2, AF3).
 
 use crate::id::{Id, MatterId, MeetingId, PostingId};
 

@@ -1,8 +1,9 @@
-//! Programmes: for what a county or township invites its places for some time, and what each place makes of it (domain: M02).
+//! Programmes: for what a county or township invites its places for some time, and what each place makes of it.
 
 use crate::id::{LocalBrandId, MatterId, PlaceId, ProgrammeId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
@@ -30,15 +31,12 @@ tokens! {
 /// A programme.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Programme {
-    /// Its id.
     pub id: ProgrammeId,
     /// Of which county or township.
     pub place: PlaceId,
-    /// Its name.
     pub name: String,
     /// The line under its name.
     pub brand: String,
-    /// What it is for.
     pub goals: String,
     /// The work plan that it follows: its number or title.
     pub plan: String,
@@ -46,106 +44,50 @@ pub struct Programme {
     pub from: Day,
     /// Last day.
     pub until: Day,
-    /// Where it stands.
     pub state: ProgrammeState,
     /// What came of it, what did not work among it.
     pub outcome: Option<String>,
-    /// The day on which it was closed.
     pub closed: Option<Day>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
 /// What a place makes of a programme: one brand a town, one feature a village.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LocalBrand {
-    /// Its id.
     pub id: LocalBrandId,
-    /// Of which programme.
     pub programme: ProgrammeId,
-    /// Which place.
     pub place: PlaceId,
     /// Its own text.
     pub text: String,
     /// Since when it takes part.
     pub joined: Day,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a programme is not made or changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ProgrammeRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// It would end before it begins.
-    EndsBefore {
-        /// The first day.
-        from: Day,
-    },
-    /// It is longer than programmes are.
-    TooLong {
-        /// The latest last day.
-        until: Day,
-    },
-    /// It was closed.
-    Closed {
-        /// On that day.
-        on: Day,
-    },
-    /// The place takes part already.
-    TakesPart,
-}
-
-impl From<TextFault> for ProgrammeRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for ProgrammeRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Closed { .. } | Self::TakesPart => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::EndsBefore { .. } => "refusal-programme-ends-before",
-            Self::TooLong { .. } => "refusal-programme-too-long",
-            Self::Closed { .. } => "refusal-programme-closed",
-            Self::TakesPart => "refusal-programme-takes-part",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::EndsBefore { from } => vec![("from", Value::Day(*from))],
-            Self::TooLong { until } => vec![("until", Value::Day(*until))],
-            Self::Closed { on } => vec![("day", Value::Day(*on))],
-            Self::TakesPart => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::EndsBefore { .. } | Self::TooLong { .. } => Some("until"),
-            Self::TakesPart => Some("at"),
-            Self::Closed { .. } => None,
-        }
+refusals! {
+    /// Why a programme is not made or changed.
+    #[derive(Copy)]
+    pub enum ProgrammeRefusal {
+        /// It would end before it begins.
+        EndsBefore { from: Day } => Invalid("refusal-programme-ends-before").field("until").values(from),
+        /// It is longer than programmes are.
+        TooLong { until: Day } => Invalid("refusal-programme-too-long").field("until").values(until),
+        /// It was closed.
+        Closed { on: Day } => Conflict("refusal-programme-closed").values(day = on),
+        /// The place takes part already.
+        TakesPart => Conflict("refusal-programme-takes-part").field("at"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 
 /// What is written about a programme, as typed.
 #[derive(Clone, Debug)]
 pub struct ProgrammeForm {
-    /// Its name.
     pub name: String,
     /// The line under it.
     pub brand: String,
-    /// What it is for.
     pub goals: String,
     /// The work plan.
     pub plan: String,

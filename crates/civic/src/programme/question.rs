@@ -1,4 +1,4 @@
-//! Questions about announcements: asked by anybody on any channel, without a name, answered in public (domain: M55).
+//! Questions about announcements: asked by anybody on any channel, without a name, answered in public.
 //!
 //! Nothing says who asked. Whoever wants to hear of the answer keeps the slip's code, or leaves a number to be called back.
 
@@ -7,7 +7,8 @@ use crate::decide::code::SlipCode;
 use crate::decide::convocation::rule_word;
 use crate::id::{AnnouncementId, MatterId, QuestionId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::rules::{InForce, RuleRef};
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -47,11 +48,9 @@ tokens! {
 /// A question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// Its id.
     pub id: QuestionId,
     /// About which announcement.
     pub announcement: AnnouncementId,
-    /// The code of its slip.
     pub code: SlipCode,
     /// How it came.
     pub channel: QuestionChannel,
@@ -65,11 +64,9 @@ pub struct Question {
     pub due: Option<Day>,
     /// The rule that does.
     pub answer_rule: Option<RuleRef>,
-    /// Where it stands.
     pub state: QuestionState,
     /// The question as everybody reads it, without the person.
     pub public_text: Option<String>,
-    /// The answer.
     pub answer: Option<String>,
     /// The day of the answer.
     pub answered: Option<Day>,
@@ -77,70 +74,28 @@ pub struct Question {
     pub told: Option<Day>,
     /// When it was entered.
     pub recorded_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a question is not taken or not answered.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum QuestionRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// It is no telephone number.
-    Phone,
-    /// Its day is to come.
-    DayToCome,
-    /// It came before the announcement.
-    TooEarly {
-        /// The day of the announcement.
-        published: Day,
-    },
-    /// It was answered already.
-    Answered,
-    /// It was taken back.
-    Withdrawn,
-    /// There is nobody to call back, or nothing to tell yet.
-    NothingToTell,
-}
-
-impl From<TextFault> for QuestionRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-
-impl Refuse for QuestionRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Answered | Self::Withdrawn | Self::NothingToTell => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Phone => "refusal-question-phone",
-            Self::DayToCome => "refusal-question-day-to-come",
-            Self::TooEarly { .. } => "refusal-question-too-early",
-            Self::Answered => "refusal-question-answered",
-            Self::Withdrawn => "refusal-question-withdrawn",
-            Self::NothingToTell => "refusal-question-nothing-to-tell",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::TooEarly { published } => vec![("day", Value::Day(*published))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Phone => Some("phone"),
-            Self::DayToCome | Self::TooEarly { .. } => Some("received"),
-            _ => None,
-        }
+refusals! {
+    /// Why a question is not taken or not answered.
+    #[derive(Copy)]
+    pub enum QuestionRefusal {
+        /// It is no telephone number.
+        Phone => Invalid("refusal-question-phone").field("phone"),
+        /// Its day is to come.
+        DayToCome => Invalid("refusal-question-day-to-come").field("received"),
+        /// It came before the announcement.
+        TooEarly { published: Day } => Invalid("refusal-question-too-early").field("received").values(day = published),
+        /// It was answered already.
+        Answered => Conflict("refusal-question-answered"),
+        /// It was taken back.
+        Withdrawn => Conflict("refusal-question-withdrawn"),
+        /// There is nobody to call back, or nothing to tell yet.
+        NothingToTell => Conflict("refusal-question-nothing-to-tell"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
     }
 }
 

@@ -1,12 +1,13 @@
 //! The work plan of a programme: tasks, each with the organisation that answers for it, a last day and the document that it rests on.
-//! Whether a task is done shows where it was done; there is no reporting form and no percentage (domain: M52, AF2).
+//! Whether a task is done shows where it was done; there is no reporting form and no percentage (limit AF2).
 
 use super::evidence::{self, Evidence};
 use super::programme::{Programme, ProgrammeRefusal};
 use crate::id::{MatterId, OrganisationId, ProgrammeId, TaskId};
 use crate::people::place::Level;
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
@@ -36,9 +37,7 @@ tokens! {
 /// A task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Task {
-    /// Its id.
     pub id: TaskId,
-    /// Of which programme.
     pub programme: ProgrammeId,
     /// What is to be reached.
     pub goal: String,
@@ -54,101 +53,36 @@ pub struct Task {
     pub funding: Option<String>,
     /// Where one sees that it was done.
     pub evidence: Vec<Evidence>,
-    /// Where it stands.
     pub state: TaskState,
     /// The day on which it was done or dropped.
     pub ended: Option<Day>,
     /// Why it was dropped.
     pub reason: Option<String>,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a task is not taken up or not changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TaskRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The programme is closed.
-    Programme(ProgrammeRefusal),
-    /// Its last day lies outside the programme.
-    Outside {
-        /// The programme's first day.
-        from: Day,
-        /// The programme's last day.
-        until: Day,
-    },
-    /// A village is asked to do something, and nobody says which office pays (Villagers' Committees Law art. 43: what is handed to
-    /// villages is lawful and funded).
-    Unfunded,
-    /// Whoever answers for it is among the helpers.
-    OwnerHelps,
-    /// Too many helpers.
-    TooMany {
-        /// The most.
-        max: usize,
-    },
-    /// Nothing shows that it was done.
-    NoEvidence,
-    /// It was done or dropped already.
-    OutOfOrder {
-        /// Where it stands.
-        from: TaskState,
-    },
-}
-
-impl From<TextFault> for TaskRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<ProgrammeRefusal> for TaskRefusal {
-    fn from(refusal: ProgrammeRefusal) -> Self {
-        Self::Programme(refusal)
-    }
-}
-
-impl Refuse for TaskRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Programme(refusal) => refusal.kind(),
-            Self::OutOfOrder { .. } => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Programme(refusal) => refusal.key(),
-            Self::Outside { .. } => "refusal-task-outside",
-            Self::Unfunded => "refusal-task-unfunded",
-            Self::OwnerHelps => "refusal-task-owner-helps",
-            Self::TooMany { .. } => "refusal-task-too-many",
-            Self::NoEvidence => "refusal-task-no-evidence",
-            Self::OutOfOrder { .. } => "refusal-task-out-of-order",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        use crate::token::Token;
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Programme(refusal) => refusal.values(),
-            Self::Outside { from, until } => vec![("from", Value::Day(*from)), ("until", Value::Day(*until))],
-            Self::TooMany { max } => vec![("max", Value::Int(i64::try_from(*max).unwrap_or(i64::MAX)))],
-            Self::OutOfOrder { from } => vec![("from", Value::Word(from.key()))],
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Programme(refusal) => refusal.field(),
-            Self::Outside { .. } => Some("due"),
-            Self::Unfunded => Some("funding"),
-            Self::OwnerHelps | Self::TooMany { .. } => Some("helpers"),
-            Self::NoEvidence => Some("evidence"),
-            Self::OutOfOrder { .. } => None,
-        }
+refusals! {
+    /// Why a task is not taken up or not changed.
+    #[derive(Copy)]
+    pub enum TaskRefusal {
+        /// Its last day lies outside the programme.
+        Outside { from: Day, until: Day } => Invalid("refusal-task-outside").field("due").values(from, until),
+        /// A village is asked to do something, and nobody says which office pays (Villagers' Committees Law art. 43: what is handed to
+        /// villages is lawful and funded).
+        Unfunded => Invalid("refusal-task-unfunded").field("funding"),
+        /// Whoever answers for it is among the helpers.
+        OwnerHelps => Invalid("refusal-task-owner-helps").field("helpers"),
+        /// Too many helpers.
+        TooMany { max: usize } => Invalid("refusal-task-too-many").field("helpers").values(max),
+        /// Nothing shows that it was done.
+        NoEvidence => Invalid("refusal-task-no-evidence").field("evidence"),
+        /// It was done or dropped already.
+        OutOfOrder { from: TaskState } => Conflict("refusal-task-out-of-order").values(from),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// The programme is closed.
+        Programme(ProgrammeRefusal),
     }
 }
 
@@ -165,7 +99,6 @@ pub struct TaskForm {
     pub helpers: Vec<OrganisationId>,
     /// The last day.
     pub due: Day,
-    /// The document.
     pub document: String,
     /// Which office pays; empty where nobody has to.
     pub funding: String,
@@ -178,7 +111,7 @@ pub fn take_up(id: TaskId, programme: &Programme, form: &TaskForm) -> Result<Tas
     let goal = faults.take(text::line(&form.goal, GOAL_MAX).map_err(TextFault::at("goal")));
     let document = faults.take(text::line(&form.document, DOCUMENT_MAX).map_err(TextFault::at("document")));
     let funding = faults.take(text::line_or_none(&form.funding, DOCUMENT_MAX).map_err(TextFault::at("funding")));
-    // Nothing is laid upon a village without saying who pays for it (domain: AF11).
+    // Nothing is laid upon a village without saying who pays for it (limit AF11).
     if matches!(form.owner_level, Level::Village | Level::Hamlet) && funding == Some(None) {
         faults.add(TaskRefusal::Unfunded);
     }

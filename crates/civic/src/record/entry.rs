@@ -259,7 +259,6 @@ pub struct Salt {
 /// One entry of the record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Its id.
     pub id: EntryId,
     /// When the write happened.
     pub at: Timestamp,
@@ -267,7 +266,6 @@ pub struct Entry {
     pub verb: Verb,
     /// To what kind of thing.
     pub noun: Noun,
-    /// To which.
     pub noun_id: Uuid,
     /// The post of who acted.
     pub post: Option<Post>,

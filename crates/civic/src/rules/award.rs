@@ -1,4 +1,4 @@
-//! What a dated award scheme says (domain: §3.4). The same percentage of another base is another amount, so that a scheme names its base.
+//! What a dated award scheme says. The same percentage of another base is another amount, so that a scheme names its base.
 
 use super::value::Fraction;
 use crate::money::Fen;
@@ -47,7 +47,6 @@ pub struct Tier {
     pub from: Fen,
     /// To which amount; open when `None`.
     pub to: Option<Fen>,
-    /// The rate.
     pub rate: Fraction,
 }
 
@@ -65,14 +64,12 @@ pub struct Instalment {
 pub struct Retention {
     /// Which part of the award.
     pub share: Fraction,
-    /// For how many months.
     pub months: u16,
 }
 
 /// A share of those asked who must be content, of at least so many.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Satisfaction {
-    /// Which share.
     pub share: Fraction,
     /// Of at least so many.
     pub asked: u32,

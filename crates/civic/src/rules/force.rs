@@ -4,13 +4,13 @@ use super::award::AwardScheme;
 use super::body::{Body, Convener, Item, Mode, Petitioner};
 use super::pack::{Label, Pack, PackSort, Rule, Scope};
 use super::value::{
-    Composition, Concern, Disclosure, EffectiveCoverage, Every, Evidence, Fraction, Kind, Notice, Period, Quorum,
-    Share, StandIn, Step, Value, Window,
+    Composition, Concern, Disclosure, EffectiveCoverage, Evidence, Fraction, Kind, Notice, Period, Quorum, Share,
+    StandIn, Step, Value, Window,
 };
 use crate::hex::unhex_exact;
 use crate::id::{ActivationId, MatterId, PlaceId};
 use crate::record::{Hash, Noun, Recorded, Sheet};
-use crate::refusal::{self, Refuse};
+use crate::refusals;
 use crate::time::Day;
 use crate::token::Token;
 use std::cmp::Reverse;
@@ -24,7 +24,6 @@ use uuid::Uuid;
 pub struct RuleRef {
     /// The name of the pack.
     pub pack: String,
-    /// Its version.
     pub version: u32,
     /// The id of the rule.
     pub id: String,
@@ -67,9 +66,7 @@ pub struct Ruled<T> {
 pub struct Activation {
     /// The name of the pack.
     pub pack: String,
-    /// Its version.
     pub version: u32,
-    /// Where.
     pub place: PlaceId,
     /// First day.
     pub from: Day,
@@ -86,9 +83,7 @@ impl Activation {
 /// An activation under its id: what the record says of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Activated {
-    /// Its id.
     pub id: ActivationId,
-    /// The activation.
     pub activation: Activation,
     /// Why it was ended, for everybody to read; none while it is open.
     pub reason: Option<String>,
@@ -97,42 +92,14 @@ pub struct Activated {
 /// The longest reason for an end, in characters.
 pub const END_REASON_MAX: usize = 200;
 
-/// Why an activation is not ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EndRefusal {
-    /// It has its last day already.
-    Ended {
-        /// That day.
-        until: Day,
-    },
-    /// What was decided until today was decided by it.
-    Past,
-}
-
-impl Refuse for EndRefusal {
-    fn kind(&self) -> refusal::Kind {
-        match self {
-            Self::Ended { .. } => refusal::Kind::Conflict,
-            Self::Past => refusal::Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Ended { .. } => "refusal-rules-ended",
-            Self::Past => "refusal-rules-end-past",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, refusal::Value)> {
-        match self {
-            Self::Ended { until } => vec![("day", refusal::Value::Day(*until))],
-            Self::Past => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Ended { .. } => Some("which"),
-            Self::Past => Some("until"),
-        }
+refusals! {
+    /// Why an activation is not ended.
+    #[derive(Copy)]
+    pub enum EndRefusal {
+        /// It has its last day already.
+        Ended { until: Day } => Conflict("refusal-rules-ended").field("which").values(day = until),
+        /// What was decided until today was decided by it.
+        Past => Invalid("refusal-rules-end-past").field("until"),
     }
 }
 
@@ -173,115 +140,37 @@ impl Recorded for Activated {
     }
 }
 
-/// Why packs and activations do not make rules. Operators and the county officer who activates a pack read it.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum RulesError {
-    /// One name and version twice.
-    #[error("pack {name} version {version} is there twice")]
-    Twice {
-        /// The pack.
-        name: String,
-        /// Its version.
-        version: u32,
-    },
-    /// An activation of a pack that is not there.
-    #[error("there is no pack {name} version {version}")]
-    Unknown {
-        /// The pack.
-        name: String,
-        /// Its version.
-        version: u32,
-    },
-    /// A national pack is in force by itself.
-    #[error("pack {name} is national law and needs no activation")]
-    National {
-        /// The pack.
-        name: String,
-    },
-    /// A local rule that gives residents less than national law does.
-    #[error("rule {rule} of pack {name} asks for less than national rule {law}")]
-    Weaker {
-        /// The local pack.
-        name: String,
-        /// Its rule.
-        rule: String,
-        /// The national rule.
-        law: String,
-    },
-    /// A rule without which the program cannot decide.
-    #[error("no rule says `{}` of {}", kind.as_str(), body.map_or("anything", Token::as_str))]
-    Missing {
-        /// Which kind.
-        kind: Kind,
-        /// Of which body.
-        body: Option<Body>,
-        /// Counted how.
-        mode: Option<Mode>,
-        /// About what.
-        item: Option<Item>,
-    },
-}
-
-impl Refuse for RulesError {
-    fn kind(&self) -> refusal::Kind {
-        refusal::Kind::Conflict
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Twice { .. } => "refusal-rules-twice",
-            Self::Unknown { .. } => "refusal-rules-unknown",
-            Self::National { .. } => "refusal-rules-national",
-            Self::Weaker { .. } => "refusal-rules-weaker",
-            Self::Missing { .. } => "refusal-rules-missing",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, refusal::Value)> {
-        match self {
-            Self::Weaker { rule, law, .. } => {
-                vec![("rule", refusal::Value::Text(rule.clone())), ("law", refusal::Value::Text(law.clone()))]
-            }
-            Self::Missing { kind, .. } => vec![("what", refusal::Value::Word(kind.key()))],
-            Self::Twice { name, .. } | Self::Unknown { name, .. } | Self::National { name } => {
-                vec![("pack", refusal::Value::Text(name.clone()))]
-            }
-        }
+refusals! {
+    /// Why packs and activations do not make rules. Operators and the county officer who activates a pack read it.
+    #[derive(thiserror::Error)]
+    pub enum RulesError {
+        /// One name and version twice.
+        #[error("pack {name} version {version} is there twice")]
+        Twice { name: String, version: u32 } => Conflict("refusal-rules-twice").values(pack = name),
+        /// An activation of a pack that is not there.
+        #[error("there is no pack {name} version {version}")]
+        Unknown { name: String, version: u32 } => Conflict("refusal-rules-unknown").values(pack = name),
+        /// A national pack is in force by itself.
+        #[error("pack {name} is national law and needs no activation")]
+        National { name: String } => Conflict("refusal-rules-national").values(pack = name),
+        /// A local rule that gives residents less than national law does.
+        #[error("rule {rule} of pack {name} asks for less than national rule {law}")]
+        Weaker { name: String, rule: String, law: String } => Conflict("refusal-rules-weaker").values(rule, law),
+        /// A rule without which the program cannot decide.
+        #[error("no rule says `{}` of {}", kind.as_str(), body.map_or("anything", Token::as_str))]
+        Missing { kind: Kind, body: Option<Body>, mode: Option<Mode>, item: Option<Item> } => Conflict("refusal-rules-missing")
+            .values(what = kind),
     }
 }
 
-/// Why a rule cannot be told for a day.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RuleRefusal {
-    /// No rule of this kind is in force there on that day (a meeting on paper from before the rules begin, for instance).
-    Missing {
-        /// Which kind.
-        kind: Kind,
-        /// On which day.
-        day: Day,
-    },
-    /// No calendar says which days of that year people work.
-    NoCalendar {
-        /// Which year.
-        year: i16,
-    },
-}
-
-impl Refuse for RuleRefusal {
-    fn kind(&self) -> refusal::Kind {
-        refusal::Kind::Conflict
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Missing { .. } => "refusal-rule-missing",
-            Self::NoCalendar { .. } => "refusal-rule-no-calendar",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, refusal::Value)> {
-        match self {
-            Self::Missing { kind, day } => {
-                vec![("what", refusal::Value::Word(kind.key())), ("day", refusal::Value::Day(*day))]
-            }
-            Self::NoCalendar { year } => vec![("year", refusal::Value::Int((*year).into()))],
-        }
+refusals! {
+    /// Why a rule cannot be told for a day.
+    #[derive(Copy)]
+    pub enum RuleRefusal {
+        /// No rule of this kind is in force there on that day (a meeting on paper from before the rules begin, for instance).
+        Missing { kind: Kind, day: Day } => Conflict("refusal-rule-missing").values(what = kind, day),
+        /// No calendar says which days of that year people work.
+        NoCalendar { year: i16 } => Conflict("refusal-rule-no-calendar").values(year),
     }
 }
 
@@ -325,11 +214,6 @@ impl Rules {
     /// Every pack, active or not.
     pub fn packs(&self) -> &[Pack] {
         &self.packs
-    }
-
-    /// What the county activated.
-    pub fn activations(&self) -> &[Activation] {
-        &self.activations
     }
 
     /// What is in force on `day` at a place; `path` is the place and everything above it, innermost first. A narrower place's
@@ -417,9 +301,7 @@ pub struct InForce<'a> {
 /// One rule in force, as pages list it.
 #[derive(Clone, Debug)]
 pub struct Listed<'a> {
-    /// Its pack.
     pub pack: &'a Pack,
-    /// The rule.
     pub rule: &'a Rule,
 }
 
@@ -529,14 +411,6 @@ impl<'a> InForce<'a> {
     pub fn initiative(&self, body: Body, by: Petitioner) -> Option<Ruled<Fraction>> {
         self.read(Kind::Initiative, Scope { by: Some(by), ..of(body) }, |value| match value {
             Value::Initiative(share) => Some(*share),
-            _ => None,
-        })
-    }
-
-    /// How often the body must meet; `None` where no rule says it.
-    pub fn frequency(&self, body: Body) -> Option<Ruled<Every>> {
-        self.read(Kind::Frequency, of(body), |value| match value {
-            Value::Frequency(every) => Some(*every),
             _ => None,
         })
     }
@@ -668,15 +542,6 @@ impl<'a> InForce<'a> {
         self.must(Kind::Disclosure, found)
     }
 
-    /// From which age a person counts.
-    pub fn adult_age(&self) -> Result<Ruled<u16>, RuleRefusal> {
-        let found = self.read(Kind::AdultAge, Scope::default(), |value| match value {
-            Value::AdultAge(years) => Some(*years),
-            _ => None,
-        });
-        self.must(Kind::AdultAge, found)
-    }
-
     /// Who makes up a meeting of representatives; `None` where no rule says it.
     pub fn composition(&self, body: Body) -> Option<Ruled<Composition>> {
         self.read(Kind::Composition, of(body), |value| match value {
@@ -761,7 +626,6 @@ fn of(body: Body) -> Scope {
 pub struct Cited {
     /// The title of the pack.
     pub pack: Label,
-    /// Its version.
     pub version: u32,
     /// The id of the rule.
     pub id: String,

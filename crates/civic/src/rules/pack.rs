@@ -41,7 +41,6 @@ pub struct Label {
 /// To what a rule applies. A missing part means: whatever it is; a missing item means the general one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Scope {
-    /// Which body.
     pub body: Option<Body>,
     /// Counted how.
     pub mode: Option<Mode>,
@@ -136,7 +135,6 @@ impl Rule {
 /// The days off and the working weekends of one year.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Calendar {
-    /// Which year.
     pub year: i16,
     /// Days off besides weekends.
     pub holidays: BTreeSet<Day>,
@@ -162,11 +160,9 @@ pub struct Pack {
     pub name: String,
     /// Its version, from 1. What was published is never changed, only followed by a higher version.
     pub version: u32,
-    /// What it is.
     pub sort: PackSort,
     /// Whose rules they are: `CN`, or a place in words.
     pub jurisdiction: String,
-    /// Its title.
     pub title: Label,
     /// Its text, for whoever checks a decision without this program.
     pub text: String,
@@ -174,7 +170,6 @@ pub struct Pack {
     pub digest: [u8; 32],
     /// Its rules, in the order of the text.
     pub rules: Vec<Rule>,
-    /// Its calendars.
     pub calendars: Vec<Calendar>,
 }
 
@@ -200,16 +195,12 @@ pub enum PackFault {
     },
     /// A name or id is empty or has other characters than letters, digits and dashes.
     #[error("`{name}` is no name: only ASCII letters, digits and dashes")]
-    Name {
-        /// The name.
-        name: String,
-    },
+    Name { name: String },
     /// A word is none of those that stand there.
     #[error("`{word}` is no {what}")]
     Word {
         /// What it should be.
         what: &'static str,
-        /// The word.
         word: String,
     },
     /// A version of zero.
@@ -226,20 +217,10 @@ pub enum PackFault {
     Ends,
     /// An empty title or source.
     #[error("`{field}` is empty in one of the languages")]
-    Blank {
-        /// Which field.
-        field: &'static str,
-    },
+    Blank { field: &'static str },
     /// A number out of its range.
     #[error("`{field}` must be from {least} to {most}")]
-    Range {
-        /// Which field.
-        field: &'static str,
-        /// The least.
-        least: u32,
-        /// The most.
-        most: u32,
-    },
+    Range { field: &'static str, least: u32, most: u32 },
     /// A share that nobody can reach, or that is none.
     #[error("{num}/{den} is no share that can be reached")]
     Share {
@@ -250,10 +231,7 @@ pub enum PackFault {
     },
     /// The unit does not belong to the kind.
     #[error("a rule of this kind is not measured in `{}`", unit.as_str())]
-    Unit {
-        /// The unit.
-        unit: Unit,
-    },
+    Unit { unit: Unit },
     /// The scope does not belong to the kind, or the body is never counted like that.
     #[error("`{part}` does not fit this rule's scope")]
     Scope {
@@ -274,10 +252,7 @@ pub enum PackFault {
     NotFirstHand,
     /// A day off on a weekend is none, a working weekend must be one, and both belong to the year.
     #[error("{day} does not belong there")]
-    CalendarDay {
-        /// The day.
-        day: Day,
-    },
+    CalendarDay { day: Day },
 }
 
 impl fmt::Display for PackError {

@@ -156,7 +156,6 @@ fn the_lawful_numbers_stand_as_the_law_has_them() {
 
     assert_eq!(law.posting().unwrap().value, 15);
     assert_eq!(law.disclosure().unwrap().value, Disclosure { general_months: 3, finance_months: 1 });
-    assert_eq!(law.adult_age().unwrap().value, 18);
     assert_eq!(law.stand_in(Body::CollectiveAssembly, Mode::Person).0, StandIn::HouseholdInWriting);
     assert_eq!(law.stand_in(Body::VillagersAssembly, Mode::Household), (StandIn::AdultOfHousehold, None));
     assert_eq!(law.stand_in(Body::VillagersAssembly, Mode::Person), (StandIn::Nobody, None));
@@ -168,7 +167,6 @@ fn the_lawful_numbers_stand_as_the_law_has_them() {
     assert_eq!(asked(Body::VillagersReps, Petitioner::Reps), Some((1, 5)));
     assert_eq!(asked(Body::GroupMeeting, Petitioner::Members), None);
     assert_eq!(asked(Body::OwnersAssembly, Petitioner::Members), Some((1, 5)));
-    assert_eq!(law.frequency(Body::VillagersReps).map(|f| f.value), Some(Every { times: 1, months: 3 }));
 }
 
 /// The thresholds of every body, over every roll from 1 to 200, against the sentences of the law in whole numbers.

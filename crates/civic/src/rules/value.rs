@@ -156,9 +156,7 @@ impl Fraction {
 /// A share that must be in favour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Share {
-    /// How much.
     pub fraction: Fraction,
-    /// Of what.
     pub of: Of,
     /// In what it is counted.
     pub measure: Measure,
@@ -190,7 +188,6 @@ pub struct Notice {
 /// A period after an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Period {
-    /// How many days.
     pub days: u16,
     /// Whether only working days count.
     pub working: bool,

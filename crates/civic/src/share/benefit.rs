@@ -1,11 +1,12 @@
-//! Who has something of a matter (domain: F32, M91): counts of households and persons, also of those that gave nothing. Counts only:
+//! Who has something of a matter: counts of households and persons, also of those that gave nothing. Counts only:
 //! no names, no lists. What was published is corrected by another edition; the ones before stay.
 
 use crate::decide::matter::Matter;
 use crate::few;
 use crate::id::{BenefitId, MatterId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::stage::StageRefusal;
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -19,15 +20,11 @@ const WITHHELD: i64 = 1;
 /// Who has something of a matter, as one edition says it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Benefit {
-    /// Its id.
     pub id: BenefitId,
-    /// The matter.
     pub matter: MatterId,
     /// 1 for the first, one more with each correction.
     pub edition: i64,
-    /// Households.
     pub households: i64,
-    /// Persons.
     pub persons: i64,
     /// Elderly persons among them, where they were counted.
     pub elderly: Option<i64>,
@@ -41,73 +38,27 @@ pub struct Benefit {
     pub basis: String,
     /// Why it was corrected; `None` in the first edition.
     pub reason: Option<String>,
-    /// On which day it was published.
     pub published_on: Day,
-    /// When.
     pub recorded_at: Timestamp,
 }
 
-/// Why it is not published.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BenefitRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The stage is not open.
-    Stage(StageRefusal),
-    /// A part is more than the whole.
-    MoreThanAll {
-        /// The field.
-        field: &'static str,
-    },
-}
-
-impl From<TextFault> for BenefitRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<StageRefusal> for BenefitRefusal {
-    fn from(refusal: StageRefusal) -> Self {
-        Self::Stage(refusal)
-    }
-}
-
-impl Refuse for BenefitRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Stage(refusal) => refusal.kind(),
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Stage(refusal) => refusal.key(),
-            Self::MoreThanAll { .. } => "refusal-benefit-more-than-all",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Stage(refusal) => refusal.values(),
-            Self::MoreThanAll { .. } => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::MoreThanAll { field } => Some(field),
-            Self::Stage(_) => None,
-        }
+refusals! {
+    /// Why it is not published.
+    pub enum BenefitRefusal {
+        /// A part is more than the whole.
+        MoreThanAll { field: &'static str } => Invalid("refusal-benefit-more-than-all").field(*field),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// The stage is not open.
+        Stage(StageRefusal) where _ => field(None),
     }
 }
 
 /// What the form says.
 #[derive(Clone, Copy, Debug)]
 pub struct BenefitForm<'a> {
-    /// Households.
     pub households: i64,
-    /// Persons.
     pub persons: i64,
     /// Elderly persons among them.
     pub elderly: Option<i64>,
@@ -223,6 +174,7 @@ impl Recorded for Benefit {
 mod tests {
     use super::*;
     use crate::decide::matter::tests::{day, public};
+    use crate::refusal::Refuse;
     use crate::stage::{Condition, Stage};
 
     fn form() -> BenefitForm<'static> {

@@ -1,12 +1,13 @@
-//! The case of a matter (domain: F34): the problem, how it went, the money, what came of it and what did not work, for others to learn
-//! from. What did not work is asked of everybody, so that failures stand in the library as successes do (domain: AF12).
+//! The case of a matter: the problem, how it went, the money, what came of it and what did not work, for others to learn
+//! from. What did not work is asked of everybody, so that failures stand in the library as successes do (limit AF12).
 //!
 //! States and what is left out: `docs/states/case.md`.
 
 use crate::decide::matter::Matter;
 use crate::id::{CaseId, MatterId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::stage::{Stage, StageRefusal, StageState};
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -37,7 +38,6 @@ tokens! {
 /// The texts of a case.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
-    /// Its title.
     pub title: String,
     /// What the trouble was.
     pub problem: String,
@@ -56,9 +56,7 @@ pub struct Story {
 /// One edition of the case of a matter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
-    /// Its id.
     pub id: CaseId,
-    /// The matter.
     pub matter: MatterId,
     /// 1 for the first, one more with each correction.
     pub edition: i64,
@@ -66,71 +64,26 @@ pub struct Case {
     pub story: Story,
     /// Why it was corrected; `None` in the first edition.
     pub reason: Option<String>,
-    /// How far it is.
     pub state: CaseState,
-    /// On which day it was published.
     pub published_on: Option<Day>,
-    /// When it was begun.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why a case is not written or published.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CaseRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The stage is not open.
-    Stage(StageRefusal),
-    /// There is one already.
-    There,
-    /// It is no draft.
-    NotDraft,
-    /// It is not what everybody reads.
-    NotPublished,
-}
-
-impl From<TextFault> for CaseRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<StageRefusal> for CaseRefusal {
-    fn from(refusal: StageRefusal) -> Self {
-        Self::Stage(refusal)
-    }
-}
-
-impl Refuse for CaseRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) => Kind::Invalid,
-            Self::Stage(refusal) => refusal.kind(),
-            _ => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Stage(refusal) => refusal.key(),
-            Self::There => "refusal-case-there",
-            Self::NotDraft => "refusal-case-not-draft",
-            Self::NotPublished => "refusal-case-not-published",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Stage(refusal) => refusal.values(),
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            _ => None,
-        }
+refusals! {
+    /// Why a case is not written or published.
+    pub enum CaseRefusal {
+        /// There is one already.
+        There => Conflict("refusal-case-there"),
+        /// It is no draft.
+        NotDraft => Conflict("refusal-case-not-draft"),
+        /// It is not what everybody reads.
+        NotPublished => Conflict("refusal-case-not-published"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// The stage is not open.
+        Stage(StageRefusal) where _ => field(None),
     }
 }
 
@@ -145,7 +98,6 @@ pub fn at_share(matter: &Matter) -> Result<(), StageRefusal> {
 /// What the form of a case says.
 #[derive(Clone, Copy, Debug)]
 pub struct CaseForm<'a> {
-    /// Its title.
     pub title: &'a str,
     /// What the trouble was.
     pub problem: &'a str,
@@ -291,6 +243,7 @@ impl Recorded for Case {
 mod tests {
     use super::*;
     use crate::decide::matter::tests::{day, public};
+    use crate::refusal::Refuse;
     use crate::stage::Condition;
     use crate::states;
     use crate::token::Token;

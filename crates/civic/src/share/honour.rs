@@ -1,11 +1,12 @@
-//! Thanks said in public (domain: F35, M39): with consent, without any rank, taken back at any time.
+//! Thanks said in public: with consent, without any rank, taken back at any time.
 //!
 //! States and what is left out: `docs/states/honour.md`.
 
 use crate::decide::matter::Matter;
 use crate::id::{HonourId, MatterId, PlaceId, ResidentId};
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Faults, Kind, Refuse, TextFault, Value};
+use crate::refusal::{Faults, TextFault};
+use crate::refusals;
 use crate::stage::StageRefusal;
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -23,7 +24,7 @@ pub const ASKED_DAYS: u16 = 60;
 /// How long a resident who declined is not asked again.
 pub const PAUSE_DAYS: u16 = 365;
 
-/// Words that put people into an order or count them. Thanks do neither (domain: E1).
+/// Words that put people into an order or count them. Thanks do neither (limit E1).
 const RANKING: [&str; 13] = [
     "积分",
     "得分",
@@ -62,7 +63,6 @@ tokens! {
 /// Thanks to one person or one organisation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Honour {
-    /// Its id.
     pub id: HonourId,
     /// For what was done in this matter.
     pub matter: MatterId,
@@ -80,84 +80,33 @@ pub struct Honour {
     pub consent: Option<(Consent, Day)>,
     /// The last day on which it stands there, or waits for an answer.
     pub until: Option<Day>,
-    /// How far it is.
     pub state: HonourState,
-    /// When it was written.
     pub created_at: Timestamp,
-    /// The version read; the store compares and raises it.
     pub version: i64,
 }
 
-/// Why it is not written, shown or taken back.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HonourRefusal {
-    /// A text is not taken.
-    Text(TextFault),
-    /// The stage is not open.
-    Stage(StageRefusal),
-    /// It ranks or counts people.
-    Ranks,
-    /// Nobody of that name is on the village's roll.
-    Nobody,
-    /// Several of that name are.
-    Several,
-    /// The resident declined thanks not long ago.
-    Paused,
-    /// The day of the word is after today or before it was written.
-    Day,
-    /// It does not wait for an answer.
-    NotAsked,
-    /// It is over.
-    Over,
-}
-
-impl From<TextFault> for HonourRefusal {
-    fn from(fault: TextFault) -> Self {
-        Self::Text(fault)
-    }
-}
-impl From<StageRefusal> for HonourRefusal {
-    fn from(refusal: StageRefusal) -> Self {
-        Self::Stage(refusal)
-    }
-}
-
-impl Refuse for HonourRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Stage(refusal) => refusal.kind(),
-            Self::NotAsked | Self::Over => Kind::Conflict,
-            _ => Kind::Invalid,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Stage(refusal) => refusal.key(),
-            Self::Ranks => "refusal-honour-ranks",
-            Self::Nobody => "refusal-honour-nobody",
-            Self::Several => "refusal-honour-several",
-            Self::Paused => "refusal-honour-paused",
-            Self::Day => "refusal-honour-day",
-            Self::NotAsked => "refusal-honour-not-asked",
-            Self::Over => "refusal-honour-over",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::Text(fault) => fault.values(),
-            Self::Stage(refusal) => refusal.values(),
-            _ => Vec::new(),
-        }
-    }
-    fn field(&self) -> Option<&'static str> {
-        match self {
-            Self::Text(fault) => fault.field(),
-            Self::Ranks => Some("words"),
-            Self::Nobody | Self::Several | Self::Paused => Some("name"),
-            Self::Day => Some("day"),
-            _ => None,
-        }
+refusals! {
+    /// Why it is not written, shown or taken back.
+    pub enum HonourRefusal {
+        /// It ranks or counts people.
+        Ranks => Invalid("refusal-honour-ranks").field("words"),
+        /// Nobody of that name is on the village's roll.
+        Nobody => Invalid("refusal-honour-nobody").field("name"),
+        /// Several of that name are.
+        Several => Invalid("refusal-honour-several").field("name"),
+        /// The resident declined thanks not long ago.
+        Paused => Invalid("refusal-honour-paused").field("name"),
+        /// The day of the word is after today or before it was written.
+        Day => Invalid("refusal-honour-day").field("day"),
+        /// It does not wait for an answer.
+        NotAsked => Conflict("refusal-honour-not-asked"),
+        /// It is over.
+        Over => Conflict("refusal-honour-over"),
+    } wraps {
+        /// A text is not taken.
+        Text(TextFault),
+        /// The stage is not open.
+        Stage(StageRefusal) where _ => field(None),
     }
 }
 
@@ -194,7 +143,7 @@ pub fn ask(
     faults.finish(honour)
 }
 
-/// Refuses to ask a resident again before the last day of the pause is over (domain: E7).
+/// Refuses to ask a resident again before the last day of the pause is over (limit E7).
 pub fn may_ask(pause: Option<Day>, today: Day) -> Result<(), HonourRefusal> {
     if pause.is_some_and(|until| today <= until) { Err(HonourRefusal::Paused) } else { Ok(()) }
 }

@@ -1,4 +1,4 @@
-//! Share together: who has something of it, in counts, what others can learn from it, and thanks (domain: §2.5).
+//! Share together: who has something of it, in counts, what others can learn from it, and thanks.
 
 pub mod benefit;
 pub mod case;

@@ -1,4 +1,4 @@
-//! The one check of public texts (domain: E1, E3, E8, E9). Its patterns stand in `patterns.toml`.
+//! The one check of public texts (limits E1, E3, E8, E9). Its patterns stand in `patterns.toml`.
 
 use super::bare::{Bare, letters, replaced, spans};
 use super::numbers::{self, Shape};
@@ -205,7 +205,7 @@ impl Patterns {
             let counts = |hit: &regex::Match<'_>| {
                 let before = before(hit.start());
                 let promise = harm.is_penalty() && self.denied.is_match(before) && !self.insisted.is_match(before);
-                // A masked name may stand beside a payment (domain: E9). Beside faith or health a surname still says too much.
+                // A masked name may stand beside a payment (limit E9). Beside faith or health a surname still says too much.
                 let somebody =
                     person || if text.contains('某') { *harm != Harm::Debt } else { self.subject.is_match(before) };
                 !promise

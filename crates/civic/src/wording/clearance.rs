@@ -4,7 +4,8 @@ use super::{Harm, letters, sentences};
 use crate::id::{AccountId, ClearanceId, HeldTextId, MatterId, PlaceId, ResidentId};
 use crate::people::standing::Post;
 use crate::record::{Noun, Recorded, Sheet};
-use crate::refusal::{Kind, Refuse, TextFault, Value};
+use crate::refusal::TextFault;
+use crate::refusals;
 use crate::time::Day;
 use crate::{text, tokens};
 use std::collections::BTreeSet;
@@ -38,7 +39,6 @@ tokens! {
 /// A form that waits for its clearances. It is a draft and makes no entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldText {
-    /// Its id.
     pub id: HeldTextId,
     /// The village, or the township or county for their own texts.
     pub place: PlaceId,
@@ -55,7 +55,6 @@ pub struct HeldText {
 /// One alarm of a held text, and how it was settled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Clearance {
-    /// Its id.
     pub id: ClearanceId,
     /// Its text; `None` once that is erased.
     pub held: Option<HeldTextId>,
@@ -71,47 +70,24 @@ pub struct Clearance {
     pub state: ClearanceState,
     /// The second person's reason.
     pub reason: Option<String>,
-    /// The version that was read.
     pub version: i64,
 }
 
-/// Why an alarm is not settled so.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ClearanceRefusal {
-    /// The reason is not taken.
-    Text(TextFault),
-    /// The author cannot be the second person.
-    Own,
-    /// Only the township or the county says that a sentence is no penalty.
-    Above,
-    /// A second person cannot give this outcome.
-    Outcome,
-    /// It is settled already.
-    Settled,
-}
-
-impl Refuse for ClearanceRefusal {
-    fn kind(&self) -> Kind {
-        match self {
-            Self::Text(_) | Self::Outcome => Kind::Invalid,
-            Self::Own | Self::Above => Kind::Forbidden,
-            Self::Settled => Kind::Conflict,
-        }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Own => "refusal-clearance-own",
-            Self::Above => "refusal-clearance-above",
-            Self::Outcome => "field-choose",
-            Self::Settled => "refusal-clearance-settled",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        if let Self::Text(fault) = self { fault.values() } else { Vec::new() }
-    }
-    fn field(&self) -> Option<&'static str> {
-        if let Self::Text(fault) = self { fault.field() } else { None }
+refusals! {
+    /// Why an alarm is not settled so.
+    #[derive(Copy)]
+    pub enum ClearanceRefusal {
+        /// The author cannot be the second person.
+        Own => Forbidden("refusal-clearance-own"),
+        /// Only the township or the county says that a sentence is no penalty.
+        Above => Forbidden("refusal-clearance-above"),
+        /// A second person cannot give this outcome.
+        Outcome => Invalid("field-choose"),
+        /// It is settled already.
+        Settled => Conflict("refusal-clearance-settled"),
+    } wraps {
+        /// The reason is not taken.
+        Text(TextFault),
     }
 }
 
@@ -184,7 +160,7 @@ pub fn cleared(earlier: &[(ClearanceState, String)], text: &str) -> bool {
     first_state(earlier) != ClearanceState::Declined && earlier.iter().any(holds)
 }
 
-/// The state in which a new clearance begins: a person who said no to a sentence is not asked again (domain: E7).
+/// The state in which a new clearance begins: a person who said no to a sentence is not asked again (limit E7).
 pub fn first_state(earlier: &[(ClearanceState, String)]) -> ClearanceState {
     let declined = earlier.iter().any(|(state, _)| *state == ClearanceState::Declined);
     if declined { ClearanceState::Declined } else { ClearanceState::Waiting }

@@ -5,7 +5,8 @@ use crate::decide::code::SlipCode;
 use crate::hex::hex;
 use crate::id::{MatterId, PlaceId, RemovalId};
 use crate::record::{Noun, Recorded, Sheet, text_digest};
-use crate::refusal::{Kind, Refuse, TextFault, Value};
+use crate::refusal::TextFault;
+use crate::refusals;
 use crate::time::Day;
 use crate::{text, tokens};
 use uuid::Uuid;
@@ -34,9 +35,7 @@ tokens! {
 /// A request to take words down. It does not say who asked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Removal {
-    /// Its id.
     pub id: RemovalId,
-    /// The code of its slip.
     pub code: SlipCode,
     /// The village, township or county among whose texts the words stand.
     pub place: PlaceId,
@@ -48,38 +47,23 @@ pub struct Removal {
     pub note: String,
     /// The last day for the answer.
     pub due: Day,
-    /// How far it is.
     pub state: RemovalState,
     /// The office's answer, for the holder of the slip.
     pub answer: Option<String>,
-    /// The version that was read.
     pub version: i64,
 }
 
-/// Why a request is not answered so.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RemovalRefusal {
-    /// The answer is not taken.
-    Text(TextFault),
-    /// It was granted, but no published sentence was chosen.
-    Nothing,
-    /// It is answered already.
-    Answered,
-}
-
-impl Refuse for RemovalRefusal {
-    fn kind(&self) -> Kind {
-        if *self == Self::Answered { Kind::Conflict } else { Kind::Invalid }
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::Text(fault) => fault.key(),
-            Self::Nothing => "refusal-removal-nothing",
-            Self::Answered => "refusal-removal-answered",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        if let Self::Text(fault) = self { fault.values() } else { Vec::new() }
+refusals! {
+    /// Why a request is not answered so.
+    #[derive(Copy)]
+    pub enum RemovalRefusal {
+        /// It was granted, but no published sentence was chosen.
+        Nothing => Invalid("refusal-removal-nothing"),
+        /// It is answered already.
+        Answered => Conflict("refusal-removal-answered"),
+    } wraps {
+        /// The answer is not taken.
+        Text(TextFault) where _ => field(None),
     }
 }
 

@@ -57,7 +57,6 @@ pub enum Fault {
     },
     /// A line of a part cannot be read.
     Unreadable {
-        /// The part.
         part: &'static str,
         /// The line, from 1.
         line: usize,
@@ -70,50 +69,28 @@ pub enum Fault {
         noun: Option<Noun>,
     },
     /// There are more or fewer entries than were sealed.
-    Entries {
-        /// How many there are.
-        there: i64,
-        /// How many were sealed.
-        sealed: i64,
-    },
+    Entries { there: i64, sealed: i64 },
     /// A text is not the one whose digest was sealed.
     Text {
-        /// Of what.
         noun: Noun,
-        /// Of which.
         id: Uuid,
-        /// Which field.
         field: String,
         /// How it begins now.
         begins: String,
     },
     /// A number, a day or a state is not the one that was sealed.
     Fact {
-        /// Of what.
         noun: Noun,
-        /// Of which.
         id: Uuid,
-        /// Which field.
         field: String,
         /// What stands there.
         there: String,
-        /// What was sealed.
         sealed: String,
     },
     /// The entries speak of a thing that is not there.
-    Gone {
-        /// What.
-        noun: Noun,
-        /// Which.
-        id: Uuid,
-    },
+    Gone { noun: Noun, id: Uuid },
     /// A thing of which no entry speaks.
-    Stray {
-        /// What.
-        noun: Noun,
-        /// Which.
-        id: Uuid,
-    },
+    Stray { noun: Noun, id: Uuid },
     /// The text of a rule by which something was decided is missing or another one.
     Rule {
         /// Pack, version and rule.
@@ -121,22 +98,15 @@ pub enum Fault {
     },
     /// A result does not follow from its numbers and its rule.
     Result {
-        /// Of what.
         noun: Noun,
-        /// Of which.
         id: Uuid,
-        /// Which field.
         field: &'static str,
         /// What was recorded.
         there: String,
-        /// What follows.
         follows: String,
     },
     /// A thing names a photo or a paper of which the archive does not speak.
-    File {
-        /// Its id.
-        id: String,
-    },
+    File { id: String },
 }
 
 /// What was found.

@@ -10,7 +10,7 @@ use super::{Hash, Noun, Recorded, Sheet};
 use crate::decide::matter::Matter;
 use crate::id::{DossierId, MatterId};
 use crate::people::standing::{Action, Post};
-use crate::refusal::{Kind, Refuse, Value};
+use crate::refusals;
 use crate::time::{Day, Timestamp};
 use uuid::Uuid;
 
@@ -67,9 +67,7 @@ pub const ENTRIES_MAX: i64 = 50_000;
 /// That a dossier was taken.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dossier {
-    /// Its id.
     pub id: DossierId,
-    /// Of which matter.
     pub matter: MatterId,
     /// How many entries it holds.
     pub entries: i64,
@@ -81,45 +79,22 @@ pub struct Dossier {
     pub papers: bool,
     /// In which post it was taken; `None` for who keeps the machine.
     pub post: Option<Post>,
-    /// On which day.
     pub taken_on: Day,
-    /// When.
     pub recorded_at: Timestamp,
 }
 
-/// Why no dossier is taken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DossierRefusal {
-    /// The matter is not public, or goes on in another one.
-    NotHere,
-    /// It has too many entries for one archive.
-    TooLarge {
-        /// The most.
-        max: i64,
-    },
-    /// Something happened to the matter while it was put together.
-    Moved,
-    /// The archive lay here for some days and is gone.
-    Gone,
-}
-
-impl Refuse for DossierRefusal {
-    fn kind(&self) -> Kind {
-        Kind::Conflict
-    }
-    fn key(&self) -> &'static str {
-        match self {
-            Self::NotHere => "refusal-dossier-not-here",
-            Self::TooLarge { .. } => "refusal-dossier-too-large",
-            Self::Moved => "refusal-dossier-moved",
-            Self::Gone => "refusal-dossier-gone",
-        }
-    }
-    fn values(&self) -> Vec<(&'static str, Value)> {
-        match self {
-            Self::TooLarge { max } => vec![("max", Value::Int(*max))],
-            _ => Vec::new(),
-        }
+refusals! {
+    /// Why no dossier is taken.
+    #[derive(Copy)]
+    pub enum DossierRefusal {
+        /// The matter is not public, or goes on in another one.
+        NotHere => Conflict("refusal-dossier-not-here"),
+        /// It has too many entries for one archive.
+        TooLarge { max: i64 } => Conflict("refusal-dossier-too-large").values(max),
+        /// Something happened to the matter while it was put together.
+        Moved => Conflict("refusal-dossier-moved"),
+        /// The archive lay here for some days and is gone.
+        Gone => Conflict("refusal-dossier-gone"),
     }
 }
 

@@ -1,0 +1,241 @@
+use super::super::project::tests::{id, planned};
+use super::*;
+use crate::build::award::reckon;
+use crate::decide::matter::tests::day;
+use crate::refusal::Refuse;
+use crate::rules::Fraction;
+use crate::rules::award::{AwardBase, Instalment, Retention};
+use crate::rules::award::{AwardScheme, Trigger};
+use crate::states;
+use crate::token::Token;
+use proptest::prelude::*;
+
+const OFFICER: u128 = 9;
+
+fn yuan(yuan: i64) -> Fen {
+    Fen::new(yuan * 100)
+}
+fn officer() -> (AccountId, Post) {
+    (id(OFFICER), Post::Township)
+}
+const fn of(num: u32, den: u32) -> Fraction {
+    Fraction { num, den, strict: false }
+}
+/// Three tenths when works begin, thirteen twentieths after the acceptance, one twentieth a year later.
+fn scheme() -> AwardScheme {
+    let part = |trigger, share| Instalment { trigger, share };
+    AwardScheme {
+        requires: vec![Requirement::Acceptance],
+        instalments: vec![part(Trigger::Begin, of(3, 10)), part(Trigger::Acceptance, of(13, 20))],
+        retention: Some(Retention { share: of(1, 20), months: 12 }),
+        ..crate::build::award::tests::scheme(AwardBase::SelfRaised)
+    }
+}
+fn rule() -> RuleRef {
+    RuleRef { pack: "demo".to_owned(), version: 1, id: "X-award".to_owned(), digest: [7; 32] }
+}
+fn known() -> Known {
+    Known { cash: yuan(75_000), planned: yuan(150_000), there: vec![Requirement::Acceptance], ..Known::default() }
+}
+fn form() -> ClaimForm<'static> {
+    ClaimForm { account: Some(FundAccount::Collective), account_name: "竹溪村集体" }
+}
+fn with(n: u128) -> (ClaimId, Option<AccountId>, Timestamp, Day) {
+    (id(n), Some(id(7)), Timestamp::from_millis(0), day("2026-07-01"))
+}
+fn try_claim(known: &Known, form: &ClaimForm<'_>, before: &[Claim]) -> Result<Claim, Vec<ClaimRefusal>> {
+    let project = Project { state: ProjectState::Accepted, published_on: Some(day("2026-05-01")), ..planned() };
+    let reckoned = reckon(&scheme(), known);
+    claim((&project, id(3)), (&rule(), &reckoned, known), form, before, with(40))
+}
+fn claimed() -> Claim {
+    try_claim(&known(), &form(), &[]).unwrap()
+}
+fn approved() -> Claim {
+    claimed().approved(officer(), "", day("2026-07-02")).unwrap()
+}
+fn money(amount: &str) -> PaymentForm<'_> {
+    PaymentForm {
+        kind: PaymentKind::Paid,
+        amount,
+        day: Some(day("2026-07-03")),
+        office: "镇财政所",
+        voucher: "记账12号",
+        corrects: None,
+        reason: "",
+    }
+}
+fn try_pay(claim: &Claim, form: &PaymentForm<'_>, before: &[Payment]) -> Result<Payment, Vec<ClaimRefusal>> {
+    let due = due(&scheme(), claim.award, Some(day("2026-05-10")), Some(day("2026-06-22")), day("2026-07-05"));
+    let by = (id(50), Some(id(OFFICER)), Timestamp::from_millis(0), day("2026-07-05"));
+    pay(claim, form, before, due, by)
+}
+fn seen(one: Payment) -> Payment {
+    one.confirmed((id(8), Post::Supervision), day("2026-07-06")).unwrap()
+}
+
+#[test]
+fn a_claim_freezes_what_it_was_reckoned_from_and_a_scheme_gives_once() {
+    let one = claimed();
+    assert_eq!((one.award, one.known.clone()), (yuan(75_000), known()));
+    let again = try_claim(&known(), &form(), std::slice::from_ref(&one)).unwrap_err();
+    assert_eq!(again, [ClaimRefusal::Before { on: day("2026-07-01") }]);
+    // After a refusal it may be claimed again; the same scheme in a later version is still the same scheme.
+    let no = one.refused(officer(), "缺票据", day("2026-07-02")).unwrap();
+    assert!(try_claim(&known(), &form(), &[no]).is_ok());
+    let older = Claim { scheme: RuleRef { version: 9, ..rule() }, ..one };
+    assert!(try_claim(&known(), &form(), &[older]).is_err());
+}
+
+#[test]
+fn each_condition_of_the_scheme_is_refused_in_its_own_words() {
+    let bare = Known { there: Vec::new(), ..known() };
+    let keys: Vec<_> = try_claim(&bare, &form(), &[]).unwrap_err().iter().map(Refuse::key).collect();
+    assert_eq!(keys, ["refusal-claim-acceptance"]);
+    let nothing = Known { cash: Fen::default(), ..known() };
+    assert_eq!(try_claim(&nothing, &form(), &[]).unwrap_err(), [ClaimRefusal::Gap(Gap::Base(AwardBase::SelfRaised))]);
+    let all = [
+        Gap::Requirement(Requirement::Resolution),
+        Gap::Requirement(Requirement::Acceptance),
+        Gap::Requirement(Requirement::Upkeep),
+        Gap::Requirement(Requirement::Diary),
+        Gap::Base(AwardBase::Flat),
+        Gap::SelfRaised,
+        Gap::Participation,
+        Gap::Satisfaction,
+    ];
+    let mut keys: Vec<_> = all.iter().map(|gap| ClaimRefusal::Gap(*gap).key()).collect();
+    keys.sort_unstable();
+    keys.dedup();
+    assert_eq!(keys.len(), all.len());
+    let person = ClaimForm { account: None, account_name: "6222 0212 3456 7890" };
+    let fields: Vec<_> = try_claim(&known(), &person, &[]).unwrap_err().iter().filter_map(Refuse::field).collect();
+    assert_eq!(fields, ["account", "account_name"]);
+}
+
+#[test]
+fn whoever_claims_does_not_approve_and_whoever_pays_does_not_confirm() {
+    let own = claimed().approved((id(7), Post::Township), "", day("2026-07-02"));
+    assert_eq!(own, Err(ClaimRefusal::ClaimedByYou));
+    let one = try_pay(&approved(), &money("1000"), &[]).unwrap();
+    assert_eq!(one.confirmed((id(OFFICER), Post::Committee), day("2026-07-06")), Err(ClaimRefusal::EnteredByYou));
+    assert_eq!(seen(one).state, PaymentState::Confirmed);
+}
+
+#[test]
+fn where_the_scheme_asks_for_two_offices_the_township_looks_first_and_the_county_decides() {
+    let today = day("2026-07-02");
+    let (township, county) = (officer(), (id(10), Post::County));
+    let one = Claim { township_first: true, ..claimed() };
+    assert_eq!(one.approved(county, "", today), Err(ClaimRefusal::TownshipFirst));
+    assert_eq!(one.reviewed(id(7), "", today), Err(ClaimRefusal::ClaimedByYou));
+    assert!(one.refused(township, "缺票据", today).is_ok() && one.refused(county, "缺票据", today).is_ok());
+    let seen = one.reviewed(township.0, "现场看过", today).unwrap();
+    assert_eq!(seen.approved(township, "", today), Err(ClaimRefusal::CountyDecides));
+    assert_eq!(seen.approved((township.0, Post::County), "", today), Err(ClaimRefusal::ReviewedByYou));
+    assert_eq!(seen.approved(county, "", today).unwrap().state, ClaimState::Approved);
+    // Where one office decides there is nothing to look at first.
+    assert!(claimed().reviewed(township.0, "", today).is_err() && claimed().approved(township, "", today).is_ok());
+}
+
+#[test]
+fn it_is_paid_in_parts_as_they_come_due_and_never_more_than_the_award() {
+    let claim = approved();
+    // 95 of 100 are due before the year after the acceptance is over.
+    let late = try_pay(&claim, &money("75000"), &[]).unwrap_err();
+    assert_eq!(late, [ClaimRefusal::NotDue { due: yuan(71_250) }]);
+    let more = try_pay(&claim, &money("75000.01"), &[]).unwrap_err();
+    assert_eq!(more, [ClaimRefusal::TooMuch { left: yuan(75_000) }]);
+    let first = seen(try_pay(&claim, &money("22500"), &[]).unwrap());
+    let second = try_pay(&claim, &money("48750"), std::slice::from_ref(&first)).unwrap();
+    // What waits for its second person takes its room already.
+    let both = [first, second];
+    assert!(try_pay(&claim, &money("0.01"), &both).is_err());
+    assert_eq!((paid(&both), entered(&both)), (yuan(22_500), yuan(71_250)));
+    let (began, accepted) = (Some(day("2026-05-10")), Some(day("2026-06-22")));
+    let on = |text| due(&scheme(), claim.award, began, accepted, day(text));
+    assert_eq!((on("2027-06-21"), on("2027-06-22")), (yuan(71_250), yuan(75_000)));
+    assert_eq!(due(&scheme(), claim.award, began, None, day("2026-06-01")), yuan(22_500));
+    assert_eq!(due(&scheme(), claim.award, None, None, day("2026-06-01")), Fen::default());
+}
+
+#[test]
+fn a_wrong_entry_is_put_right_by_a_further_one() {
+    let claim = approved();
+    let wrong = seen(try_pay(&claim, &money("22500"), &[]).unwrap());
+    let back = PaymentForm { kind: PaymentKind::Back, corrects: Some(1), reason: "多记了500", ..money("500") };
+    let put_right = seen(try_pay(&claim, &back, std::slice::from_ref(&wrong)).unwrap());
+    let all = [wrong.clone(), put_right];
+    assert_eq!(paid(&all), yuan(22_000));
+    let rest = PaymentForm { amount: "22000.01", ..back };
+    assert_eq!(try_pay(&claim, &rest, &all).unwrap_err(), [ClaimRefusal::NotPaid { paid: yuan(22_000) }]);
+    let none = PaymentForm { corrects: Some(2), reason: "", ..back };
+    let refused = try_pay(&claim, &none, &all).unwrap_err();
+    let fields: Vec<_> = refused.iter().filter_map(Refuse::field).collect();
+    assert_eq!(fields, ["corrects", "reason"]);
+}
+
+#[test]
+fn a_payment_names_its_day_its_office_and_its_voucher() {
+    let bare = PaymentForm { day: None, office: " ", voucher: "6222021234567890", ..money("0") };
+    let refused = try_pay(&approved(), &bare, &[]).unwrap_err();
+    let fields: Vec<_> = refused.iter().filter_map(Refuse::field).collect();
+    assert_eq!(fields, ["amount", "day", "office", "voucher"]);
+    let early = PaymentForm { day: Some(day("2026-07-01")), ..money("1") };
+    assert_eq!(try_pay(&approved(), &early, &[]).unwrap_err(), [ClaimRefusal::TooEarly { day: day("2026-07-02") }]);
+    let ahead = PaymentForm { day: Some(day("2026-07-06")), ..money("1") };
+    assert_eq!(try_pay(&approved(), &ahead, &[]).unwrap_err(), [ClaimRefusal::DayToCome]);
+    let soon = try_pay(&claimed(), &money("1"), &[]).unwrap_err();
+    assert_eq!(soon, [ClaimRefusal::State { state: ClaimState::Claimed }]);
+}
+
+proptest! {
+    #[test]
+    fn what_is_paid_stays_between_nothing_and_the_award_whatever_is_entered(
+        steps in prop::collection::vec((1_i64..4_000_000, 0_u8..3, 1_i64..6), 0..25),
+    ) {
+        let claim = approved();
+        let mut all: Vec<Payment> = Vec::new();
+        for (amount, what, corrects) in steps {
+            let typed = format!("{}.{:02}", amount / 100, amount % 100);
+            let back = PaymentForm { kind: PaymentKind::Back, corrects: Some(corrects), reason: "改", ..money(&typed) };
+            let form = if what == 0 { back } else { money(&typed) };
+            if let Ok(one) = try_pay(&claim, &form, &all) {
+                all.push(match what {
+                    2 => one.refused((id(8), Post::Committee), "没到账", day("2026-07-06")).unwrap(),
+                    _ => seen(one),
+                });
+            }
+            prop_assert!(paid(&all) >= Fen::default() && paid(&all) <= claim.award);
+        }
+    }
+}
+
+#[test]
+fn the_diagrams_draw_what_claims_and_payments_can_do() {
+    let page = include_str!("../../../../../docs/states/claim.md");
+    let today = day("2026-07-08");
+    let county = (id(10), Post::County);
+    let steps = states::steps(
+        ClaimState::ALL,
+        &[
+            &|s| Claim { state: s, ..claimed() }.approved(county, "", today).map(|one| one.state),
+            &|s| Claim { state: s, ..claimed() }.refused(county, "缺票据", today).map(|one| one.state),
+            &|s| {
+                let one = Claim { state: s, township_first: true, ..claimed() };
+                one.reviewed(id(OFFICER), "", today).map(|one| one.state)
+            },
+        ],
+    );
+    states::same(page, 0, ClaimState::ALL, &[ClaimState::Claimed], steps);
+    let entered = try_pay(&approved(), &money("1"), &[]).unwrap();
+    let at = |state| Payment { state, ..entered.clone() };
+    let second = (id(8), Post::Supervision);
+    let steps = states::steps(
+        PaymentState::ALL,
+        &[&|s| at(s).confirmed(second, today).map(|one| one.state), &|s| {
+            at(s).refused(second, "没到账", today).map(|one| one.state)
+        }],
+    );
+    states::same(page, 1, PaymentState::ALL, &[PaymentState::Entered], steps);
+}

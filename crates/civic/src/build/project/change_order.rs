@@ -1,0 +1,128 @@
+//! Change orders: the only way to change a published budget.
+
+use super::{Budget, LINE_MAX, Plan, Project, ProjectRefusal, ProjectState, TEXT_MAX, fits};
+use crate::id::{ChangeOrderId, MatterId, ProjectId};
+use crate::record::{Noun, Recorded, Sheet, Shown};
+use crate::refusal::{Faults, TextFault};
+use crate::text;
+use crate::time::{Day, Timestamp};
+use uuid::Uuid;
+
+/// A change of the budget after it was published. It is never changed itself.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChangeOrder {
+    pub id: ChangeOrderId,
+    pub project: ProjectId,
+    pub matter: MatterId,
+    /// The edition that it made.
+    pub edition: i64,
+    /// Why, at most [`TEXT_MAX`] characters.
+    pub reason: String,
+    /// Which office approved it: a body or a function, at most [`LINE_MAX`] characters.
+    pub approved_by: String,
+    pub approved_on: Day,
+    /// Lines and sources before it.
+    pub before: Budget,
+    /// Lines and sources after it.
+    pub after: Budget,
+    /// The last day of works before it.
+    pub until_before: Day,
+    /// The last day of works after it.
+    pub until_after: Day,
+    /// When it was entered.
+    pub recorded_at: Timestamp,
+}
+
+/// What the form of a change order says besides the new budget.
+#[derive(Clone, Copy, Debug)]
+pub struct OrderForm<'a> {
+    pub reason: &'a str,
+    /// Which office approved it.
+    pub approved_by: &'a str,
+    pub approved_on: Option<Day>,
+    /// The last day of works from now on; as before when nothing is said.
+    pub until: Option<Day>,
+}
+
+impl Recorded for ChangeOrder {
+    const NOUN: Noun = Noun::ChangeOrder;
+    fn noun_id(&self) -> Uuid {
+        self.id.uuid()
+    }
+    fn matters(&self) -> Vec<MatterId> {
+        vec![self.matter]
+    }
+    fn facts(&self, sheet: &mut Sheet<'_>) {
+        sheet.id("project", self.project);
+        sheet.id("matter", self.matter);
+        sheet.int("edition", self.edition);
+        sheet.text("reason", &self.reason);
+        sheet.text("approved_by", &self.approved_by);
+        sheet.day("approved_on", self.approved_on);
+        sheet.money("before", self.before.total());
+        sheet.money("after", self.after.total());
+        sheet.text("lines_before", &self.before.lines_text());
+        sheet.text("sources_before", &self.before.sources_text());
+        sheet.text("lines_after", &self.after.lines_text());
+        sheet.text("sources_after", &self.after.sources_text());
+        sheet.day("until_before", self.until_before);
+        sheet.day("until_after", self.until_after);
+        sheet.at("recorded_at", self.recorded_at);
+    }
+    fn shown(&self) -> Shown {
+        Shown::Texts(&["reason", "approved_by", "lines_before", "sources_before", "lines_after", "sources_after"])
+    }
+}
+
+impl Project {
+    /// Changes the budget of a published plan. The order says why and which office approved it; the edition before it stays.
+    pub fn changed(
+        &self,
+        form: &OrderForm<'_>,
+        budget: Budget,
+        (id, now, today): (ChangeOrderId, Timestamp, Day),
+    ) -> Result<(Self, ChangeOrder), Vec<ProjectRefusal>> {
+        let mut faults = Faults::<ProjectRefusal>::default();
+        faults.take(self.only(&[ProjectState::Planned, ProjectState::Building]));
+        let reason = faults.take(text::block(form.reason, TEXT_MAX).map_err(TextFault::at("reason")));
+        let approved_by = faults.take(text::line(form.approved_by, LINE_MAX).map_err(TextFault::at("approved_by")));
+        let approved_on = faults.take(form.approved_on.ok_or(ProjectRefusal::DayMissing { field: "day" }));
+        if let Some(on) = approved_on {
+            faults.take(self.since(self.published_on, on, today));
+        }
+        faults.take(fits(&budget));
+        if budget.lines.is_empty() {
+            faults.add(ProjectRefusal::NoLines);
+        }
+        if budget.sources.is_empty() {
+            faults.add(ProjectRefusal::NoSources);
+        }
+        let until = form.until.unwrap_or(self.plan.until);
+        if until < self.plan.from {
+            faults.add(ProjectRefusal::Ends { from: self.plan.from });
+        }
+        if budget == self.budget && until == self.plan.until {
+            faults.add(ProjectRefusal::Same);
+        }
+        let edition = self.edition.saturating_add(1);
+        let made = (|| {
+            let order = ChangeOrder {
+                id,
+                project: self.id,
+                matter: self.matter,
+                edition,
+                reason: reason?,
+                approved_by: approved_by?,
+                approved_on: approved_on?,
+                before: self.budget.clone(),
+                after: budget.clone(),
+                until_before: self.plan.until,
+                until_after: until,
+                recorded_at: now,
+            };
+            let plan = Plan { until, ..self.plan.clone() };
+            Some((Self { plan, budget: budget.clone(), edition, ..self.clone() }, order))
+        })();
+        faults.finish(made)
+    }
+}

@@ -1,0 +1,60 @@
+//! The roll of a village as a table: typed, pasted from a spreadsheet or read from a file. It is read whole, compared with who is on
+//! the roll already, and shown as a plan before anything is taken in; with one fault in it nothing is.
+//!
+//! Columns: household, name, whether of age (or the day of coming of age, or the year of birth), hamlet. Of a year or day of birth
+//! only the day of coming of age is kept, and nobody below 14 is taken in at all (Personal Information Protection Law art. 28, 31).
+
+mod applying;
+mod planning;
+mod reading;
+
+pub use applying::{Changes, ImportRow, RollImport, carry_out, row_digest, rows_digest};
+pub use planning::{HouseholdRef, Move, NewHousehold, NewPerson, Plan, plan};
+pub use reading::{Line, lines};
+
+use crate::people::household::Household;
+use crate::people::membership::{Membership, MembershipKind};
+use crate::people::place::Place;
+use crate::people::resident::Resident;
+use crate::tokens;
+
+tokens! {
+    /// What the table is.
+    pub enum Extent = "roll-extent" {
+        /// The whole roll: who is not in it has left.
+        Whole = "whole",
+        /// Additions: who is not in it stays.
+        Additions = "additions",
+    }
+}
+
+/// Somebody who is on the roll now.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Listed {
+    pub resident: Resident,
+    pub membership: Membership,
+}
+
+/// The roll as it is.
+#[derive(Clone, Copy, Debug)]
+pub struct Roll<'a> {
+    /// The village or community.
+    pub village: &'a Place,
+    pub hamlets: &'a [Place],
+    /// Its households that exist.
+    pub households: &'a [Household],
+    /// Who is on it, as what a roll of this place lists ([`kind`]).
+    pub people: &'a [Listed],
+}
+
+/// As what a roll of that place lists people.
+pub fn kind(village: &Place) -> MembershipKind {
+    use crate::people::place::PlaceKind;
+    match village.kind {
+        PlaceKind::Community => MembershipKind::Resident,
+        _ => MembershipKind::Villager,
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,321 @@
+use super::*;
+use crate::id::{Chance, HouseholdId, MembershipId, PlaceId, ResidentId};
+use crate::people::place::{PlaceCode, PlaceKind};
+use crate::people::table::RowError;
+use crate::time::{Day, Timestamp};
+use proptest::prelude::*;
+use std::collections::BTreeMap;
+use uuid::Uuid;
+
+struct Counter(u64);
+impl Chance for Counter {
+    fn fill(&mut self, bytes: &mut [u8]) {
+        self.0 += 1;
+        for (byte, source) in bytes.iter_mut().zip(self.0.to_be_bytes().into_iter().cycle()) {
+            *byte = source;
+        }
+    }
+}
+
+const NOW: Timestamp = Timestamp::from_millis(1_775_000_000_000);
+fn day(text: &str) -> Day {
+    Day::parse(text).unwrap()
+}
+fn today() -> Day {
+    day("2026-04-01")
+}
+fn place(n: u128, kind: PlaceKind, code: &str, name: &str) -> Place {
+    Place {
+        id: PlaceId::from(Uuid::from_u128(n)),
+        kind,
+        code: PlaceCode::parse(code).unwrap(),
+        name: name.into(),
+        abbreviation: None,
+        parent: None,
+        valid_from: day("2020-01-01"),
+        valid_until: None,
+        became: None,
+        version: 1,
+    }
+}
+
+/// A village with its roll, which imports change.
+struct Village {
+    village: Place,
+    hamlets: Vec<Place>,
+    households: Vec<Household>,
+    people: Vec<Listed>,
+    chance: Counter,
+}
+impl Village {
+    fn new() -> Self {
+        Self {
+            village: place(1, PlaceKind::Village, "421221101201", "竹溪村"),
+            hamlets: vec![
+                place(2, PlaceKind::Hamlet, "421221101201-H01", "柳塆"),
+                place(3, PlaceKind::Hamlet, "421221101201-H02", "葛家湾"),
+            ],
+            households: Vec::new(),
+            people: Vec::new(),
+            chance: Counter(0),
+        }
+    }
+    fn roll(&self) -> Roll<'_> {
+        Roll { village: &self.village, hamlets: &self.hamlets, households: &self.households, people: &self.people }
+    }
+    fn plan(&self, source: &str, extent: Extent, on: Day) -> Result<Plan, Vec<RowError>> {
+        plan(source, &self.roll(), extent, on)
+    }
+    fn take(&mut self, source: &str, extent: Extent, on: Day) -> Plan {
+        let plan = self.plan(source, extent, on).unwrap();
+        let mut chance = Counter(self.chance.0);
+        let changes = carry_out(&plan, &self.roll(), extent, on, NOW, &mut chance);
+        self.chance = chance;
+        let ended: Vec<MembershipId> = changes.memberships_ended.iter().map(|m| m.id).collect();
+        let mut residents: BTreeMap<ResidentId, Resident> =
+            self.people.iter().map(|l| (l.resident.id, l.resident.clone())).collect();
+        residents.extend(changes.residents_new.iter().chain(&changes.residents_changed).map(|r| (r.id, r.clone())));
+        self.people.retain(|l| !ended.contains(&l.membership.id));
+        for listed in &mut self.people {
+            listed.resident = residents[&listed.resident.id].clone();
+        }
+        self.people.extend(
+            changes
+                .memberships_new
+                .iter()
+                .map(|m| Listed { resident: residents[&m.resident].clone(), membership: m.clone() }),
+        );
+        let gone: Vec<HouseholdId> = changes.households_ended.iter().map(|h| h.id).collect();
+        self.households.retain(|h| !gone.contains(&h.id));
+        self.households.extend(changes.households_new);
+        plan
+    }
+}
+
+const ROLL: &str = "塆,户名,姓名,是否成年,出生年\n\
+                    柳塆,西巷3号,葛长山,成年,\n\
+                    ,,李秀英,是,\n\
+                    ,,葛小满,2026年9月1日,\n\
+                    柳塆,西巷5号,王伟,,1981\n\
+                    葛家湾,西巷3号,葛大山,,1990-05-03\n";
+
+fn faults(source: &str) -> Vec<(usize, usize, &'static str)> {
+    let village = Village::new();
+    let errors = village.plan(source, Extent::Whole, today()).unwrap_err();
+    errors.iter().map(|error| (error.row, error.column, error.key)).collect()
+}
+
+#[test]
+fn a_roll_is_taken_in_with_its_households_and_hamlets() {
+    let mut village = Village::new();
+    let plan = village.take(ROLL, Extent::Whole, today());
+    assert_eq!((plan.households.len(), plan.people.len(), plan.children), (3, 5, 0));
+    assert_eq!(plan.notes, []);
+    let adult: Vec<String> = plan.people.iter().map(|p| p.adult_from.to_string()).collect();
+    assert_eq!(adult, ["1900-01-01", "1900-01-01", "2026-09-01", "1900-01-01", "1900-01-01"]);
+    assert_eq!(plan.people[1].household, plan.people[0].household);
+    assert_ne!(plan.people[4].household, plan.people[0].household, "another hamlet, another household");
+}
+
+#[test]
+fn a_hamlet_is_found_as_the_pages_call_it_and_a_column_of_no_use_is_named() {
+    let village = Village::new();
+    for hamlet in ["塆组", "湾/组", "自然村"] {
+        let roll = format!("{hamlet},户名,姓名,成年\n柳塆,王家,王大,是\n葛家湾,王家,王大,是\n");
+        let plan = village.plan(&roll, Extent::Additions, today()).unwrap();
+        assert_eq!((plan.households.len(), plan.notes.len()), (2, 0), "{hamlet}");
+    }
+    let plan = village.plan("户名,姓名,成年,鞋码\n王家,王大,是,1\n", Extent::Additions, today()).unwrap();
+    let notes: Vec<_> = plan.notes.iter().map(|n| (n.row, n.column, n.key, n.found.as_str())).collect();
+    assert_eq!(notes, [(1, 4, "row-note-unread", "鞋码")]);
+    // Two households seem to be one since nobody read where they are: the column that was not understood is named beside them.
+    let lost = faults("哪边,户名,姓名,成年\n柳塆,王家,王大,是\n柳塆,李家,李大,是\n葛家湾,王家,王小,是\n");
+    assert_eq!(lost, [(4, 2, "row-error-household-twice"), (1, 1, "row-note-unread")]);
+}
+
+#[test]
+fn the_same_roll_again_changes_nothing() {
+    let mut village = Village::new();
+    village.take(ROLL, Extent::Whole, today());
+    for on in ["2026-04-02", "2027-12-31"] {
+        let again = village.plan(ROLL, Extent::Whole, day(on)).unwrap();
+        assert!(again.is_empty(), "{again:?}");
+        assert_eq!(again.unchanged, 5);
+    }
+}
+
+#[test]
+fn no_birthday_is_kept() {
+    let village = Village::new();
+    let source = "户,姓名,出生日期\n1,甲,1990-05-03\n1,乙,2008-02-29\n1,丙,2010\n1,丁,2008年10月\n";
+    let plan = village.plan(source, Extent::Whole, today()).unwrap();
+    let adult: Vec<String> = plan.people.iter().map(|p| p.adult_from.to_string()).collect();
+    assert_eq!(adult, ["1900-01-01", "2026-02-28", "2028-12-31", "2026-12-31"]);
+    assert_eq!(plan.notes.len(), 1, "who comes of age this year should give the day");
+    assert_eq!((plan.notes[0].row, plan.notes[0].key), (5, "row-note-adult-this-year"));
+}
+
+#[test]
+fn children_are_counted_and_not_taken_in() {
+    let village = Village::new();
+    let source = "户,姓名,成年,出生年\n1,甲,未成年,\n1,乙,,2020\n2,丙,,2011\n3,丁,2030-04-02,\n";
+    let plan = village.plan(source, Extent::Whole, today()).unwrap();
+    assert_eq!(plan.children, 3);
+    assert_eq!(plan.people.iter().map(|p| p.name.as_str()).collect::<Vec<_>>(), ["丙"]);
+    assert_eq!(plan.households.len(), 1, "a household of children alone does not come to be");
+    assert_eq!(plan.people[0].household, HouseholdRef::New(0));
+}
+
+#[test]
+fn who_is_not_in_the_whole_roll_has_left_and_who_is_not_among_additions_stays() {
+    let mut village = Village::new();
+    village.take(ROLL, Extent::Whole, today());
+    let shorter = ROLL.replace("柳塆,西巷5号,王伟,,1981\n", "");
+    let plan = village.plan(&shorter, Extent::Whole, day("2026-05-01")).unwrap();
+    assert_eq!((plan.ended.len(), plan.emptied.len(), plan.unchanged), (1, 1, 4));
+    assert!(village.plan(&shorter, Extent::Additions, day("2026-05-01")).unwrap().is_empty());
+    let changes = carry_out(&plan, &village.roll(), Extent::Whole, day("2026-05-01"), NOW, &mut Counter(99));
+    assert_eq!(changes.memberships_ended[0].until, Some(day("2026-04-30")));
+    assert_eq!(changes.households_ended[0].until, Some(day("2026-04-30")));
+    assert_eq!(changes.import.ended, 1);
+}
+
+#[test]
+fn who_marries_into_another_household_stays_the_same_person() {
+    let mut village = Village::new();
+    village.take(ROLL, Extent::Whole, today());
+    let id = village.people.iter().find(|l| l.resident.name == "葛大山").unwrap().resident.id;
+    let moved = ROLL
+        .replace("葛家湾,西巷3号,葛大山,,1990-05-03\n", "")
+        .replace("柳塆,西巷5号,王伟,,1981\n", "柳塆,西巷5号,王伟,,1981\n,,葛大山,是,\n");
+    let plan = village.take(&moved, Extent::Whole, day("2026-05-01"));
+    assert_eq!((plan.moves.len(), plan.people.len(), plan.ended.len(), plan.emptied.len()), (1, 0, 0, 1));
+    let now = village.people.iter().find(|l| l.resident.name == "葛大山").unwrap();
+    assert_eq!(now.resident.id, id);
+    assert_eq!(now.membership.from, day("2026-05-01"));
+}
+
+#[test]
+fn somebody_of_the_same_name_among_additions_is_pointed_out() {
+    let mut village = Village::new();
+    village.take(ROLL, Extent::Whole, today());
+    let plan = village.plan("户,姓名,成年\n东巷1号,王伟,是\n", Extent::Additions, today()).unwrap();
+    assert_eq!((plan.people.len(), plan.moves.len()), (1, 0));
+    assert_eq!(plan.notes[0].key, "row-note-namesake");
+}
+
+#[test]
+fn a_day_of_coming_of_age_is_put_right() {
+    let mut village = Village::new();
+    village.take(ROLL, Extent::Whole, today());
+    let plan = village.take(&ROLL.replace("2026年9月1日", "2026-10-01"), Extent::Whole, today());
+    assert_eq!(plan.corrections.len(), 1);
+    assert!(village.people.iter().any(|l| l.resident.adult_from == day("2026-10-01")));
+    let minor = village.plan(&ROLL.replace("西巷3号,葛长山,成年", "西巷3号,葛长山,未成年"), Extent::Whole, today());
+    assert_eq!(minor.unwrap().notes[0].key, "row-note-adult-on-roll");
+}
+
+#[test]
+fn the_same_household_twice_is_pointed_out_with_both_rows() {
+    let source = "户,姓名,成年\n西巷3号,葛长山,是\n西巷5号,王伟,是\n西巷3号,李秀英,是\n";
+    let village = Village::new();
+    let errors = village.plan(source, Extent::Whole, today()).unwrap_err();
+    assert_eq!(errors, [RowError::new(4, 1, "row-error-household-twice", "西巷3号").see(2)]);
+}
+
+#[test]
+fn every_fault_names_row_and_column() {
+    let source = "户,姓名,成年,塆\n\
+                  ,葛长山,是,柳塆\n\
+                  西巷3号,,是,柳塆\n\
+                  西巷4号,葛长山,也许,柳塆\n\
+                  西巷5号,王伟,是,张塆\n\
+                  西巷6号,李秀英,是,柳塆\n\
+                  ,李秀英,是,\n\
+                  西巷7号,赵勇,,柳塆\n";
+    assert_eq!(
+        faults(source),
+        [
+            (2, 1, "row-error-household-missing"),
+            (3, 2, "row-error-name-missing"),
+            (4, 3, "row-error-adult"),
+            (5, 4, "row-error-hamlet-unknown"),
+            (7, 2, "row-error-person-twice"),
+            (8, 0, "row-error-adult-missing"),
+        ]
+    );
+    assert_eq!(faults("户,姓名,出生年\n1,甲,2027\n1,乙,90\n1,丙,1990-13\n").len(), 3);
+    assert_eq!(faults("户,姓名\n"), [(1, 0, "row-error-empty")]);
+    assert_eq!(faults("姓名\n甲\n"), [(1, 0, "row-error-column-missing")]);
+}
+
+#[test]
+fn a_plan_that_changed_has_another_digest() {
+    let mut village = Village::new();
+    let before = village.plan(ROLL, Extent::Whole, today()).unwrap();
+    assert_eq!(before.digest(), village.plan(ROLL, Extent::Whole, today()).unwrap().digest());
+    village.take("户,姓名,成年,塆\n西巷3号,葛长山,是,柳塆\n", Extent::Whole, today());
+    assert_ne!(before.digest(), village.plan(ROLL, Extent::Whole, today()).unwrap().digest());
+}
+
+proptest! {
+    #[test]
+    fn no_table_breaks_the_reading(source in "(户|姓名|成年|塆|,|\n|柳塆|1|是|\"|1990){0,60}") {
+        let _ = Village::new().plan(&source, Extent::Whole, today());
+    }
+
+    #[test]
+    fn a_roll_written_out_and_taken_in_again_changes_nothing(
+        people in prop::collection::btree_map((0_u8..3, "[=+@'一二三3-]{1,4}", "[-=@'甲乙丙a ]{0,3}[丁戊]"), 0_u8..30, 1..20),
+        whole: bool,
+    ) {
+        let mut village = Village::new();
+        let mut source = String::from("塆,户,姓名,成年\n");
+        for ((hamlet, label, name), age) in &people {
+            let hamlet = ["柳塆", "葛家湾", ""][usize::from(*hamlet)];
+            let adult = match age { 0..20 => "是".to_owned(), more => format!("{}-06-01", 2000 + u16::from(*more)) };
+            let quoted = |text: &str| format!("\"{}\"", crate::people::table::marked(text).replace('"', "\"\""));
+            source.push_str(&format!("{hamlet},{},{},{adult}\n", quoted(label), quoted(name)));
+        }
+        // What the table itself does not allow (a name that is blank once trimmed) is not on a roll.
+        prop_assume!(village.plan(&source, Extent::Additions, today()).is_ok());
+        village.take(&source, Extent::Additions, today());
+        let lines = lines(&village.roll(), today());
+        prop_assert_eq!(lines.len(), village.people.len());
+        let mut again = String::from("塆\t户\t姓名\t成年\n");
+        for line in &lines {
+            let adult = line.adult_from.map_or("是".to_owned(), |day| day.to_string());
+            let cells = [&line.hamlet, &line.household, &line.name, &adult].map(|cell| crate::people::table::marked(cell));
+            again.push_str(&format!("{}\n", cells.join("\t")));
+        }
+        let extent = if whole { Extent::Whole } else { Extent::Additions };
+        let plan = village.plan(&again, extent, today()).map_err(|faults| TestCaseError::fail(format!("{faults:?}\n{again}")))?;
+        prop_assert!(plan.is_empty() || lines.is_empty(), "{plan:?}\n{again}");
+        prop_assert_eq!(plan.unchanged, lines.len());
+    }
+
+    #[test]
+    fn after_taking_a_whole_roll_in_exactly_its_people_are_on_it(
+        first in prop::collection::btree_set((0_u8..4, 0_u8..6), 1..12),
+        second in prop::collection::btree_set((0_u8..4, 0_u8..6), 1..12),
+    ) {
+        let mut village = Village::new();
+        for (on, people) in [("2026-04-01", &first), ("2026-05-01", &second), ("2026-06-01", &second)] {
+            let mut source = String::from("household;name;adult\n");
+            for (household, name) in people {
+                source.push_str(&format!("{household};name{name};yes\n"));
+            }
+            let plan = village.take(&source, Extent::Whole, day(on));
+            let mut on_roll: Vec<(String, String)> = village.people.iter().map(|l| {
+                let household = village.households.iter().find(|h| Some(h.id) == l.membership.household).unwrap();
+                (household.label.clone(), l.resident.name.clone())
+            }).collect();
+            on_roll.sort();
+            let mut wanted: Vec<(String, String)> =
+                people.iter().map(|(h, n)| (h.to_string(), format!("name{n}"))).collect();
+            wanted.sort();
+            prop_assert_eq!(on_roll, wanted);
+            prop_assert_eq!(on == "2026-06-01", plan.is_empty() && on != "2026-05-01" && on != "2026-04-01");
+        }
+    }
+}
