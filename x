@@ -256,6 +256,7 @@ tests() {
     /^# (fail|cancelled|skipped|todo) [0-9]+$/ { f += $3 }
     END { print p + 0, f + 0 }')
   if [ "$f" = 0 ] && { [ $result != 0 ] || [ "$p" = 0 ]; }; then f=1; fi
+  sed -n '/^failures:$/,/^test result: /p' "$log" >>"$scratch/failures"
   passed=$((passed + p))
   failed=$((failed + f))
   times+=$(printf '%6ss  %s: %s passed, %s failed' "$((SECONDS - began))" "$name" "$p" "$f")$'\n'
@@ -266,6 +267,8 @@ told() { cat "$1"; return "$2"; }
 
 # The last line is the result, for people and for machines.
 finish() {
+  # CI keeps only the end of a long output.
+  if [ -s "$scratch/failures" ]; then say "The failed tests again"; head -n 60 "$scratch/failures" | cut -c 1-600; fi
   printf '\n%s\n%s passed, %s failed\n' "$times" "$passed" "$failed"
   [ "$failed" = 0 ]
 }

@@ -110,7 +110,6 @@ pub enum Column {
 pub enum Part {
     /// A paragraph. Line breaks in it are kept.
     Text {
-        /// The text.
         text: String,
         /// In bold.
         strong: bool,
@@ -133,7 +132,6 @@ pub enum Part {
         columns: Vec<Column>,
         /// Heads of the columns; none for a table without.
         head: Vec<String>,
-        /// The rows.
         rows: Vec<Vec<String>>,
         /// The last line, with sums; none for a table without.
         sum: Vec<String>,
@@ -142,7 +140,6 @@ pub enum Part {
     },
     /// What readers can do, in a frame, with a code to scan.
     Box {
-        /// Its heading.
         heading: String,
         /// One way a line.
         lines: Vec<String>,
@@ -156,7 +153,6 @@ pub enum Part {
     Lines {
         /// What is to be written there.
         heading: String,
-        /// How many.
         count: u32,
     },
     /// A picture of [`crate::chart`] or [`crate::qr`].

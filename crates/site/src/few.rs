@@ -52,7 +52,7 @@ impl Circle {
         let frame = if action == Action::KeepConversation { Frame::Person } else { Frame::Household };
         let (id, places) = (own.id, path.clone());
         // Counts outwards, until a place is large enough.
-        let read = visit.app.db().read(visit.county.id, move |tx| {
+        let read = visit.read(move |tx| {
             let mut large = None;
             for (at, place) in places.iter().enumerate() {
                 if few::enough(Figure::Answers, survey::invited(tx, *place, frame, today)?) {
@@ -63,7 +63,7 @@ impl Circle {
             let by_person = large != Some(0)
                 && frame == Frame::Household
                 && few::enough(Figure::Answers, survey::invited(tx, id, Frame::Person, today)?);
-            Ok::<_, Error>((large, by_person))
+            Ok((large, by_person))
         });
         let (large, by_person) = read.await?;
         let mut circle = Self::default();

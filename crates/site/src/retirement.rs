@@ -1,11 +1,11 @@
 //! Notices that a function or the installation ends: the public list, and the page on which the county gives notice and calls it off.
 
-use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, W, once};
+use crate::frame::{App, Error, Fields, OrRefuse, Page, Result, Route, View, Visit, W, once};
 use askama::Template;
 use axum::response::Response;
 use civic::id::RetirementId;
 use civic::people::standing::{Action, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::retirement::{self as law, Function, Retirement};
 use civic::time::Day;
 use civic::token::Token;
@@ -66,7 +66,7 @@ async fn list(visit: Visit) -> Result<Response> {
     let since = visit.zone.day(visit.county.created_at);
     let read =
         move |tx: &mut Tx<'_>| Ok::<_, Error>([retirement::standing(tx)?, retirement::called_off(tx, since)?].concat());
-    let notices = with_headlines(&visit, visit.app.db().read(visit.county.id, read).await?);
+    let notices = with_headlines(&visit, visit.read(read).await?);
     Page(ListPage { v: View { retirement: None, ..View::new(&visit) }, notices }).ok()
 }
 
@@ -84,7 +84,7 @@ struct KeepPage {
 async fn keep_page(visit: &Visit, f: Fields) -> Result<Page<KeepPage>> {
     let (county, today, w) = (visit.county.clone(), visit.today, visit.w());
     let read = move |tx: &mut Tx<'_>| Ok::<_, Error>((retirement::standing(tx)?, proposed(tx, &county, today)?));
-    let (standing, unused) = visit.app.db().read(visit.county.id, read).await?;
+    let (standing, unused) = visit.read(read).await?;
     let [one, all] = [Function::Poll, Function::Installation].map(|function| i64::from(function.notice_days()));
     Ok(Page(KeepPage {
         v: View::new(visit),
@@ -106,38 +106,33 @@ async fn keep(visit: Visit) -> Result<Response> {
 }
 
 async fn announce(visit: Visit, mut f: Fields) -> Result<Response> {
-    let (actor, w) = (visit.actor(visit.may_anywhere()?), visit.w());
+    let (post, w) = (visit.may_anywhere()?, visit.w());
     let (function, until) = (f.token::<Function>("function", &w), f.day("until", &w));
     let [reason, alternative] = ["reason", "alternative"].map(|name| f.block(name, law::TEXT_MAX, &w));
     if let (Some(function), Some(until), Some(reason), Some(alternative)) = (function, until, reason, alternative) {
-        let (own, place) = (visit.clone(), visit.place_of_post().ok_or(Error::Forbidden)?);
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = own.app.chance();
-            let (id, standing) = (RetirementId::fresh(own.now, &mut chance), retirement::standing(tx)?);
-            let one = law::announce((id, place), function, until, (&reason, &alternative), &standing, own.today)
-                .map_err(|faults| Error::faults(&faults))?;
-            retirement::put(tx, &one)?;
-            let entry = Entry::of(&one, Verb::Post, actor, own.now, &mut chance);
-            Ok(Once { entries: vec![entry], to: "/retirements".to_owned() })
+        let place = visit.place_of_post().ok_or(Error::Forbidden)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let (id, standing) = (deed.id(), retirement::standing(deed.tx)?);
+            let one = law::announce((id, place), function, until, (&reason, &alternative), &standing, deed.today)?;
+            deed.put(&one, Verb::Post)?;
+            Ok("/retirements".to_owned())
         })
         .await;
         visit.app.notices().forget(visit.county.id);
-        match written {
-            Err(error) => f.take(error, "function", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "function", &visit)? {
+            return Ok(done);
         }
     }
     keep_page(&visit, f).await?.again()
 }
 
 async fn call_off(visit: Visit, f: Fields) -> Result<Response> {
-    let (actor, own) = (visit.actor(visit.may_anywhere()?), visit.clone());
+    let post = visit.may_anywhere()?;
     let id = RetirementId::parse(f.value("retirement")).ok_or(Error::Malformed)?;
-    let written = once(&visit, &f, move |tx| {
-        let one = retirement::get(tx, id)?.call_off(own.today).refuse()?;
-        retirement::change(tx, &one)?;
-        let entry = Entry::of(&one, Verb::Cancel, actor, own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: "/retirements".to_owned() })
+    let written = once(&visit, post, &f, move |deed| {
+        let one = deed.get(id)?.call_off(deed.today).refuse()?;
+        deed.change(&one, Verb::Cancel)?;
+        Ok("/retirements".to_owned())
     })
     .await;
     visit.app.notices().forget(visit.county.id);

@@ -11,7 +11,6 @@ pub enum Of {}
 /// One backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Backup {
-    /// Its id.
     pub id: Id<Of>,
     /// The moment that it shows.
     pub at: Timestamp,

@@ -184,6 +184,7 @@ impl Db {
     }
 
     /// The address it was opened with.
+    #[doc(hidden)]
     pub fn url(&self) -> &str {
         &self.0.url
     }

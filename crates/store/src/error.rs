@@ -19,9 +19,7 @@ pub enum Error {
     /// A row that the program itself could not have written.
     #[error("a row of {table} cannot be read: column {column}, id {id}")]
     Corrupt {
-        /// The table.
         table: &'static str,
-        /// The column.
         column: String,
         /// The first id in the row, or an empty text.
         id: String,

@@ -157,7 +157,6 @@ fn digest_of(path: &Path) -> Option<[u8; 32]> {
 /// A file's row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
-    /// Its id.
     pub id: FileId,
     /// SHA-256 of its bytes.
     pub digest: [u8; 32],
@@ -165,7 +164,6 @@ pub struct File {
     pub media_type: String,
     /// Its size in bytes.
     pub bytes_len: i64,
-    /// What it is for.
     pub kind: FileKind,
     /// When it came.
     pub created_at: Timestamp,

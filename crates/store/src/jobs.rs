@@ -26,7 +26,6 @@ pub const CLAIM_MS: i64 = 60_000;
 /// One job.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Job {
-    /// Its id.
     pub id: JobId,
     /// What to do: a word that the worker knows.
     pub kind: String,
@@ -155,7 +154,6 @@ pub fn forget(tx: &mut Tx<'_>, before: Timestamp, rows_max: u32) -> Result<u64> 
 /// A job that was given up, for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GivenUp {
-    /// Its id.
     pub id: JobId,
     /// What was to be done.
     pub kind: String,

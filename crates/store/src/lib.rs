@@ -1,25 +1,23 @@
 //! SQL, migrations, jobs, search index, files: loads and saves whole facts, never decides.
 //!
 //! A unit of work is one closure that runs whole on a connection thread ([`Db::read`], [`Db::write`]). It belongs to one
-//! county, whose id is bound as `$1` of every statement; the closure's own arguments begin at `$2`. A write ends with
-//! [`Tx::commit`], which says in the record what it was, or with [`Tx::commit_quiet`] for the closed list of things that are
-//! nobody's business.
+//! county, whose id is bound as `$1` of every statement; the closure's own arguments begin at `$2`. A write goes through a [`Deed`],
+//! which makes the record entries. [`Quiet`] is the closed list of writes without an entry.
 //!
-//! # To add a noun
-//! 1. A table in the next `schema/NNNN_noun.sql`, `county_id` first in every key, listed in `migrate.rs`.
-//! 2. `src/<stage>/<noun>.rs`: `impl FromRow for civic::..::Noun`, then `get`, `put`, `change`, lists paged by key: plain functions over
-//!    `&mut Tx`. Every statement is one literal inside [`sql!`], runs unchanged on both engines and says `county_id = $1`.
-//! 3. A line in `record::verify` so that a stranger can check its rows, and a test that runs on both engines.
+//! Every statement is one literal inside `sql!`, runs unchanged on both engines and says `county_id = $1`. To add a noun, follow
+//! `docs/adding-a-noun.md`.
 
 pub mod backup;
 pub mod build;
 mod db;
 pub mod decide;
+mod deed;
 mod error;
 pub mod evaluate;
 pub mod files;
 pub mod form_key;
 pub mod jobs;
+pub mod kept;
 pub mod limit;
 pub mod manage;
 pub mod messages;
@@ -41,7 +39,9 @@ mod value;
 pub mod wording;
 
 pub use db::{Db, Engine, Options, Stamp, about, copy};
+pub use deed::Deed;
 pub use error::Error;
+pub use kept::{Kept, Key};
 pub use row::{Beside, Column, FromRow, Reader};
 pub use tx::{Done, Quiet, Tx};
 pub use value::Value;
@@ -49,12 +49,20 @@ pub use value::Value;
 /// The result of everything in this room.
 pub type Result<T> = std::result::Result<T, Error>;
 
-/// Marks a statement, so that the test that reads every statement finds it. It is the literal itself.
+/// Marks a statement, so that the test that reads every statement finds it.
+///
+/// `sql!("..")` is the literal itself. In `sql!(Honour, "SELECT {h} FROM honour h ..")` the compiler writes the columns of that [`Kept`] noun
+/// in place of `{}`, or of `{h}` with an alias.
 #[macro_export]
 macro_rules! sql {
     ($text:literal) => {
         $text
     };
+    ($noun:ty, $text:literal) => {{
+        use $crate::kept::text::{Text, filled};
+        const TEXT: &Text<{ filled::<$noun, 0>($text).len }> = &filled::<$noun, _>($text);
+        const { TEXT.as_str() }
+    }};
 }
 
 /// The arguments of a statement after the county: `args![id, name.as_str(), None::<i64>]`.

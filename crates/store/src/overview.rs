@@ -1,7 +1,7 @@
 //! The overview of a county: sums by place and month, reckoned by the worker and read by pages.
 
 use crate::decide::matter::{self, Far, Within};
-use crate::decide::work::{self, Asked, Line, Sort, Tab};
+use crate::decide::work::{self, Asked, ListedWork, Sort, Tab};
 use crate::people::place;
 use crate::{Db, FromRow, Quiet, Reader, Result, Tx, args, sql};
 use civic::decide::matter::TALKING;
@@ -165,7 +165,7 @@ fn work(tx: &mut Tx<'_>, root: PlaceId, today: Day, now: &str, sums: &mut Sums) 
 }
 
 /// Whether everybody may know that this waits: needs that are not public are counted by themselves.
-fn of_public(line: &Line) -> bool {
+fn of_public(line: &ListedWork) -> bool {
     let of_need = matches!(line.kind, WorkKind::NeedSort | WorkKind::NeedAnswer | WorkKind::AnswerHand);
     !of_need || line.number.is_some()
 }

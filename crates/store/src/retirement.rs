@@ -1,7 +1,7 @@
 //! Notices that a function or the installation ends, and when each function was last used.
 
-use crate::record::verify::Check;
-use crate::{FromRow, Reader, Result, Tx, Value, args, check, sql};
+use crate::kept::{Field, Kept, fixed, open};
+use crate::{FromRow, Reader, Result, Tx, Value, args, sql};
 use civic::id::RetirementId;
 use civic::retirement::{Function, Retirement};
 use civic::time::{Day, Timestamp};
@@ -24,59 +24,28 @@ impl FromRow for Retirement {
     }
 }
 
-/// How `verify` reads the rows again.
-pub(crate) fn checks() -> Vec<Check> {
-    vec![check!(Retirement, get, "retirement")]
-}
-
-/// Writes a new notice.
-pub fn put(tx: &mut Tx<'_>, one: &Retirement) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO retirement (county_id, id, place_id, kind, reason, alternative,
-                 announced_on, until_on, called_off_on, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
-        ),
-        args![
-            one.id,
-            one.place,
-            one.function.as_str(),
-            one.reason.as_str(),
-            one.alternative.as_str(),
-            one.announced_on,
-            one.until,
-            one.called_off_on,
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a notice that was called off over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Retirement) -> Result<()> {
-    tx.change(
-        sql!("UPDATE retirement SET called_off_on = $3, version = version + 1 WHERE county_id = $1 AND id = $2 AND version = $4"),
-        args![one.id, one.called_off_on, one.version],
-    )
-}
-
-/// A notice by its id.
-pub fn get(tx: &mut Tx<'_>, id: RetirementId) -> Result<Retirement> {
-    tx.one(
-        sql!(
-            "SELECT id, place_id, kind, reason, alternative, announced_on, until_on, called_off_on, version FROM retirement
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Retirement {
+    type Id = RetirementId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("kind", |one| one.function.as_str().into()),
+        fixed("reason", |one| one.reason.as_str().into()),
+        fixed("alternative", |one| one.alternative.as_str().into()),
+        fixed("announced_on", |one| one.announced_on.into()),
+        fixed("until_on", |one| one.until.into()),
+        open("called_off_on", |one| one.called_off_on.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// The notices that were not called off: at most one for each function.
 pub fn standing(tx: &mut Tx<'_>) -> Result<Vec<Retirement>> {
     tx.all(
         sql!(
-            "SELECT id, place_id, kind, reason, alternative, announced_on, until_on, called_off_on, version FROM retirement
-             WHERE county_id = $1 AND called_off_on IS NULL ORDER BY until_on, id LIMIT 50"
+            Retirement,
+            "SELECT {} FROM retirement WHERE county_id = $1 AND called_off_on IS NULL ORDER BY until_on, id LIMIT 50"
         ),
         &[],
     )
@@ -85,9 +54,7 @@ pub fn standing(tx: &mut Tx<'_>) -> Result<Vec<Retirement>> {
 /// The notices that were called off on or after a day, the latest first.
 pub fn called_off(tx: &mut Tx<'_>, since: Day) -> Result<Vec<Retirement>> {
     tx.all(
-        sql!(
-            "SELECT id, place_id, kind, reason, alternative, announced_on, until_on, called_off_on, version FROM retirement
-             WHERE county_id = $1 AND called_off_on >= $2 ORDER BY called_off_on DESC, id DESC LIMIT 50"
+        sql!(Retirement, "SELECT {} FROM retirement WHERE county_id = $1 AND called_off_on >= $2 ORDER BY called_off_on DESC, id DESC LIMIT 50"
         ),
         args![since],
     )

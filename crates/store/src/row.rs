@@ -1,7 +1,7 @@
 //! Rows read in column order, the same for both engines. The database is not trusted: a value that does not read is
 //! [`Error::Corrupt`] with its place.
 
-use crate::{Error, Result};
+use crate::{Error, Result, Value};
 use civic::id::Id;
 use civic::money::Fen;
 use civic::time::{Day, Timestamp};
@@ -84,6 +84,19 @@ impl<'r> Reader<'r> {
         let at = self.at;
         let bytes: Vec<u8> = self.get()?;
         bytes.try_into().map_err(|_| self.corrupt_at(at))
+    }
+
+    /// The remaining columns, each as [`Value::plain`].
+    pub(crate) fn rest(&self) -> Vec<Value> {
+        let any = |at| {
+            let read = <Option<i64>>::read(self, at).map(Value::from);
+            read.or_else(|| <Option<String>>::read(self, at).map(Value::from))
+                .or_else(|| <Option<bool>>::read(self, at).map(Value::from))
+                .or_else(|| <Option<f64>>::read(self, at).map(Value::from))
+                .or_else(|| <Option<Uuid>>::read(self, at).map(Value::from))
+                .or_else(|| <Option<Vec<u8>>>::read(self, at).map(Value::from))
+        };
+        (self.at..).map_while(any).map(Value::plain).collect()
     }
 
     /// The error that says that the column just read makes no sense.

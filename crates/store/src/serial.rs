@@ -7,18 +7,25 @@ use crate::{Result, Tx, sql};
 use civic::id::EntryId;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-static LAST: AtomicU64 = AtomicU64::new(0);
+/// One counter. A test has its own, so that other tests do not change its ids.
+#[derive(Default)]
+pub struct Serial(AtomicU64);
 
-/// The next number of this process.
-pub fn next() -> u64 {
-    LAST.fetch_add(1, Ordering::SeqCst).saturating_add(1)
-}
+/// The counter of this process.
+pub static PROCESS: Serial = Serial(AtomicU64::new(0));
 
-/// Moves the counter past the county's newest entry. Call it in a unit that only reads: inside a write, PostgreSQL would see a conflict
-/// with every other write.
-pub fn catch_up(tx: &mut Tx<'_>) -> Result<()> {
-    let newest: Option<(EntryId,)> =
-        tx.optional(sql!("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1"), &[])?;
-    LAST.fetch_max(newest.and_then(|(id,)| id.serial()).unwrap_or(0), Ordering::SeqCst);
-    Ok(())
+impl Serial {
+    /// The next number.
+    pub fn next(&self) -> u64 {
+        self.0.fetch_add(1, Ordering::SeqCst).saturating_add(1)
+    }
+
+    /// Moves the counter past the county's newest entry. Call it in a transaction that only reads: inside a write, PostgreSQL would see a
+    /// conflict with every other write.
+    pub fn catch_up(&self, tx: &mut Tx<'_>) -> Result<()> {
+        let newest: Option<(EntryId,)> =
+            tx.optional(sql!("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1"), &[])?;
+        self.0.fetch_max(newest.and_then(|(id,)| id.serial()).unwrap_or(0), Ordering::SeqCst);
+        Ok(())
+    }
 }

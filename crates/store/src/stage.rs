@@ -1,5 +1,6 @@
 //! Waivers: the conditions before a stage that somebody let pass.
 
+use crate::kept::{Field, Kept, fixed};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{MatterId, PlaceId, WaiverId};
 use civic::record::Recorded;
@@ -25,49 +26,27 @@ impl FromRow for Waiver {
     }
 }
 
-pub(crate) fn checks() -> Vec<crate::record::verify::Check> {
-    vec![crate::check!(Waiver, get, "waiver")]
-}
-
-/// Writes a waiver. It is never changed.
-pub fn put(tx: &mut Tx<'_>, waiver: &Waiver) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO waiver (county_id, id, matter_id, stage, condition, name, post, reason, waived_on, recorded_at)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
-        ),
-        args![
-            waiver.noun_id(),
-            waiver.matter,
-            waiver.stage.as_str(),
-            waiver.condition.as_str(),
-            waiver.name.as_str(),
-            waiver.post.as_str(),
-            waiver.reason.as_str(),
-            waiver.waived_on,
-            waiver.recorded_at
-        ],
-    )?;
-    Ok(())
-}
-
-/// A waiver by its id.
-pub fn get(tx: &mut Tx<'_>, id: WaiverId) -> Result<Waiver> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, stage, condition, name, post, reason, waived_on, recorded_at FROM waiver
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Waiver {
+    type Id = WaiverId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.noun_id().into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("stage", |one| one.stage.as_str().into()),
+        fixed("condition", |one| one.condition.as_str().into()),
+        fixed("name", |one| one.name.as_str().into()),
+        fixed("post", |one| one.post.as_str().into()),
+        fixed("reason", |one| one.reason.as_str().into()),
+        fixed("waived_on", |one| one.waived_on.into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+    ];
 }
 
 /// The waivers of a matter, in the order in which they were entered.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Waiver>> {
     tx.all(
         sql!(
-            "SELECT id, matter_id, stage, condition, name, post, reason, waived_on, recorded_at FROM waiver
-             WHERE county_id = $1 AND matter_id = $2 ORDER BY recorded_at, id LIMIT 100"
+            Waiver,
+            "SELECT {} FROM waiver WHERE county_id = $1 AND matter_id = $2 ORDER BY recorded_at, id LIMIT 100"
         ),
         args![matter],
     )
@@ -75,18 +54,16 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Waiver>> {
 
 /// One line of the register.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The waiver.
+pub struct ListedStage {
     pub waiver: Waiver,
     /// The public number of its matter.
     pub number: String,
     /// The title of its matter.
     pub title: String,
-    /// The name of its place.
     pub place_name: String,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedStage {
     const TABLE: &'static str = "waiver";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         Ok(Self { waiver: Waiver::from_row(row)?, number: row.get()?, title: row.get()?, place_name: row.get()? })
@@ -100,21 +77,19 @@ pub struct Asked {
     pub place: PlaceId,
     /// Only this condition.
     pub condition: Option<Condition>,
-    /// From this day on.
     pub from: Option<Day>,
-    /// Until this day.
     pub until: Option<Day>,
     /// After this one of the page before.
     pub before: Option<WaiverId>,
 }
 
 /// The register, latest first.
-pub fn register(tx: &mut Tx<'_>, asked: &Asked, max: u32) -> Result<Vec<Line>> {
+pub fn register(tx: &mut Tx<'_>, asked: &Asked, max: u32) -> Result<Vec<ListedStage>> {
     // Ids sort by the time at which they were made, so that one key pages through the register.
     tx.all(
         sql!(
-            "SELECT w.id, w.matter_id, w.stage, w.condition, w.name, w.post, w.reason, w.waived_on, w.recorded_at, m.number,
-                 m.title, p.name
+            Waiver,
+            "SELECT {w}, m.number, m.title, p.name
              FROM waiver w
              JOIN matter m ON m.county_id = w.county_id AND m.id = w.matter_id
              JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id

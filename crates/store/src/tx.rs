@@ -1,9 +1,8 @@
 //! One unit of work: the statements of one county, and the end that says what it was.
 
 use crate::row::{Reader, Row};
-use crate::{Engine, Error, FromRow, Result, Value, record};
+use crate::{Engine, Error, FromRow, Result, Value};
 use civic::id::CountyId;
-use civic::record::Entry;
 use std::collections::HashMap;
 use uuid::Uuid;
 
@@ -12,9 +11,6 @@ pub(crate) enum Conn<'c> {
     Sqlite(&'c rusqlite::Connection),
     Postgres(&'c mut postgres::Client, &'c mut HashMap<&'static str, postgres::Statement>),
 }
-
-/// Entries of one unit after which it is more than a page writes.
-const BULK: usize = 1000;
 
 /// How often one reading may run the same statement. Beyond that it asks row by row for what one statement could answer.
 const REPEATS_MAX: u32 = 4;
@@ -34,7 +30,7 @@ pub struct Tx<'c> {
 }
 
 /// What a write ends with: the value it answers, and the proof that it said in the record what it was. Only
-/// [`Tx::commit`] and [`Tx::commit_quiet`] make one.
+/// [`crate::Deed::done`] and [`Tx::commit_quiet`] make one.
 pub struct Done<T>(pub(crate) T);
 
 impl<T> Done<T> {
@@ -57,7 +53,7 @@ pub enum Quiet {
     Preference,
     /// Somebody took a turn on a roster, offered it or stepped back: an entry would stay as a trace of who did not come.
     Turn,
-    /// A secret answer was given: an entry would say when, and the moment leads to who gave it (design: §4.6).
+    /// A secret answer was given: an entry would say when, and the moment leads to who gave it.
     Secret,
     /// A resident was told what was done in their name: an entry would say who needs help.
     Notification,
@@ -190,21 +186,6 @@ impl<'c> Tx<'c> {
             1 => Ok(()),
             _ => Err(Error::Clash),
         }
-    }
-
-    /// Ends a write: puts its entries into the record in the same transaction. At least one entry is needed.
-    pub fn commit<T>(&mut self, entries: &[Entry], value: T) -> Result<Done<T>> {
-        debug_assert!(self.writes, "a read has nothing to commit");
-        if entries.is_empty() {
-            return Err(Error::Engine { code: "record".to_owned(), message: "a write without an entry".to_owned() });
-        }
-        for (at, entry) in entries.iter().enumerate() {
-            record::entry::put(self, entry)?;
-            if at == BULK {
-                self.learn()?;
-            }
-        }
-        Ok(Done(value))
     }
 
     /// Ends a write that is nobody's business. The list is closed.

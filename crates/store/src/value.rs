@@ -25,6 +25,17 @@ pub enum Value {
     Bytes(Vec<u8>),
 }
 
+impl Value {
+    /// The value in the types that SQLite has, so that rows of both engines compare alike.
+    pub(crate) fn plain(self) -> Self {
+        match self {
+            Self::Bool(v) => Self::Int(i64::from(v)),
+            Self::Id(v) => Self::Bytes(v.as_bytes().to_vec()),
+            other => other,
+        }
+    }
+}
+
 macro_rules! from {
     ($($type:ty => |$v:ident| $make:expr;)*) => {$(
         impl From<$type> for Value { fn from($v: $type) -> Self { $make } }

@@ -46,11 +46,9 @@ pub struct Part {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TableOf {
-    /// Its name.
     pub name: String,
     /// Name and type of each column, in the order in which a row holds them.
     pub columns: Vec<(String, String)>,
-    /// How many rows there are.
     pub rows: u64,
 }
 
@@ -76,9 +74,7 @@ fn table_part(name: &str) -> String {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CountyOf {
-    /// Its id.
     pub id: String,
-    /// Its name.
     pub name: String,
     /// Its division code.
     pub code: String,
@@ -102,9 +98,7 @@ pub struct Manifest {
     pub engine: String,
     /// The migrations that the database had seen: number and name.
     pub schema: Vec<(i64, String)>,
-    /// Its counties.
     pub counties: Vec<CountyOf>,
-    /// Its tables.
     pub tables: Vec<TableOf>,
     /// Files that rows name and that were not to be had, by digest: missing, or damaged on the disk.
     pub missing: Vec<String>,

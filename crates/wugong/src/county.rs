@@ -8,8 +8,8 @@ use civic::id::{AccountId, Chance, CountyId, PlaceId, StandingId};
 use civic::people::account::{self, AccountKind, AccountState};
 use civic::people::place::{Level, Place, PlaceCode, PlaceRow, parse_places};
 use civic::people::standing::{Post, Standing};
-use civic::people::{county as counties, table::RowError};
-use civic::record::{Actor, Entry, Verb};
+use civic::people::{county as law, table::RowError};
+use civic::record::Verb;
 use civic::refusal::Refuse;
 use civic::time::{Timestamp, Zone};
 use clap::Args;
@@ -17,7 +17,7 @@ use site::frame::{W, Words, table_text};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use store::people::county::County;
-use store::{Db, Engine, Quiet, Tx};
+use store::{Db, Engine};
 
 /// What `wugong county create` asks for.
 #[derive(Args, Debug)]
@@ -64,14 +64,13 @@ pub struct New<'n> {
     pub demo: bool,
 }
 
-/// A county that is ready to be written: its row, its places, and what the record says of them.
+/// A county that is ready to be written: its row and its places.
 pub struct Founding {
     /// The county.
     pub county: County,
     /// Its own place, the root of all others.
     pub root: PlaceId,
     places: Vec<Place>,
-    entries: Vec<Entry>,
 }
 
 /// Gets a county ready with its places. The first row is the county itself, as [`parse_places`] gives it.
@@ -79,13 +78,12 @@ pub fn prepare(new: &New<'_>, rows: &[PlaceRow], now: Timestamp, chance: &mut dy
     let id = CountyId::fresh(now, chance);
     let zone = Zone::named(new.zone).unwrap_or_else(Zone::china);
     let today = zone.day(now);
-    let known = counties::found(id, new.code, new.name, new.zone, new.demo, today)
+    let known = law::found(id, new.code, new.name, new.zone, new.demo, today)
         .map_err(|refusals| anyhow!("{}", refusals.iter().map(said).collect::<Vec<_>>().join("; ")))?;
     let root = rows.first().filter(|row| row.code.level() == Level::County).context("the file holds no county")?;
     if root.code != known.code {
         bail!("the file is about {}, not about {}", root.code, known.code);
     }
-    let mut entries = vec![Entry::of(&known, Verb::Create, Actor::NOBODY, now, chance)];
     let mut ids: BTreeMap<PlaceCode, PlaceId> = BTreeMap::new();
     let mut places = Vec::with_capacity(rows.len());
     for row in rows {
@@ -102,7 +100,6 @@ pub fn prepare(new: &New<'_>, rows: &[PlaceRow], now: Timestamp, chance: &mut dy
             version: 1,
         };
         ids.insert(place.code, place.id);
-        entries.push(Entry::of(&place, Verb::Create, Actor::NOBODY, now, chance));
         places.push(place);
     }
     let root = places.first().map(|place| place.id).context("the file holds no county")?;
@@ -116,28 +113,7 @@ pub fn prepare(new: &New<'_>, rows: &[PlaceRow], now: Timestamp, chance: &mut dy
         demo: new.demo,
         created_at: now,
     };
-    Ok(Founding { county, root, places, entries })
-}
-
-impl Founding {
-    /// Writes it in one unit of work, together with what `more` writes and the entries that it gives: all of it or nothing.
-    pub fn write<T: Send + 'static>(
-        self,
-        db: &Db,
-        more: impl Fn(&mut Tx<'_>) -> store::Result<(Vec<Entry>, T)> + Send + 'static,
-    ) -> anyhow::Result<T> {
-        let Self { county, places, entries, .. } = self;
-        db.write_now(county.id, move |tx| {
-            store::people::county::put(tx, &county)?;
-            for place in &places {
-                store::people::place::put(tx, place)?;
-            }
-            let (further, value) = more(tx)?;
-            let all: Vec<Entry> = entries.iter().cloned().chain(further).collect();
-            tx.commit(&all, value)
-        })
-        .context("the county could not be written")
-    }
+    Ok(Founding { county, root, places })
 }
 
 /// Makes a county for real, and answers what the operator does next.
@@ -214,18 +190,16 @@ fn address(settings: &Settings, token: &str) -> String {
 
 /// Makes a link by which somebody with a post sets a password. The record says that there was one.
 pub fn link(settings: &Settings, db: &Db, county: &County, login: &str) -> Result<String, Failure> {
-    let (now, login) = (installation::now(), login.trim().to_owned());
-    let typed = login.clone();
-    let token = db.write_now(county.id, move |tx| {
-        let known = store::people::account::by_login(tx, &typed)?;
-        match known.filter(|account| account.kind == AccountKind::Staff && account.state == AccountState::Active) {
-            None => Ok(tx.commit_quiet(Quiet::Nothing, None)),
-            Some(account) => {
-                let token = store::people::password_link::issue(tx, account.id, now, &mut Unforeseen)?;
-                let entry = Entry::of(&account, Verb::Change, Actor::NOBODY, now, &mut Unforeseen);
-                tx.commit(&[entry], Some(token))
-            }
-        }
+    let login = login.trim();
+    let typed = login.to_owned();
+    let token = installation::deed(db, county, move |deed| {
+        let known = store::people::account::by_login(deed.tx, &typed)?;
+        let Some(account) = known.filter(|one| one.kind == AccountKind::Staff && one.state == AccountState::Active)
+        else {
+            return Ok(None);
+        };
+        deed.change(&account, Verb::Change)?;
+        store::people::password_link::issue(deed.tx, account.id, deed.now, deed.chance).map(Some)
     })?;
     let token = token.ok_or_else(|| Failure::usage(anyhow!("nobody with a post signs in as `{login}`")))?;
     Ok(format!(
@@ -243,11 +217,10 @@ pub fn set_phone(db: &Db, county: &County, number: Option<&str>) -> Result<Strin
     if let Some(number) = phone.as_ref().filter(|number| !fits(number)) {
         return Err(Failure::usage(anyhow!("`{number}` is no telephone number: digits, spaces and dashes")));
     }
-    let (id, now, new) = (county.id, installation::now(), phone.clone());
-    db.write_now(id, move |tx| {
-        store::people::county::set_phone(tx, new.as_deref())?;
-        let known = store::people::county::get(tx, id)?;
-        tx.commit(&[Entry::of(&known, Verb::Change, Actor::NOBODY, now, &mut Unforeseen)], ())
+    let (id, new) = (county.id, phone.clone());
+    installation::deed(db, county, move |deed| {
+        store::people::county::set_phone(deed.tx, new.as_deref())?;
+        store::people::county::changed(deed, id)
     })?;
     let said = phone.map_or_else(|| "no telephone number".to_owned(), |number| format!("the number {number}"));
     Ok(format!(
@@ -273,16 +246,18 @@ fn with_officer(db: &Db, founding: Founding, create: &Create, now: Timestamp) ->
         until: None,
         document: None,
     };
-    let entries = vec![
-        Entry::of(&officer, Verb::Create, Actor::NOBODY, now, &mut Unforeseen),
-        Entry::of(&standing, Verb::Create, Actor::NOBODY, now, &mut Unforeseen),
-    ];
-    Ok(founding.write(db, move |tx| {
-        store::people::account::put(tx, &officer)?;
-        store::people::standing::put(tx, &standing)?;
-        let token = store::people::password_link::issue(tx, id, now, &mut Unforeseen)?;
-        Ok((entries.clone(), token))
-    })?)
+    let Founding { county, places, .. } = founding;
+    let row = county.clone();
+    let token = installation::deed(db, &county, move |deed| {
+        store::people::county::put(deed, &row)?;
+        for place in &places {
+            deed.put(place, Verb::Create)?;
+        }
+        deed.put(&officer, Verb::Create)?;
+        deed.put(&standing, Verb::Create)?;
+        store::people::password_link::issue(deed.tx, id, deed.now, deed.chance)
+    });
+    Ok(token.context("the county could not be written")?)
 }
 
 /// Sets the host name under which a county is reached.
@@ -301,11 +276,10 @@ pub fn set_host(db: &Db, county: &County, host: &str) -> Result<String, Failure>
     {
         return Err(Failure::usage(anyhow!("{} is reached as {bare} already", other.name)));
     }
-    let (id, now, name) = (county.id, installation::now(), bare.clone());
-    db.write_now(id, move |tx| {
-        store::people::county::set_host(tx, Some(&name))?;
-        let known = store::people::county::get(tx, id)?;
-        tx.commit(&[Entry::of(&known, Verb::Change, Actor::NOBODY, now, &mut Unforeseen)], ())
+    let (id, name) = (county.id, bare.clone());
+    installation::deed(db, county, move |deed| {
+        store::people::county::set_host(deed.tx, Some(&name))?;
+        store::people::county::changed(deed, id)
     })?;
     Ok(format!("{} is reached as {bare}.\n", county.name))
 }

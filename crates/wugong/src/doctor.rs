@@ -43,7 +43,6 @@ pub struct Finding {
     pub what: &'static str,
     /// How grave it is.
     pub grade: Grade,
-    /// What was found.
     pub found: String,
     /// What to do; empty where nothing is to be done.
     pub do_this: String,

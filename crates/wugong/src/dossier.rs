@@ -4,7 +4,6 @@ use crate::settings::Settings;
 use crate::{Failure, installation, serve};
 use anyhow::{Context, anyhow};
 use civic::decide::code::PublicNumber;
-use civic::record::Actor;
 use civic::record::dossier::Shows;
 use clap::Args;
 use site::frame::{Error, W};
@@ -47,20 +46,13 @@ pub fn run(settings: &Settings, take: &Take, w: &W) -> Result<String, Failure> {
         other => anyhow!("{other:?}"),
     };
     let papers: &[Shows] = if take.papers { &[Shows::Minutes, Shows::Acceptance] } else { &[] };
-    let (bytes, entries) = runtime
-        .block_on(async {
-            let made = site::record::dossier::make(&app, &county, &number, (None, papers), w).await?;
-            let (dossier, own) = (made.dossier.clone(), app.clone());
-            let written = move |tx: &mut store::Tx<'_>| {
-                let entry = site::record::dossier::entry(tx, &made, Actor::NOBODY, &own)?;
-                Ok::<_, Error>(tx.commit(&[entry], ())?)
-            };
-            app.db().write(county.id, written).await?;
-            Ok((site::record::dossier::finish(&app, &county, &dossier).await?, dossier.entries))
-        })
-        .map_err(said)?;
+    let made =
+        runtime.block_on(site::record::dossier::make(&app, &county, &number, (None, papers), w)).map_err(said)?;
+    let dossier = made.dossier.clone();
+    app.deed(&county, move |deed| site::record::dossier::entry(deed, &made)).map_err(said)?;
+    let bytes = runtime.block_on(site::record::dossier::finish(&app, &county, &dossier)).map_err(said)?;
     let full = || format!("{} cannot be written", take.file.display());
     let mut file = std::fs::File::create_new(&take.file).with_context(full)?;
     file.write_all(&bytes).and_then(|()| file.sync_all()).with_context(full)?;
-    Ok(format!("{entries} entries of {number} are in {}.\n", take.file.display()))
+    Ok(format!("{} entries of {number} are in {}.\n", dossier.entries, take.file.display()))
 }

@@ -2,14 +2,12 @@
 //! by ids alone; it is the one file that is taken over from before the restore and not from the backup.
 
 use crate::Failure;
-use crate::installation::{self, Unforeseen};
+use crate::installation::{self};
 use anyhow::{Context, anyhow};
 use civic::id::{AccountId, CountyId, NeedId, PlaceId, QuestionId, RemovalId, ResidentId};
-use civic::record::{Actor, Entry};
-use civic::time::{Day, Timestamp, Zone};
 use std::path::Path;
-use store::people::erasure::{self, Deed};
-use store::{Db, Error, Quiet, Tx};
+use store::people::{county::County, erasure};
+use store::{Db, Deed, Error};
 
 /// What the worker writes down, and what is read back here.
 pub const NAME: &str = "erased.log";
@@ -41,7 +39,6 @@ pub fn run(db: &Db, path: &Path) -> Result<Done, Failure> {
         .map_err(Failure::usage)?;
     let counties = installation::counties(db)?;
     let mut done = Done::default();
-    let now = installation::now();
     for (n, line) in (1..).zip(source.lines()).filter(|(_, line)| !line.trim().is_empty()) {
         let (county, named) = parse(line)
             .ok_or_else(|| Failure::usage(anyhow!("line {n} of {} names nothing that was erased", path.display())))?;
@@ -49,9 +46,8 @@ pub fn run(db: &Db, path: &Path) -> Result<Done, Failure> {
             done.left += named.len();
             continue;
         };
-        let today = Zone::named(&county.zone).unwrap_or_else(Zone::china).day(now);
         for whom in named {
-            if erase(db, county.id, whom, today, now)? {
+            if erase(db, county, whom)? {
                 done.erased += 1;
             } else {
                 done.left += 1;
@@ -83,12 +79,9 @@ fn parse(line: &str) -> Option<(CountyId, Vec<Whom>)> {
 }
 
 /// Whether there was something to erase.
-fn erase(db: &Db, county: CountyId, whom: Whom, today: Day, now: Timestamp) -> Result<bool, Failure> {
-    let erased = db.write_now(county, move |tx| {
-        let entries = again(tx, whom.clone(), today, now)?;
-        let some = !entries.is_empty();
-        if some { tx.commit(&entries, true) } else { Ok(tx.commit_quiet(Quiet::Nothing, false)) }
-    });
+fn erase(db: &Db, county: &County, whom: Whom) -> Result<bool, Failure> {
+    let erased =
+        installation::deed(db, county, move |deed| again(deed, whom.clone()).map(|()| !deed.written().is_empty()));
     match erased {
         Ok(erased) => Ok(erased),
         // Came after the backup was made, so the backup has brought nothing back.
@@ -97,20 +90,18 @@ fn erase(db: &Db, county: CountyId, whom: Whom, today: Day, now: Timestamp) -> R
     }
 }
 
-fn again(tx: &mut Tx<'_>, whom: Whom, today: Day, now: Timestamp) -> store::Result<Vec<Entry>> {
-    let mut chance = Unforeseen;
-    let mut deed = Deed { today, now, actor: Actor::NOBODY, chance: &mut chance };
+fn again(deed: &mut Deed<'_, '_>, whom: Whom) -> store::Result<()> {
     match whom {
-        Whom::Resident(id) => erasure::resident(tx, id, &mut deed),
-        Whom::Account(id) => erasure::account(tx, id, &mut deed),
-        Whom::Sentences(place, id, marks) => site::wording::remove(tx, place, id, &marks, &mut deed),
+        Whom::Resident(id) => erasure::resident(deed, id),
+        Whom::Account(id) => erasure::account(deed, id),
+        Whom::Sentences(place, id, marks) => site::wording::remove(deed, place, id, &marks),
         Whom::Question(id) => {
-            let question = store::programme::question::get(tx, id)?;
-            erasure::question(tx, &question, &mut deed)
+            let question = deed.get(id)?;
+            erasure::question(deed, &question)
         }
         Whom::Need(id) => {
-            let need = store::decide::need::get(tx, id)?;
-            if need.erased() == need { Ok(Vec::new()) } else { erasure::need(tx, &need, &mut deed) }
+            let need = deed.get(id)?;
+            if need.erased() == need { Ok(()) } else { erasure::need(deed, &need) }
         }
     }
 }

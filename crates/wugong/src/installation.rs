@@ -3,17 +3,33 @@
 use crate::settings::Settings;
 use anyhow::{Context, Result, anyhow, bail};
 use civic::id::{Chance, CountyId};
+use civic::record::Actor;
 use civic::time::Timestamp;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use store::people::county::{self, County};
-use store::{Db, Engine, Options};
+use store::{Db, Deed, Engine, Options, Quiet};
 
 /// The clock of this machine.
 #[expect(clippy::disallowed_methods, reason = "the binary is where the clock is read")]
 pub fn now() -> Timestamp {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
     Timestamp::from_millis(i64::try_from(since.as_millis()).unwrap_or(i64::MAX))
+}
+
+/// Writes one deed of the operator, who has no account. It may find nothing to write.
+pub fn deed<T: Send + 'static>(
+    db: &Db,
+    county: &County,
+    f: impl Fn(&mut Deed<'_, '_>) -> store::Result<T> + Send + 'static,
+) -> store::Result<T> {
+    let now = now();
+    let today = site::App::zone(county).day(now);
+    db.write_now(county.id, move |tx| {
+        let mut chance = Unforeseen;
+        let mut deed = Deed::new(tx, Actor::NOBODY, now, today, &mut chance);
+        f(&mut deed).map(|value| deed.done_or(Quiet::Nothing, value))
+    })
 }
 
 /// Bytes that nobody can foresee, from the operating system.
@@ -26,7 +42,7 @@ impl Chance for Unforeseen {
         getrandom::fill(bytes).expect("the operating system gives random bytes");
     }
     fn serial(&mut self) -> u64 {
-        store::serial::next()
+        store::serial::PROCESS.next()
     }
 }
 

@@ -4,7 +4,7 @@ use std::path::Path;
 
 /// Room on a disk, in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Room {
+pub struct DiskSpace {
     /// What this program may still write.
     pub free: u64,
     /// The whole disk.
@@ -14,7 +14,7 @@ pub struct Room {
 /// The least that must be left: a day's photos and the write-ahead log of a long backup.
 pub const FREE_MIN: u64 = 1 << 30;
 
-impl Room {
+impl DiskSpace {
     /// Whether it will be full soon: less than [`FREE_MIN`], or less than a twentieth of a small disk.
     pub fn short(self) -> bool {
         self.free < FREE_MIN.min(self.whole / 20)
@@ -23,15 +23,15 @@ impl Room {
 
 /// The room on the disk of that folder.
 #[cfg(unix)]
-pub fn room(folder: &Path) -> std::io::Result<Room> {
+pub fn room(folder: &Path) -> std::io::Result<DiskSpace> {
     let of = rustix::fs::statvfs(folder)?;
     let bytes = |blocks: u64| blocks.saturating_mul(of.f_frsize);
-    Ok(Room { free: bytes(of.f_bavail), whole: bytes(of.f_blocks) })
+    Ok(DiskSpace { free: bytes(of.f_bavail), whole: bytes(of.f_blocks) })
 }
 
 /// The room on the disk of that folder.
 #[cfg(not(unix))]
-pub fn room(_: &Path) -> std::io::Result<Room> {
+pub fn room(_: &Path) -> std::io::Result<DiskSpace> {
     Err(std::io::ErrorKind::Unsupported.into())
 }
 

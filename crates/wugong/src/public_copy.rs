@@ -1,4 +1,4 @@
-//! A copy of a county's public pages that opens in a browser without the program (domain: AF10).
+//! A copy of a county's public pages that opens in a browser without the program (limit AF10).
 //!
 //! The copy asks the site in this process, as a visitor who is not signed in. So it holds nothing that the pages withhold.
 

@@ -1,4 +1,4 @@
-//! Where data may lie (domain: E15; Personal Information Protection Law art. 36).
+//! Where data may lie (limit E15; Personal Information Protection Law art. 36).
 //!
 //! A program cannot measure where a machine stands. This check compares the settings with what the operator stated. It resolves no name and
 //! opens no connection.

@@ -48,6 +48,7 @@ pub(crate) fn assemble(settings: &Settings, db: &Db, days: Option<Arc<Days>>, ba
         );
     }
     let app = App::new(Setup {
+        serial: &store::serial::PROCESS,
         db: db.clone(),
         files,
         clock: match days.clone() {

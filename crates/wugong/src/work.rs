@@ -5,6 +5,7 @@ use crate::messages::Port;
 use anyhow::Result;
 use civic::id::{AnswerId, Chance};
 use civic::people::opening;
+use civic::record::Actor;
 use civic::time::{Day, Timestamp, Zone};
 use site::App;
 use site::frame::AGAIN_MS;
@@ -14,7 +15,7 @@ use std::time::Duration;
 use store::jobs::{ATTEMPTS_MAX, Job};
 use store::messages::{Message, SEND};
 use store::people::county::County;
-use store::{Db, Done, Error, Quiet, Tx};
+use store::{Db, Deed, Done, Error, Quiet, Tx};
 
 /// Between two looks at what waits for its seal.
 const SEAL_EVERY: Duration = Duration::from_millis(300);
@@ -29,7 +30,7 @@ const SPREAD_MS: u64 = 15 * 60_000;
 const SWEEP_ROWS: u32 = 2_000;
 /// Files swept in one turn.
 const SWEEP_FILES: usize = 10_000;
-/// How long a form's key is remembered (design: decision 9).
+/// How long a form's key is remembered.
 const FORM_KEY_MS: i64 = 90 * DAY_MS;
 /// How long a link for a password lies after it ended, so that a late reader is told that it is over and not that it never was. A code
 /// that was sent to a phone goes after a day: the number lies beside it.
@@ -38,7 +39,7 @@ const LINK_MS: i64 = 7 * DAY_MS;
 const JOB_MS: i64 = 30 * DAY_MS;
 /// How long a backup stays noted.
 const BACKUP_MS: i64 = 400 * DAY_MS;
-/// How long a file may lie without a row that names it (design: decision 11).
+/// How long a file may lie without a row that names it.
 const FILE_MS: i64 = 7 * DAY_MS;
 
 /// The worker of one installation: the same database, files, clock and chance as the pages.
@@ -366,11 +367,11 @@ fn end(
     now: Timestamp,
     chance: &mut dyn Chance,
 ) -> std::result::Result<Done<()>, Error> {
-    let entries = match answer {
-        Some(id) => store::decide::answer::message_ended(tx, id, taken, today, now, chance)?,
-        None => Vec::new(),
-    };
-    if entries.is_empty() { Ok(tx.commit_quiet(Quiet::Job, ())) } else { tx.commit(&entries, ()) }
+    let mut deed = Deed::new(tx, Actor::NOBODY, now, today, chance);
+    if let Some(id) = answer {
+        store::decide::answer::message_ended(&mut deed, id, taken)?;
+    }
+    Ok(deed.done_or(Quiet::Job, ()))
 }
 
 /// Runs `turn` again and again until told to stop. A turn that fails is told in the log and tried again, each time after a longer

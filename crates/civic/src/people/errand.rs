@@ -1,6 +1,6 @@
 //! Errands: what a helper may do in a resident's name. An action that belongs to no errand cannot be done for another person.
 
-use super::notification::Deed;
+use super::notification::Occasion;
 use super::standing::Action;
 use crate::tokens;
 
@@ -55,15 +55,15 @@ impl Errand {
     }
 
     /// What the resident is told afterwards.
-    pub const fn deed(self) -> Deed {
+    pub const fn deed(self) -> Occasion {
         match self {
-            Self::Speak => Deed::Speak,
-            Self::Turn => Deed::Turn,
-            Self::Pledge => Deed::Gift,
-            Self::Panel => Deed::Panel,
-            Self::Ballot => Deed::Ballot,
-            Self::Conversation => Deed::Conversation,
-            Self::Survey => Deed::Survey,
+            Self::Speak => Occasion::Speak,
+            Self::Turn => Occasion::Turn,
+            Self::Pledge => Occasion::Gift,
+            Self::Panel => Occasion::Panel,
+            Self::Ballot => Occasion::Ballot,
+            Self::Conversation => Occasion::Conversation,
+            Self::Survey => Occasion::Survey,
         }
     }
 }

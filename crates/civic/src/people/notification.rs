@@ -12,7 +12,7 @@ pub const NEW_PHONE_DAYS: i32 = 30;
 
 tokens! {
     /// What was done in a resident's name.
-    pub enum Deed = "notification-deed" {
+    pub enum Occasion = "notification-deed" {
         /// Something was written down under the name.
         Speak = "speak",
         /// A turn was taken, offered or left.
@@ -58,7 +58,7 @@ pub struct Notification {
     /// In whose name it was done.
     pub resident: ResidentId,
     /// What was done.
-    pub deed: Deed,
+    pub deed: Occasion,
     /// The member of staff who did it.
     pub staff: Option<AccountId>,
     pub done_on: Day,

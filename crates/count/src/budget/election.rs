@@ -28,7 +28,6 @@ pub struct Mark {
 /// Equal ballots as one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ballot {
-    /// How many there are.
     pub many: i64,
     /// What they say, by project.
     pub marks: Box<[Mark]>,

@@ -10,7 +10,6 @@ use num_traits::{ToPrimitive, Zero};
 /// Why a project was not bought with these shares.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// Which.
     pub project: usize,
     /// What its supporters held together at the end: less than it costs.
     pub held: BigRational,

@@ -9,11 +9,9 @@ use std::cmp::Ordering;
 /// Projects in the order in which they were chosen, and the ties that were decided.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Greedy {
-    /// What was chosen.
     pub chosen: Vec<usize>,
     /// What all of `chosen` costs, with what was chosen before.
     pub cost: i64,
-    /// The ties.
     pub ties: Vec<Tie>,
 }
 

@@ -24,7 +24,6 @@ pub struct File {
     pub meta: Vec<(String, String)>,
     /// Further columns of PROJECTS, as name and a cell for each project. What the file says of voters is not kept.
     pub more: Vec<(String, Vec<String>)>,
-    /// The election.
     pub election: Election,
 }
 

@@ -7,7 +7,6 @@ use num_traits::Zero;
 /// Voters who gave the same for a project.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Paid {
-    /// How many they are.
     pub voters: i64,
     /// What each gave, about, in the smallest unit of money.
     pub each: f64,

@@ -10,7 +10,6 @@ use super::support::Support;
 pub struct PassedOver {
     /// The project that all of them support.
     pub project: usize,
-    /// How many they are.
     pub voters: i64,
 }
 

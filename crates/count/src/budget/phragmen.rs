@@ -11,7 +11,6 @@ use num_traits::{ToPrimitive, Zero};
 /// A project that was bought.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bought {
-    /// Which.
     pub project: usize,
     /// When: what everybody had been given until then.
     pub at: BigRational,

@@ -17,7 +17,6 @@ use num_traits::Zero;
 /// A project that was bought.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Round {
-    /// Which.
     pub project: usize,
     /// What a supporter pays for one unit of worth. With cost as worth, its inverse is the number of effective votes.
     pub price: BigRational,
@@ -63,7 +62,6 @@ pub enum Payment {
 /// An election that is counted by equal shares.
 #[derive(Clone, Copy, Debug)]
 pub struct EqualShares<'a> {
-    /// The election.
     pub election: &'a Election,
     /// Who supports what, and what it is worth to them.
     pub support: &'a Support,

@@ -34,7 +34,6 @@ impl Backing {
 /// The supporters of every project of an election, under one utility.
 #[derive(Clone, Debug)]
 pub struct Support {
-    /// By project.
     pub(super) projects: Vec<Backing>,
     /// How many voters cast each ballot.
     pub(super) many: Vec<i64>,

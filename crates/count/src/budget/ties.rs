@@ -71,7 +71,6 @@ pub struct Tie {
 /// Projects that stand equal and that nothing given decides between.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Undecided {
-    /// Which.
     pub between: Vec<usize>,
 }
 

@@ -4,18 +4,18 @@ use crate::said::{Lang, Said};
 use std::fmt::Write;
 
 /// Where the text ends and a row begins, how wide and how high it is at most, in the picture's units.
-pub const LEFT: f64 = 330.0;
-pub const WIDE: f64 = 610.0;
-pub const HIGH: f64 = 34.0;
+pub(crate) const LEFT: f64 = 330.0;
+pub(crate) const WIDE: f64 = 610.0;
+pub(crate) const HIGH: f64 = 34.0;
 
 /// From one row to the next, and the first one's foot.
-pub const ROW: i32 = 50;
-pub const FOOT: i32 = 130;
+pub(crate) const ROW: i32 = 50;
+pub(crate) const FOOT: i32 = 130;
 
 /// What an area is filled with: grey, hatched, or nothing within a broken line.
-pub const GREY: &str = "#444";
-pub const HATCHED: &str = "url(#hatched)";
-pub const EMPTY: &str = "none";
+pub(crate) const GREY: &str = "#444";
+pub(crate) const HATCHED: &str = "url(#hatched)";
+pub(crate) const EMPTY: &str = "none";
 
 /// A text that can stand in XML, cut to a width; a Chinese character is as wide as two letters.
 pub fn cut(text: &str, wide: usize) -> String {

@@ -30,9 +30,7 @@ pub struct Need {
 /// An offer that could serve a need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Edge {
-    /// Which offer.
     pub offer: usize,
-    /// Which need.
     pub need: usize,
     /// How many units at most.
     pub limit: i64,
@@ -43,9 +41,7 @@ pub struct Edge {
 /// Who offers, what is needed, and what could go together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Market {
-    /// The offers.
     pub offers: Vec<Offer>,
-    /// The needs.
     pub needs: Vec<Need>,
     /// What could go together.
     pub edges: Vec<Edge>,
@@ -64,11 +60,8 @@ pub enum Aim {
 /// Units that go from an offer to a need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Flow {
-    /// Which offer.
     pub offer: usize,
-    /// Which need.
     pub need: usize,
-    /// How many.
     pub units: i64,
 }
 

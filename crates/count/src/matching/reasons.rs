@@ -56,10 +56,7 @@ pub enum Unused {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gain {
     /// One more unit of a need would be filled.
-    Fills {
-        /// Which need.
-        need: usize,
-    },
+    Fills { need: usize },
     /// The same units would be filled, with less penalty.
     Eases {
         /// By how much less.

@@ -34,13 +34,11 @@ pub struct Person {
 /// The turns to be given, and who is there for them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Roster {
-    /// How many days.
     pub days: usize,
     /// How many shifts a day has.
     pub shifts: usize,
     /// How many people each shift of each day wants, in order.
     pub wanted: Vec<usize>,
-    /// The people.
     pub people: Vec<Person>,
     /// The most days in a row.
     pub running: usize,
@@ -51,7 +49,6 @@ pub struct Roster {
 /// A turn that somebody has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Duty {
-    /// When.
     pub slot: Slot,
     /// Who, as a place in the list of people.
     pub person: usize,

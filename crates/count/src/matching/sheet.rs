@@ -21,9 +21,7 @@ const FARTHEST: i64 = 1_000;
 pub struct Board {
     /// What is reckoned with.
     pub market: Market,
-    /// The names of the offers.
     pub offers: Vec<Name>,
-    /// The names of the needs.
     pub needs: Vec<Name>,
 }
 

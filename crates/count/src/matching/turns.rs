@@ -21,11 +21,8 @@ const UNWELCOME_MAX: i64 = 1_000;
 pub struct Turns {
     /// What is reckoned with.
     pub roster: Roster,
-    /// The people.
     pub people: Vec<Name>,
-    /// The days.
     pub days: Vec<Name>,
-    /// The shifts.
     pub shifts: Vec<Name>,
 }
 

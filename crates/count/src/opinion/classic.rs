@@ -15,7 +15,6 @@ const PEOPLE_MIN: usize = 15;
 /// People who are counted together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
-    /// What it is called.
     pub name: String,
     /// Places of its people in [`Votes::people`].
     pub members: Vec<u32>,
@@ -40,7 +39,6 @@ pub struct Classic {
     pub clustered: Vec<u32>,
     /// How well 2, 3 ... groups stand apart.
     pub silhouettes: Vec<f64>,
-    /// The groups.
     pub groups: Vec<Group>,
     /// How many people each cluster of the first step holds, by group.
     pub bases: Vec<Vec<usize>>,

@@ -12,13 +12,11 @@ use std::fmt::Write;
 pub struct Comment {
     /// When it was made, in milliseconds since 1970.
     pub at: i64,
-    /// Its id.
     pub id: u32,
     /// Who made it.
     pub author: u32,
     /// 1 accepted, 0 not looked at, -1 moderated out.
     pub moderated: i8,
-    /// What it says.
     pub text: String,
 }
 
@@ -27,9 +25,7 @@ pub struct Comment {
 pub struct Cast {
     /// When, in milliseconds since 1970.
     pub at: i64,
-    /// The statement.
     pub statement: u32,
-    /// Who.
     pub person: u32,
     /// What was said.
     pub vote: Vote,

@@ -21,7 +21,6 @@ pub struct Field {
     pub from: Point,
     /// Its upper corner.
     pub to: Point,
-    /// How many.
     pub people: usize,
 }
 

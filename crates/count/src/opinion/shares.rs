@@ -13,9 +13,7 @@ pub const TAIL: f64 = 0.05;
 /// How many said what; people between groups count for a part.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Count {
-    /// Who agrees.
     pub agree: f64,
-    /// Who disagrees.
     pub disagree: f64,
     /// Who voted at all, passes too.
     pub seen: f64,

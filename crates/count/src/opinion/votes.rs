@@ -117,7 +117,6 @@ pub(super) fn mix(x: u64) -> u64 {
 /// A statement with at least one vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Statement {
-    /// Its id.
     pub id: u32,
     /// Whether it was moderated out: its votes are counted, and move nobody.
     pub out: bool,
@@ -126,9 +125,7 @@ pub struct Statement {
 /// How many said what.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// Who agrees.
     pub agree: u32,
-    /// Who disagrees.
     pub disagree: u32,
     /// Who voted at all, passes too.
     pub seen: u32,

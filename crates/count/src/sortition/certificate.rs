@@ -15,9 +15,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Multiplier {
-    /// The category.
     pub category: String,
-    /// Its feature.
     pub feature: String,
     /// Above 0 where the most seats press, below 0 where the fewest do.
     pub value: i64,
@@ -90,7 +88,6 @@ pub struct Inequality {
     pub people: Vec<Weight>,
     /// No panel has more than this.
     pub most: i64,
-    /// Why.
     pub proof: Proof,
 }
 
@@ -116,9 +113,7 @@ pub struct Certificate {
 /// A quota that presses.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pressing {
-    /// The category.
     pub category: String,
-    /// Its feature.
     pub feature: String,
     /// `most` or `fewest`: which end of the quota presses.
     pub end: String,

@@ -8,7 +8,6 @@ use num_traits::{One, Zero};
 /// People whose chance cannot be larger without making a smaller one smaller still.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Level {
-    /// Their chance.
     pub chance: BigRational,
     /// The kinds that reached their end here.
     pub kinds: Vec<usize>,

@@ -14,7 +14,6 @@ pub const PEOPLE_MAX: usize = 1_000_000;
 pub struct Feature {
     /// Its category, as a place in [`Pool::categories`].
     pub category: usize,
-    /// Its name.
     pub name: String,
     /// The fewest seats.
     pub min: i64,

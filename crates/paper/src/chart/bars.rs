@@ -41,7 +41,6 @@ impl Fill {
 /// One bar.
 #[derive(Clone, Debug)]
 pub struct Row {
-    /// What it is of.
     pub label: String,
     /// Its number with its unit, as the page writes it.
     pub figure: String,

@@ -42,14 +42,11 @@ pub fn planned(line: &project::Line) -> Measure<'_> {
 }
 
 /// A row before it is written: its name, what stands below the name, planned and actual.
-pub struct Line<'a> {
-    /// Its name.
+pub struct Compared<'a> {
     pub name: String,
     /// What stands below the name.
     pub under: Option<String>,
-    /// What was planned.
     pub planned: Measure<'a>,
-    /// What it was.
     pub actual: Measure<'a>,
 }
 
@@ -69,8 +66,8 @@ pub struct BesideView {
 }
 
 /// The table of what `cover` covers; `title` says of what it is where there is more than one. Nothing where there are no lines.
-pub fn beside(w: &W, cover: Cover, title: Option<&str>, lines: &[Line]) -> Option<BesideView> {
-    let sum = |of: for<'a> fn(&'a Line<'a>) -> Measure<'a>| match cover {
+pub fn beside(w: &W, cover: Cover, title: Option<&str>, lines: &[Compared]) -> Option<BesideView> {
+    let sum = |of: for<'a> fn(&'a Compared<'a>) -> Measure<'a>| match cover {
         Cover::Money => {
             let all = lines.iter().filter_map(|line| of(line).amount);
             Some(all.fold(Fen::default(), |all, one| all.plus(one).unwrap_or(all)).to_string())
@@ -86,7 +83,7 @@ pub fn beside(w: &W, cover: Cover, title: Option<&str>, lines: &[Line]) -> Optio
         Cover::Labour => "beside-labour",
         Cover::Things => "project-things",
     });
-    let row = |line: &Line| RowView {
+    let row = |line: &Compared| RowView {
         name: [Some(line.name.clone()), line.under.clone()].into_iter().flatten().collect(),
         planned: line.planned.cell(),
         actual: line.actual.cell(),

@@ -34,7 +34,6 @@ pub struct Built {
     pub claims: Vec<Claim>,
     /// What was paid of awards and confirmed.
     pub payments: Vec<Payment>,
-    /// Final accounts.
     pub accounts: Vec<FinalAccount>,
 }
 

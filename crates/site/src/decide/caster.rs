@@ -4,7 +4,7 @@ use crate::frame::{Error, OrRefuse, Result, Visit};
 use crate::people::notification::tell;
 use civic::decide::caster::{Caster, CasterWay};
 use civic::people::account::AccountKind;
-use civic::people::notification::Deed;
+use civic::people::notification::Occasion;
 use civic::people::sign_in::keyed;
 use civic::time::Day;
 use store::Tx;
@@ -67,7 +67,7 @@ impl Casting {
             self.own.replaces(self.before.as_ref()).refuse()?;
         }
         if let Some(before) = self.before.filter(|_| !self.same()) {
-            tell(tx, visit, before.resident, Deed::Replaced)?;
+            tell(tx, visit, before.resident, Occasion::Replaced)?;
         }
         Ok(caster::put(tx, self.subject, self.voter, &self.own)?)
     }

@@ -13,7 +13,6 @@ use store::evaluate::{rectification, survey};
 /// The surveys of a matter and what is put right.
 #[derive(Clone, Debug, Default)]
 pub struct Judged {
-    /// The surveys.
     pub surveys: Vec<Survey>,
     /// What is to be put right.
     pub rectifications: Vec<Rectification>,

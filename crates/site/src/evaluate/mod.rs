@@ -9,15 +9,15 @@ use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
 use civic::evaluate::rectification::RectificationState;
 use civic::evaluate::survey::SurveyState;
-use civic::id::{Chance, MatterId, PlaceId};
+use civic::id::{MatterId, PlaceId};
 use civic::people::place::Place;
 use civic::people::standing::{Post, Visibility};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::stage::{Stage, StageState};
-use civic::time::{Day, Timestamp};
-use store::Tx;
+use civic::time::Day;
 use store::decide::matter;
 use store::people::place;
+use store::{Deed, Tx};
 
 pub use survey::sweep;
 
@@ -30,7 +30,6 @@ pub fn routes() -> Vec<Route> {
 
 /// A matter with its place and those above, innermost first.
 pub(crate) struct About {
-    /// The matter.
     pub matter: Matter,
     /// Its place and those above.
     pub line: Vec<Place>,
@@ -59,7 +58,7 @@ pub(crate) async fn about(visit: &Visit, number: &str) -> Result<(About, Option<
         let line = place::line(tx, matter.place)?;
         Ok::<_, Error>(About { matter, line })
     };
-    let about = visit.app.db().read(visit.county.id, read).await?;
+    let about = visit.read(read).await?;
     let post = visit.may(&about.path(), Visibility::Public)?;
     Ok((about, post))
 }
@@ -76,52 +75,30 @@ pub(crate) fn days<const N: usize>(
 }
 
 /// Opens a stage again that was done, since more comes; every other one stays as it is.
-pub(crate) fn again(
-    tx: &mut Tx<'_>,
-    own: Matter,
-    stage: Stage,
-    (actor, now): (Actor, Timestamp),
-    chance: &mut dyn Chance,
-) -> Result<(Matter, Vec<Entry>)> {
+pub(crate) fn again(deed: &mut Deed<'_, '_>, id: MatterId, stage: Stage) -> Result<Matter> {
+    let own = deed.get(id)?;
     if own.stages.get(stage) != StageState::Done {
-        return Ok((own, Vec::new()));
+        return Ok(own);
     }
-    let opened = own.opened(stage, &[], &[]).refuse()?;
-    matter::change(tx, &opened, now)?;
-    let entry = Entry::of(&opened, Verb::Open, actor, now, chance);
-    Ok((matter::get(tx, opened.id)?, vec![entry]))
+    Ok(deed.change(&own.opened(stage, &[], &[]).refuse()?, Verb::Open)?)
 }
 
 /// Marks a stage as done that is at work and has nothing left.
-pub(crate) fn finish(
-    tx: &mut Tx<'_>,
-    own: MatterId,
-    stage: Stage,
-    (actor, now): (Actor, Timestamp),
-    chance: &mut dyn Chance,
-) -> Result<Vec<Entry>> {
-    let own = matter::get(tx, own)?;
-    if own.is_open(stage).is_err() {
-        return Ok(Vec::new());
+pub(crate) fn finish(deed: &mut Deed<'_, '_>, id: MatterId, stage: Stage) -> Result<()> {
+    let own = deed.get(id)?;
+    if own.is_open(stage).is_ok() {
+        deed.change(&own.done(stage).refuse()?, Verb::End)?;
     }
-    let done = own.done(stage).refuse()?;
-    matter::change(tx, &done, now)?;
-    Ok(vec![Entry::of(&done, Verb::End, actor, now, chance)])
+    Ok(())
 }
 
 /// Marks the stage as done when a survey was counted, none runs and nothing is left to be put right.
-pub(crate) fn settle(
-    tx: &mut Tx<'_>,
-    own: MatterId,
-    with: (Actor, Timestamp),
-    chance: &mut dyn Chance,
-) -> Result<Vec<Entry>> {
-    let surveys = store::evaluate::survey::of_matter(tx, own)?;
-    let left = store::evaluate::rectification::of_matter(tx, own)?;
+pub(crate) fn settle(deed: &mut Deed<'_, '_>, id: MatterId) -> Result<()> {
+    let surveys = store::evaluate::survey::of_matter(deed.tx, id)?;
+    let left = store::evaluate::rectification::of_matter(deed.tx, id)?;
     let judged = !surveys.is_empty() && surveys.iter().all(|one| one.state != SurveyState::Open);
     if judged && left.iter().all(|one| one.state == RectificationState::Closed) {
-        finish(tx, own, Stage::Evaluate, with, chance)
-    } else {
-        Ok(Vec::new())
+        finish(deed, id, Stage::Evaluate)?;
     }
+    Ok(())
 }

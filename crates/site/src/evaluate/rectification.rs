@@ -1,19 +1,18 @@
 //! What is to be put right: noted, done, looked at again by somebody else.
 
 use super::{About, about, again, days, settle};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, once};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::evaluate::rectification::{self as law, Cause, Rectification, RectificationForm, RectificationState};
 use civic::id::{RectificationId, SurveyId};
 use civic::people::standing::{Action, Post, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::stage::Stage;
 use civic::token::Token;
 use store::decide::matter;
-use store::evaluate::{rectification, survey};
+use store::evaluate::survey;
 use store::people::place;
 
 /// The most people who are asked again.
@@ -42,13 +41,12 @@ struct NewPage {
 
 fn new_page(visit: &Visit, about: &About, f: Fields) -> Page<NewPage> {
     let w = visit.w();
-    let brand = brand(&about.line);
     Page(NewPage {
         number: about.number(),
         title: about.title(),
         causes: Cause::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &about.line),
     })
 }
 
@@ -63,29 +61,24 @@ async fn create(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Resu
     let w = visit.w();
     let (cause, given) = (f.token::<Cause>("cause", &w), days(&mut f, ["due"], &w));
     if let (Some(cause), Some([due])) = (cause, given) {
-        let (actor, now, today, app, id) =
-            (visit.actor(post), visit.now, visit.today, visit.app.clone(), about.matter.id);
+        let id = about.matter.id;
         let typed = f.clone();
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let own = matter::get(tx, id)?;
-            let (own, mut entries) = again(tx, own, Stage::Evaluate, (actor, now), &mut chance)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let own = again(deed, id, Stage::Evaluate)?;
             // A survey of another matter is none.
             let wished = SurveyId::parse(typed.value("survey")).filter(|_| cause == Cause::Survey);
-            let survey = survey::of_matter(tx, id)?.into_iter().map(|one| one.id).find(|one| Some(*one) == wished);
+            let survey = survey::of_matter(deed.tx, id)?.into_iter().map(|one| one.id).find(|one| Some(*one) == wished);
             let form =
                 RectificationForm { cause, survey, issue: typed.value("issue"), owner: typed.value("owner"), due };
-            let with = (RectificationId::fresh(now, &mut chance), now, today);
-            let noted = law::note(&own, &form, with).map_err(|r| Error::faults(&r))?;
-            rectification::put(tx, &noted)?;
-            matter::moved(tx, own.id, now)?;
-            entries.push(Entry::of(&noted, Verb::Create, actor, now, &mut chance));
-            Ok(Once { entries, to: format!("/rectifications/{}", noted.id) })
+            let with = (deed.id(), deed.now, deed.today);
+            let noted = law::note(&own, &form, with)?;
+            deed.put(&noted, Verb::Create)?;
+            deed.moved(own.id)?;
+            Ok(format!("/rectifications/{}", noted.id))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "issue", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "issue", &visit)? {
+            return Ok(done);
         }
     }
     new_page(&visit, &about, f).again()
@@ -99,13 +92,11 @@ struct Loaded {
 async fn loaded(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
     let id = RectificationId::parse(id).ok_or(Error::Hidden)?;
     let loaded = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = rectification::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let matter = matter::living(tx, one.matter)?;
             let line = place::line(tx, matter.place)?;
-            Ok::<_, Error>(Loaded { one, about: About { matter, line } })
+            Ok(Loaded { one, about: About { matter, line } })
         })
         .await?;
     let post = visit.may(&loaded.about.path(), Visibility::Public)?;
@@ -147,7 +138,6 @@ fn show_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<ShowPage> {
     if one.reopened > 0 {
         facts.push((w.t("rectification-reopened"), w.t1("rectification-times", "n", one.reopened)));
     }
-    let brand = brand(&loaded.about.line);
     // Whoever did it sees no form that would refuse.
     let own = one.done_by.is_some() && visit.signed.as_ref().map(|signed| signed.account) == one.done_by;
     Page(ShowPage {
@@ -162,7 +152,7 @@ fn show_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<ShowPage> {
         recheck: (one.state == RectificationState::Done && !own && visit.could(Action::Recheck, &path))
             .then(|| format!("/rectifications/{}/recheck", one.id)),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.about.line),
     })
 }
 
@@ -173,26 +163,19 @@ async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
 }
 
 /// Says that it was done.
-async fn done(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
+async fn done(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, account, now, today) = (visit.actor(post), visit.account()?, visit.now, visit.today);
-    let (app, own, living) = (visit.app.clone(), loaded.one.id, loaded.about.matter.id);
+    let account = visit.account()?;
+    let (own, living) = (loaded.one.id, loaded.about.matter.id);
     let typed = f.clone();
-    let written = once(&visit, &f, move |tx| {
-        let done = rectification::get(tx, own)?.done(typed.value("evidence"), account, today).refuse()?;
-        rectification::change(tx, &done)?;
-        matter::moved(tx, living, now)?;
-        let entry = Entry::of(&done, Verb::Change, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/rectifications/{own}") })
+    let written = once(&visit, post, &f, move |deed| {
+        let done = deed.get(own)?.done(typed.value("evidence"), account, deed.today).refuse()?;
+        deed.change(&done, Verb::Change)?;
+        deed.moved(living)?;
+        Ok(format!("/rectifications/{own}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "evidence", &visit.w(), &visit.today)?;
-            show_page(&visit, &loaded, f).again()
-        }
-        done => done,
-    }
+    f.or_again(written, "evidence", &visit, async |f| Ok(show_page(&visit, &loaded, f))).await
 }
 
 /// Looks again: closed, or back to be done.
@@ -210,23 +193,20 @@ async fn recheck(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<
         f.wrong("right", w.t("field-choose"));
     }
     if let (Some(right), true) = (right, f.ok()) {
-        let (actor, account, now, today) = (visit.actor(post), visit.account()?, visit.now, visit.today);
-        let (app, own, living) = (visit.app.clone(), loaded.one.id, loaded.about.matter.id);
+        let account = visit.account()?;
+        let (own, living) = (loaded.one.id, loaded.about.matter.id);
         let typed = f.clone();
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
+        let written = once(&visit, post, &f, move |deed| {
             let found = (typed.value("finding"), asked_again, right);
-            let checked = rectification::get(tx, own)?.rechecked(found, account, today).refuse()?;
-            rectification::change(tx, &checked)?;
-            matter::moved(tx, living, now)?;
-            let mut entries = vec![Entry::of(&checked, Verb::Change, actor, now, &mut chance)];
-            entries.extend(settle(tx, living, (actor, now), &mut chance)?);
-            Ok(Once { entries, to: format!("/rectifications/{own}") })
+            let checked = deed.get(own)?.rechecked(found, account, deed.today).refuse()?;
+            deed.change(&checked, Verb::Change)?;
+            deed.moved(living)?;
+            settle(deed, living)?;
+            Ok(format!("/rectifications/{own}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "finding", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "finding", &visit)? {
+            return Ok(done);
         }
     }
     show_page(&visit, &loaded, f).again()

@@ -1,12 +1,11 @@
-//! Surveys: made by the committee, answered by everybody asked, counted after their last day (design: §4.6).
+//! Surveys: made by the committee, answered by everybody asked, counted after their last day.
 
 use super::{About, again, days, settle};
 use crate::few::{Circle, asking, too_few};
 use crate::frame::{
-    App, Error, Fields, ListFile, Once, OrRefuse, Page, Result, Route, View, Visit, W, as_pdf, list_file, once, pdf,
+    App, Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, W, as_pdf, list_file, once, pdf,
     see_other,
 };
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -15,9 +14,8 @@ use civic::few::{self, Figure};
 use civic::id::{Chance, PlaceId, SurveyId};
 use civic::people::place::whole_name;
 use civic::people::standing::{Action, Post, Visibility};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::stage::Stage;
-use civic::time::{Day, Timestamp};
 use civic::token::Token;
 use paper::chart::{Tone, bar};
 use paper::pdf::{Column, Part, Sheet};
@@ -25,7 +23,7 @@ use store::decide::matter;
 use store::evaluate::survey;
 use store::people::county::County;
 use store::people::place;
-use store::{Quiet, Tx};
+use store::{Deed, Quiet, Tx};
 
 /// The routes of surveys.
 pub(super) fn routes() -> Vec<Route> {
@@ -53,7 +51,6 @@ pub(super) fn item_names(one: &Survey, w: &W) -> Vec<String> {
 pub(super) struct RowView {
     /// Its words.
     pub name: String,
-    /// How many are content, of how many.
     pub content: String,
     steps: Vec<(String, i64)>,
     bar: String,
@@ -107,7 +104,6 @@ struct NewPage {
 
 async fn new_page(visit: &Visit, about: &About, f: Fields) -> Result<Page<NewPage>> {
     let w = visit.w();
-    let brand = brand(&about.line);
     Ok(Page(NewPage {
         circle: Circle::of(visit, about, Action::KeepSurvey).await?,
         number: about.number(),
@@ -115,7 +111,7 @@ async fn new_page(visit: &Visit, about: &About, f: Fields) -> Result<Page<NewPag
         frames: Frame::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect(),
         standard: vec![w.t("survey-gain"), w.t("survey-happiness"), w.t("survey-security")],
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &about.line),
     }))
 }
 
@@ -134,15 +130,12 @@ async fn create(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Resu
     let w = visit.w();
     let (frame, given) = (f.token::<Frame>("frame", &w), days(&mut f, ["agreed_on", "from", "until"], &w));
     if let (Some(frame), Some([agreed_on, from, until])) = (frame, given) {
-        let (actor, now, today, app, id) =
-            (visit.actor(post), visit.now, visit.today, visit.app.clone(), about.matter.id);
+        let id = about.matter.id;
         let rules = visit.app.rules(visit.county.id).await?;
-        let limit = rules.on(&about.path(), today).survey_limit();
+        let limit = rules.on(&about.path(), visit.today).survey_limit();
         let typed = f.clone();
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let own = matter::get(tx, id)?;
-            let (own, mut entries) = again(tx, own, Stage::Evaluate, (actor, now), &mut chance)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let own = again(deed, id, Stage::Evaluate)?;
             let form = SurveyForm {
                 frame,
                 agreed_on,
@@ -151,20 +144,20 @@ async fn create(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Resu
                 until,
                 own: typed.value("own"),
             };
-            let counts =
-                (survey::invited(tx, circle, frame, today)?, survey::reaching(tx, circle, law::quarter(from))?);
-            let with = (SurveyId::fresh(now, &mut chance), now, today);
-            let made = law::make(&own, &form, counts, limit.as_ref(), with).map_err(|r| Error::faults(&r))?;
+            let counts = (
+                survey::invited(deed.tx, circle, frame, deed.today)?,
+                survey::reaching(deed.tx, circle, law::quarter(from))?,
+            );
+            let with = (deed.id(), deed.now, deed.today);
+            let made = law::make(&own, &form, counts, limit.as_ref(), with)?;
             let made = Survey { place: circle, ..made };
-            survey::put(tx, &made)?;
-            matter::moved(tx, own.id, now)?;
-            entries.push(Entry::of(&made, Verb::Create, actor, now, &mut chance));
-            Ok(Once { entries, to: format!("/surveys/{}", made.id) })
+            deed.put(&made, Verb::Create)?;
+            deed.moved(own.id)?;
+            Ok(format!("/surveys/{}", made.id))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "from", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "from", &visit)? {
+            return Ok(done);
         }
     }
     new_page(&visit, &about, f).await?.again()
@@ -181,8 +174,8 @@ impl Loaded {
     }
 }
 
-fn load(tx: &mut Tx<'_>, id: SurveyId) -> store::Result<Loaded> {
-    let survey = survey::get(tx, id)?;
+fn load(tx: &mut Tx<'_>, id: SurveyId) -> Result<Loaded> {
+    let survey = tx.get(id)?;
     let matter = matter::living(tx, survey.matter)?;
     let line = place::line(tx, survey.place)?;
     Ok(Loaded { survey, about: About { matter, line } })
@@ -190,7 +183,7 @@ fn load(tx: &mut Tx<'_>, id: SurveyId) -> store::Result<Loaded> {
 
 async fn loaded(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
     let id = SurveyId::parse(id).ok_or(Error::Hidden)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| load(tx, id)).await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
     Ok((loaded, post))
 }
@@ -230,7 +223,6 @@ async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Res
         (w.t("survey-agreed"), agreed),
         (w.t("survey-deleted"), w.day(&one.delete_on, &today)),
     ];
-    let brand = brand(&loaded.about.line);
     let open = one.takes(today).is_ok();
     let page = ShowPage {
         number: loaded.about.number(),
@@ -247,7 +239,7 @@ async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Res
         sheet: (one.state == SurveyState::Open && today <= one.until).then(|| format!("/surveys/{}/sheet", one.id)),
         root: one.shown().map(|outcome| outcome.root.clone()),
         thanks: asked.is("answered", "1"),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.about.line),
     };
     Page(page).ok()
 }
@@ -340,7 +332,6 @@ struct AnswerPage {
 
 fn answer_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<AnswerPage> {
     let w = visit.w();
-    let brand = brand(&loaded.about.line);
     let id = loaded.survey.id;
     Page(AnswerPage {
         title: loaded.about.title(),
@@ -350,7 +341,7 @@ fn answer_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<AnswerPage> {
         steps: ["5", "4", "3", "2", "1"].map(str::to_owned).into_iter().zip(step_names(&w).into_iter().rev()).collect(),
         until: w.day(&loaded.survey.until, &visit.today),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.about.line),
     })
 }
 
@@ -362,39 +353,27 @@ async fn answer_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
 
 /// Takes an answer. No row of a form that was sent is kept, since it would tie the answer to a session and a moment; a form that comes twice
 /// meets the household that took part.
-async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
+async fn answer(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, _) = loaded(&visit, &id).await?;
-    let w = visit.w();
     let picks: Vec<u8> =
         (1..=loaded.survey.items()).map(|n| f.value(&format!("pick-{n}")).parse::<u8>().unwrap_or(0)).collect();
-    let (app, today, who, own, words) =
-        (visit.app.clone(), visit.today, visit.resident()?, loaded.survey.id, f.value("words").to_owned());
-    let written: Result<()> = visit
-        .app
-        .db()
-        .write(visit.county.id, move |tx| {
-            let one = survey::get(tx, own)?;
-            let taker = survey::taker(tx, (one.place, one.frame), who, today)?;
-            let before = match taker {
-                Some(taker) => survey::took_part(tx, own, taker)?,
-                None => false,
-            };
-            let cast = one.cast(picks.clone(), &words, (taker.is_some(), before), today, &mut app.chance());
-            let (choice, remark) = cast.refuse()?;
-            if let Some(taker) = taker {
-                survey::put_part(tx, own, taker)?;
-            }
-            survey::shuffle_in(tx, own, vec![choice], remark.into_iter().collect())?;
-            Ok::<_, Error>(tx.commit_quiet(Quiet::Secret, ()))
-        })
-        .await;
-    match written {
-        Ok(()) => Ok(see_other(&format!("/surveys/{own}?answered=1"))),
-        Err(error) => {
-            f.take(error, "pick-1", &w, &visit.today)?;
-            answer_page(&visit, &loaded, f).again()
+    let (who, own, words) = (visit.resident()?, loaded.survey.id, f.value("words").to_owned());
+    let written = visit.deed(None, Quiet::Secret, move |deed| {
+        let one = deed.get(own)?;
+        let taker = survey::taker(deed.tx, (one.place, one.frame), who, deed.today)?;
+        let before = match taker {
+            Some(taker) => survey::took_part(deed.tx, own, taker)?,
+            None => false,
+        };
+        let cast = one.cast(picks.clone(), &words, (taker.is_some(), before), deed.today, deed.chance);
+        let (choice, remark) = cast.refuse()?;
+        if let Some(taker) = taker {
+            survey::put_part(deed.tx, own, taker)?;
         }
-    }
+        survey::shuffle_in(deed.tx, own, vec![choice], remark.into_iter().collect())?;
+        Ok(see_other(&format!("/surveys/{own}?answered=1")))
+    });
+    f.or_again(written.await, "pick-1", &visit, async |f| Ok(answer_page(&visit, &loaded, f))).await
 }
 
 #[derive(Template)]
@@ -415,12 +394,8 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Result<Page<Kee
     let one = &loaded.survey;
     let id = one.id;
     // Words are read once all of them are in, and only where enough people answered.
-    let remarks = if one.shown().is_none() {
-        Vec::new()
-    } else {
-        visit.app.db().read(visit.county.id, move |tx| survey::remarks(tx, id)).await?
-    };
-    let brand = brand(&loaded.about.line);
+    let remarks =
+        if one.shown().is_none() { Vec::new() } else { visit.read(move |tx| Ok(survey::remarks(tx, id)?)).await? };
     let open = one.state == SurveyState::Open;
     Ok(Page(KeepPage {
         title: loaded.about.title(),
@@ -431,7 +406,7 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Result<Page<Kee
         remarks: remarks.into_iter().map(|remark| remark.words).collect(),
         rectify: format!("/m/{}/rectify?survey={id}", loaded.about.number()),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.about.line),
     }))
 }
 
@@ -442,89 +417,61 @@ async fn keep_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
 }
 
 /// Types in sheets of paper. This form is the keeper's and not of those who answered, so that it is kept as any other one.
-async fn typed_in(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
+async fn typed_in(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, today, app, own) =
-        (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.survey.id);
+    let own = loaded.survey.id;
     let typed = f.clone();
-    let written = once(&visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let one = survey::get(tx, own)?;
-        let before = survey::parts(tx, own)? + one.sheets;
+    let written = once(&visit, post, &f, move |deed| {
+        let one = deed.get(own)?;
+        let before = survey::parts(deed.tx, own)? + one.sheets;
         let (changed, choices, remarks) =
-            one.typed_in(typed.value("sheets"), typed.value("words"), before, today, &mut chance).refuse()?;
-        survey::change(tx, &changed)?;
-        survey::shuffle_in(tx, own, choices, remarks)?;
-        let entry = Entry::of(&changed, Verb::Change, actor, now, &mut chance);
-        Ok(Once { entries: vec![entry], to: format!("/surveys/{own}/keep") })
+            one.typed_in(typed.value("sheets"), typed.value("words"), before, deed.today, deed.chance).refuse()?;
+        deed.change(&changed, Verb::Change)?;
+        survey::shuffle_in(deed.tx, own, choices, remarks)?;
+        Ok(format!("/surveys/{own}/keep"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "sheets", &visit.w(), &visit.today)?;
-            keep_page(&visit, &loaded, f).await?.again()
-        }
-        done => done,
-    }
+    f.or_again(written, "sheets", &visit, |f| keep_page(&visit, &loaded, f)).await
 }
 
 /// Counts it. The box is shuffled once more, and the entry says how many, the sums and the digest over all answers.
-fn counted(
-    tx: &mut Tx<'_>,
-    own: SurveyId,
-    (actor, now, today): (Actor, Timestamp, Day),
-    chance: &mut dyn Chance,
-) -> Result<Vec<Entry>> {
-    let one = survey::get(tx, own)?;
-    let closed = one.closed(&survey::choices(tx, own)?, today).refuse()?;
-    survey::change(tx, &closed)?;
-    survey::shuffle_in(tx, own, Vec::new(), Vec::new())?;
-    survey::forget_few(tx, &closed)?;
-    let living = matter::living(tx, closed.matter)?.id;
-    matter::moved(tx, living, now)?;
-    let mut entries = vec![Entry::of(&closed, Verb::Close, actor, now, chance)];
-    entries.extend(settle(tx, living, (actor, now), chance)?);
-    Ok(entries)
+fn counted(deed: &mut Deed<'_, '_>, own: SurveyId) -> Result<()> {
+    let one = deed.get(own)?;
+    let closed = one.closed(&survey::choices(deed.tx, own)?, deed.today).refuse()?;
+    deed.change(&closed, Verb::Close)?;
+    survey::shuffle_in(deed.tx, own, Vec::new(), Vec::new())?;
+    survey::forget_few(deed.tx, &closed)?;
+    let living = matter::living(deed.tx, closed.matter)?.id;
+    deed.moved(living)?;
+    settle(deed, living)?;
+    Ok(())
 }
 
-async fn close(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
+async fn close(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, today, app, own) =
-        (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.survey.id);
-    let written = once(&visit, &f, move |tx| {
-        let entries = counted(tx, own, (actor, now, today), &mut app.chance())?;
-        Ok(Once { entries, to: format!("/surveys/{own}") })
+    let own = loaded.survey.id;
+    let written = once(&visit, post, &f, move |deed| {
+        counted(deed, own)?;
+        Ok(format!("/surveys/{own}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "sheets", &visit.w(), &visit.today)?;
-            keep_page(&visit, &loaded, f).await?.again()
-        }
-        done => done,
-    }
+    f.or_again(written, "sheets", &visit, |f| keep_page(&visit, &loaded, f)).await
 }
 
 /// Deletes the single answers of surveys whose day has come; says of how many surveys. What nobody counted until then is counted first: the
 /// answers go on their day, and what people said does not go with them.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let (now, zone) = (app.now(), App::zone(county));
-    let today = zone.day(now);
+    let today = App::zone(county).day(app.now());
     let due = app.db().read_now(county.id, move |tx| survey::to_clear(tx, today).map_err(Error::from))?;
     let mut cleared = 0;
     for id in due {
-        let own = app.clone();
-        let gone = app.step(county.id, move |tx| {
-            let mut chance = own.chance();
-            let mut entries = match survey::get(tx, id)?.state {
-                SurveyState::Open => counted(tx, id, (Actor::NOBODY, now, today), &mut chance)?,
-                _ => Vec::new(),
-            };
-            let clear = survey::get(tx, id)?.cleared(today).refuse()?;
-            survey::change(tx, &clear)?;
-            survey::clear(tx, id)?;
-            entries.push(Entry::of(&clear, Verb::Erase, Actor::NOBODY, now, &mut chance));
-            Ok(entries)
+        let gone = app.step(county, move |deed| {
+            if deed.get(id)?.state == SurveyState::Open {
+                counted(deed, id)?;
+            }
+            let clear = deed.get(id)?.cleared(deed.today).refuse()?;
+            deed.change(&clear, Verb::Erase)?;
+            Ok(survey::clear(deed.tx, id)?)
         })?;
         cleared += usize::from(gone);
     }

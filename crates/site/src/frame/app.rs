@@ -9,7 +9,6 @@ use super::shared::Shared;
 use super::words::{Lang, W, Words};
 use civic::id::{Chance, CountyId};
 use civic::people::sign_in::{Secret, keyed};
-use civic::record::Entry;
 use civic::rules::{Pack, Rules};
 use civic::time::{Timestamp, Zone};
 use std::collections::HashMap;
@@ -48,12 +47,13 @@ pub const ONLY_MS: i64 = 3_000;
 pub struct Setup {
     /// The database.
     pub db: Db,
-    /// The folder of files.
     pub files: Folder,
     /// The present moment.
     pub clock: Clock,
     /// Fresh random bytes.
     pub chance: Bytes,
+    /// Orders the ids of one day.
+    pub serial: &'static store::serial::Serial,
     /// How the installation is reached from outside, without a slash at the end; QR codes carry it.
     pub base_url: String,
     /// Whether "try it as" is there and every page says that this is a demo.
@@ -74,13 +74,13 @@ pub struct Setup {
 }
 
 /// A source of randomness for one unit of work.
-pub struct OsChance(Bytes);
+pub struct OsChance(Bytes, &'static store::serial::Serial);
 impl Chance for OsChance {
     fn fill(&mut self, bytes: &mut [u8]) {
         (self.0)(bytes);
     }
     fn serial(&mut self) -> u64 {
-        store::serial::next()
+        self.1.next()
     }
 }
 
@@ -149,7 +149,7 @@ impl App {
     }
     /// A source of randomness.
     pub fn chance(&self) -> OsChance {
-        OsChance(self.0.setup.chance.clone())
+        OsChance(self.0.setup.chance.clone(), self.0.setup.serial)
     }
     /// The rules of the county of this unit of work, read anew.
     pub fn rules_in(&self, tx: &mut Tx<'_>) -> Result<Rules> {
@@ -182,22 +182,6 @@ impl App {
     pub fn code_secret(&self, county: CountyId) -> Secret {
         county_secret(&self.0.setup.secret, county)
     }
-    /// A step that nobody presses a button for, in a unit of work of its own; says whether it was taken. Where somebody wrote in between,
-    /// or another process was faster, it is left to the next turn.
-    pub fn step<F>(&self, county: CountyId, f: F) -> Result<bool>
-    where
-        F: Fn(&mut Tx<'_>) -> Result<Vec<Entry>> + Send + 'static,
-    {
-        let done: Result<()> = self.db().write_now(county, move |tx| {
-            let entries = f(tx)?;
-            Ok(tx.commit(&entries, ())?)
-        });
-        match done {
-            Ok(()) => Ok(true),
-            Err(Error::Refused(_) | Error::Store(store::Error::Clash | store::Error::Missing)) => Ok(false),
-            Err(error) => Err(error),
-        }
-    }
     /// The words of one language.
     pub fn words(&self, lang: Lang) -> W {
         W::new(self.0.words.clone(), lang)
@@ -224,6 +208,7 @@ impl App {
     }
 
     /// The county of that id, once a request for it has come.
+    #[doc(hidden)]
     pub fn county_by_id(&self, id: CountyId) -> Option<Arc<County>> {
         self.0.counties.read().ok()?.1.iter().find(|c| c.id == id).cloned()
     }

@@ -51,8 +51,8 @@ impl<'a> Control<'a> {
         auto: &'a str,
         class: &'a str,
         shown: impl Flag,
-    ) -> Line<'a> {
-        Line { c: self, kind, mode, auto, class, shown: shown.on() }
+    ) -> LineInput<'a> {
+        LineInput { c: self, kind, mode, auto, class, shown: shown.on() }
     }
     /// A longer text. With `left` the script says how many of `max` characters are.
     pub(crate) fn area(
@@ -91,7 +91,7 @@ impl<'a> Control<'a> {
 
 #[derive(Template)]
 #[template(path = "parts/control.html", block = "line")]
-pub(crate) struct Line<'a> {
+pub(crate) struct LineInput<'a> {
     c: Control<'a>,
     kind: &'a str,
     mode: &'a str,

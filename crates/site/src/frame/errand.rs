@@ -8,16 +8,16 @@ use axum::extract::{FromRequest, Request};
 use axum::http::{Method, StatusCode};
 use axum::response::{IntoResponse, Response};
 use civic::decide::complaint::Desk;
-use civic::id::ResidentId;
+use civic::id::{AccountId, ResidentId};
 use civic::people::consent::{Consent, ConsentRefusal};
 use civic::people::errand::Errand;
-use civic::people::notification::Deed;
+use civic::people::notification::Occasion;
 use civic::people::standing::{Action, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::token::Token;
 use std::sync::Arc;
 use store::people::{consent, session};
-use store::{Quiet, Tx};
+use store::{Deed, Quiet, Tx};
 
 /// Marks an answer that leads to a further page of the same errand.
 #[derive(Clone, Copy)]
@@ -77,10 +77,10 @@ async fn helping(
         let status = response.status();
         if status.is_success() || status.is_redirection() {
             let ends = response.extensions().get::<ErrandGoesOn>().is_none();
-            let deed = (!unnamed(&visit, action)).then_some(errand.deed());
-            finish(&visit, given, deed, ends).await?;
+            let told = (!unnamed(&visit, action)).then_some(errand.deed());
+            finish(&visit, given, told, ends).await?;
         } else if errand.confidential() && status == StatusCode::UNPROCESSABLE_ENTITY {
-            finish(&visit, given, Some(Deed::Tried), false).await?;
+            finish(&visit, given, Some(Occasion::Tried), false).await?;
         }
         Ok(response)
     });
@@ -92,7 +92,7 @@ async fn refuse(visit: &Visit, request: Request, why: ConsentRefusal) -> Result<
     if request.method() == Method::POST {
         let fields = Fields::from_request(request, &visit.app).await?;
         for sender in [visit.clone(), visit.nobody()] {
-            if let Ok(first) = once(&sender, &fields, |_| Err(Error::Forbidden)).await {
+            if let Ok(first) = once(&sender, None, &fields, |_| Err(Error::Forbidden)).await {
                 visit.asking(Action::OwnThings).may(&[], Visibility::Public)?;
                 return Ok(first);
             }
@@ -136,33 +136,33 @@ fn unnamed(visit: &Visit, action: Action) -> bool {
     }
 }
 
-/// Tells the resident, and ends a consent for one errand. `deed` is `None` for something unnamed: nothing may lead from it to the person.
-async fn finish(visit: &Visit, given: Consent, deed: Option<Deed>, ends: bool) -> Result<()> {
+/// Tells the resident, and ends a consent for one errand. `told` is `None` for something unnamed: nothing may lead from it to the person.
+async fn finish(visit: &Visit, given: Consent, told: Option<Occasion>, ends: bool) -> Result<()> {
     let (own, who) = (visit.clone(), visit.resident()?);
     let form = visit.errand_form.get().filter(|_| given.lasting).map_or("", |form| &form.key);
     let occasion = format!("{} {} {form}", given.id, visit.path);
-    let write = move |tx: &mut Tx<'_>| {
-        if let Some(deed) = deed {
-            tell_once(tx, &own, who, deed, &occasion)?;
+    let write = move |deed: &mut Deed<'_, '_>| {
+        if let Some(told) = told {
+            tell_once(deed.tx, &own, who, told, &occasion)?;
+        } else if !given.lasting {
+            // One entry both ends the consent and removes the name.
+            let before = deed.get(given.id)?;
+            let left = before.withdraw(deed.now).ok().filter(|_| ends).unwrap_or(before);
+            deed.erase(&Consent { resident: None, ..left })?;
         }
-        let mut entries = if ends && !given.lasting { end_errands(tx, &own, who)? } else { Vec::new() };
-        if deed.is_none() && !given.lasting {
-            let bare = consent::unname(tx, given.id)?;
-            entries.retain(|entry| entry.noun_id != given.id.uuid());
-            entries.push(Entry::of(&bare, Verb::Erase, own.actor(None), own.now, &mut own.app.chance()));
+        if ends && !given.lasting {
+            end_errands(deed, own.account()?, who)?;
         }
-        Ok(if entries.is_empty() { tx.commit_quiet(Quiet::Notification, ()) } else { tx.commit(&entries, ())? })
+        Ok(())
     };
-    visit.app.db().write(visit.county.id, write).await
+    visit.deed(None, Quiet::Notification, write).await
 }
 
-/// Ends the consents for single errands that a resident gave the helper who is signed in.
-pub(crate) fn end_errands(tx: &mut Tx<'_>, visit: &Visit, who: ResidentId) -> Result<Vec<Entry>> {
-    let mut entries = Vec::new();
-    for one in consent::between(tx, visit.account()?, who)?.iter().filter(|one| !one.lasting) {
-        let Ok(ended) = one.withdraw(visit.now) else { continue };
-        consent::change(tx, &ended)?;
-        entries.push(Entry::of(&ended, Verb::End, visit.actor(None), visit.now, &mut visit.app.chance()));
+/// Ends the consents for single errands that a resident gave a helper.
+pub(crate) fn end_errands(deed: &mut Deed<'_, '_>, helper: AccountId, who: ResidentId) -> Result<()> {
+    for one in consent::between(deed.tx, helper, who)?.iter().filter(|one| !one.lasting) {
+        let Ok(ended) = one.withdraw(deed.now) else { continue };
+        deed.change(&ended, Verb::End)?;
     }
-    Ok(entries)
+    Ok(())
 }

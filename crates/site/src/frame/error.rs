@@ -170,6 +170,13 @@ impl<T, R: Refuse> OrRefuse<T> for std::result::Result<T, R> {
     }
 }
 
+impl<R: Refuse> From<Vec<R>> for Error {
+    /// Lets `?` pass on all refusals of one form.
+    fn from(refusals: Vec<R>) -> Self {
+        Self::faults(&refusals)
+    }
+}
+
 impl IntoResponse for Error {
     /// Only the status; the frame finds the error in the response and renders its page or its problem document, since it knows
     /// language, look and who asks.

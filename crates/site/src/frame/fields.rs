@@ -9,6 +9,7 @@ use axum::body::Bytes;
 use axum::extract::multipart::MultipartError;
 use axum::extract::{FromRequest, Multipart, Request};
 use axum::http::{Method, StatusCode, header};
+use axum::response::Response;
 use civic::refusal::Refuse;
 use civic::text::{self, TextError};
 use civic::time::Day;
@@ -126,6 +127,28 @@ impl Fields {
                 Ok(())
             }
             other => Err(other),
+        }
+    }
+    /// The answer to a write that succeeded. A refusal goes beside its field, or beside `fallback`, and the result is `None`.
+    pub fn accepted<T>(
+        &mut self,
+        written: super::Result<T>,
+        fallback: &str,
+        visit: &Visit,
+    ) -> super::Result<Option<T>> {
+        written.map(Some).or_else(|error| self.take(error, fallback, &visit.w(), &visit.today).map(|()| None))
+    }
+    /// The answer to a write that succeeded, or else the form again with the refusal and all that was typed.
+    pub async fn or_again<T: askama::Template, P: Future<Output = super::Result<super::Page<T>>>>(
+        mut self,
+        written: super::Result<Response>,
+        fallback: &str,
+        visit: &Visit,
+        page: impl FnOnce(Self) -> P,
+    ) -> super::Result<Response> {
+        match self.accepted(written, fallback, visit)? {
+            Some(done) => Ok(done),
+            None => page(self).await?.again(),
         }
     }
     /// The files of a field, empty ones (nothing chosen) left out.

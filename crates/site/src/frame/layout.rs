@@ -16,9 +16,7 @@ use paper::pdf::PdfError;
 /// A link in the header of staff pages.
 #[derive(Clone, Debug)]
 pub struct NavLink {
-    /// Where.
     pub href: String,
-    /// Its words.
     pub text: String,
     /// Whether this is the page.
     pub here: bool,
@@ -45,19 +43,17 @@ pub struct View {
     pub retirement: Option<String>,
     /// Who is signed in, as shown.
     pub who: Option<String>,
-    /// Whether it is staff.
     pub staff: bool,
     /// Whether a helper acts for a resident: the resident's name.
     pub acting_for: Option<String>,
     /// The token of forms.
     pub csrf: String,
-    /// Today.
     pub today: Day,
     /// Path and query of this page.
     pub here: String,
     /// `here` as a value in a query.
     pub back: String,
-    /// The form for an opinion or a complaint, about this page and at its place (domain: AF13).
+    /// The form for an opinion or a complaint, about this page and at its place (limit AF13).
     pub opinion: String,
     /// Links of staff pages.
     pub nav: Vec<NavLink>,
@@ -138,6 +134,17 @@ impl View {
             w,
         }
     }
+    /// The frame of a page about a place. `line` is the place and those above it.
+    pub fn of(visit: &Visit, line: &[civic::people::place::Place]) -> Self {
+        Self::new(visit).under(&crate::people::place::brand(line))
+    }
+
+    /// With that place in the header.
+    #[must_use]
+    pub(crate) fn under(self, brand: &crate::people::place::Brand) -> Self {
+        self.at(&brand.name, &brand.above, &brand.href)
+    }
+
     /// With a place in the header: its name, the one above and its page.
     #[must_use]
     pub fn at(mut self, place: &str, above: &str, home: &str) -> Self {
@@ -266,9 +273,7 @@ fn staff_nav(visit: &Visit, w: &W) -> Vec<NavLink> {
 /// One line of a list that leads to something: `page::items` draws them.
 #[derive(Clone, Debug)]
 pub struct ItemView {
-    /// Its page.
     pub href: String,
-    /// What it is called.
     pub name: String,
     /// What stands under it.
     pub text: String,

@@ -8,18 +8,11 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use civic::hex::{hex, unhex};
 use civic::people::sign_in::{Secret, keyed};
-use civic::record::Entry;
+use civic::people::standing::Post;
+use civic::record::Actor;
 use sha2::{Digest, Sha256};
-use store::{Done, Quiet, Tx, form_key};
+use store::{Deed, Done, Quiet, Tx, form_key};
 use uuid::Uuid;
-
-/// What a form's write ends with: its entries and where the reader goes.
-pub struct Once {
-    /// At least one entry.
-    pub entries: Vec<Entry>,
-    /// A path on this site.
-    pub to: String,
-}
 
 /// The digest of a form's content, without its key and its token.
 pub fn form_digest(path: &str, fields: &Fields) -> [u8; 32] {
@@ -154,12 +147,14 @@ impl Told {
 }
 
 /// Runs a write once per form key. The same form again is answered as before; the same key with other content shows what was saved
-/// and keeps what was typed. `f` may run more than once and must make its ids inside.
-pub async fn once<F>(visit: &Visit, fields: &Fields, f: F) -> Result<Response>
+/// and keeps what was typed. The reader acts in `post`; `None` for a resident.
+///
+/// `f` answers the path that the reader goes to. It may run more than once and must make its ids inside.
+pub async fn once<F>(visit: &Visit, post: Option<Post>, fields: &Fields, f: F) -> Result<Response>
 where
-    F: Fn(&mut Tx<'_>) -> Result<Once> + Send + 'static,
+    F: Fn(&mut Deed<'_, '_>) -> Result<String> + Send + 'static,
 {
-    run(visit, fields, None, None, Box::new(f)).await
+    run(visit, visit.actor(post), fields, None, None, Box::new(f)).await
 }
 
 /// As [`once`], for the closed list of writes that make no entry; `f` answers where the reader goes.
@@ -167,12 +162,11 @@ pub async fn once_quiet<F>(visit: &Visit, fields: &Fields, why: Quiet, f: F) -> 
 where
     F: Fn(&mut Tx<'_>) -> Result<String> + Send + 'static,
 {
-    let quiet = move |tx: &mut Tx<'_>| Ok(Once { entries: Vec::new(), to: f(tx)? });
-    run(visit, fields, None, Some(why), Box::new(quiet)).await
+    run(visit, Actor::NOBODY, fields, None, Some(why), Box::new(move |deed| f(deed.tx))).await
 }
 
 /// What a form writes.
-type Write = Box<dyn Fn(&mut Tx<'_>) -> Result<Once> + Send>;
+type Write = Box<dyn Fn(&mut Deed<'_, '_>) -> Result<String> + Send>;
 
 /// Says whether what is found under an address still stands.
 type Stands = Box<dyn Fn(&mut Tx<'_>, &str) -> Result<bool> + Send>;
@@ -182,18 +176,26 @@ type Stands = Box<dyn Fn(&mut Tx<'_>, &str) -> Result<bool> + Send>;
 /// first time. Not for a form that may well be sent twice with the same content: slips of several people in one stack, a count.
 /// `named` is false where nothing may lead to the account that sent it. `stands` says whether what is found under the first answer is
 /// still there: who took it back means it when it comes again.
-pub async fn once_told<S, F>(visit: &Visit, named: bool, fields: &Fields, stands: S, f: F) -> Result<Response>
+pub async fn once_told<S, F>(
+    visit: &Visit,
+    post: Option<Post>,
+    named: bool,
+    fields: &Fields,
+    stands: S,
+    f: F,
+) -> Result<Response>
 where
     S: Fn(&mut Tx<'_>, &str) -> Result<bool> + Send + 'static,
-    F: Fn(&mut Tx<'_>) -> Result<Once> + Send + 'static,
+    F: Fn(&mut Deed<'_, '_>) -> Result<String> + Send + 'static,
 {
     let told = Told::of(visit, fields).map(|told| -> (Told, Stands) { (told, Box::new(stands)) });
-    let f = Box::new(f);
-    if named { run(visit, fields, told, None, f).await } else { run(&visit.nobody(), fields, told, None, f).await }
+    let visit = if named { visit } else { &visit.nobody() };
+    run(visit, visit.actor(post), fields, told, None, Box::new(f)).await
 }
 
 async fn run(
     visit: &Visit,
+    actor: Actor,
     fields: &Fields,
     told: Option<(Told, Stands)>,
     quiet: Option<Quiet>,
@@ -203,7 +205,7 @@ async fn run(
     let cover = Cover::of(&visit.app.code_secret(visit.county.id), &visit.path, fields)?;
     let digest = cover.mark(form_digest(&visit.path, fields));
     let owner = visit.form_owner();
-    let now = visit.now;
+    let (app, now, today) = (visit.app.clone(), visit.now, visit.today);
     let gate = Gate::of(visit, fields);
     let written = visit
         .app
@@ -226,17 +228,20 @@ async fn run(
                             return Ok(tx.commit_quiet(Quiet::Again, (to, false)));
                         }
                     }
-                    let Once { entries, to } = f(tx)?;
+                    let mut chance = app.chance();
+                    let mut deed = Deed::new(tx, actor, now, today, &mut chance);
+                    let to = f(&mut deed)?;
                     if let Some(gate) = &gate {
-                        gate.pass(tx, &entries)?;
+                        let written = deed.written().to_vec();
+                        gate.pass(deed.tx, &written)?;
                     }
-                    form_key::keep(tx, &owner, key, digest, &cover.over(&to), now)?;
+                    form_key::keep(deed.tx, &owner, key, digest, &cover.over(&to), now)?;
                     if let Some((told, _)) = &told {
-                        form_key::keep_told(tx, told.mark, told.digest, &told.cover.over(&to), now)?;
+                        form_key::keep_told(deed.tx, told.mark, told.digest, &told.cover.over(&to), now)?;
                     }
                     match quiet {
-                        Some(why) => Ok(tx.commit_quiet(why, (to, false))),
-                        None => Ok(tx.commit(&entries, (to, false))?),
+                        Some(why) => Ok(deed.done_or(why, (to, false))),
+                        None => Ok(deed.done((to, false))?),
                     }
                 }
             }

@@ -1,4 +1,4 @@
-//! The purpose of each download that is not public, said beside its link (domain: E11).
+//! The purpose of each download that is not public, said beside its link (limit E11).
 
 use super::layout::View;
 

@@ -45,7 +45,7 @@ pub(super) fn begun_by(route: &str, writes: bool) -> Option<Function> {
 
 /// Refuses a retired function. It asks the database, so that every server process decides alike.
 pub(super) async fn guard(visit: &Visit, function: Function) -> Result<()> {
-    let standing = visit.app.db().read(visit.county.id, store::retirement::standing).await?;
+    let standing = visit.read(|tx| Ok(store::retirement::standing(tx)?)).await?;
     may_begin(function, &standing, visit.today).refuse()
 }
 

@@ -65,7 +65,6 @@ pub struct Visit {
     pub app: App,
     /// The county asked for.
     pub county: Arc<County>,
-    /// Its zone.
     pub zone: Zone,
     /// The moment of the request; everything in it happens then.
     pub now: Timestamp,
@@ -73,9 +72,7 @@ pub struct Visit {
     pub today: Day,
     /// The language.
     pub lang: Lang,
-    /// The look.
     pub look: Look,
-    /// The theme.
     pub theme: Theme,
     /// The path asked for.
     pub path: String,
@@ -83,7 +80,6 @@ pub struct Visit {
     pub(crate) route: String,
     /// Path and query, to come back to.
     pub here: String,
-    /// Who is signed in.
     pub signed: Option<Arc<Signed>>,
     /// The group of the client's address, for rate limits only ([`Visit::subject`]).
     pub client: String,
@@ -133,11 +129,11 @@ impl Visit {
         Ok(signed.resident.as_ref().ok_or(Error::Forbidden)?.id)
     }
 
-    /// The phone by which a resident is signed in, so that no form asks for it again (domain: AF2). Empty for a helper and for a visitor.
+    /// The phone by which a resident is signed in, so that no form asks for it again (limit AF2). Empty for a helper and for a visitor.
     pub async fn own_phone(&self) -> Result<String> {
         let Ok(Some(_)) = self.own_resident() else { return Ok(String::new()) };
         let id = self.account()?;
-        let account = self.app.db().read(self.county.id, move |tx| store::people::account::get(tx, id)).await?;
+        let account = self.app.db().read(self.county.id, move |tx| tx.get(id)).await?;
         Ok(account.phone.unwrap_or_default())
     }
 
@@ -474,7 +470,8 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
             visit.signed = signed.map(Arc::new);
             if !reads {
                 // If the database is away, the handler meets the same error and gives back what was typed.
-                let _ = app.db().read(county.id, store::serial::catch_up).await;
+                let serial = app.setup().serial;
+                let _ = app.db().read(county.id, move |tx| serial.catch_up(tx)).await;
             }
             request.extensions_mut().insert(visit.clone());
             let response = next.run(request).await;

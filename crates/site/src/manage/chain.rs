@@ -14,11 +14,9 @@ use store::manage::{convention, facility, inspection, roster};
 /// The facilities of a matter and what became of them.
 #[derive(Clone, Debug, Default)]
 pub struct Managed {
-    /// The facilities.
     pub facilities: Vec<Facility>,
     /// Their conventions, drafts too.
     pub conventions: Vec<Convention>,
-    /// Their rosters.
     pub rosters: Vec<Roster>,
     /// What was reported broken.
     pub faults: Vec<Inspection>,

@@ -67,13 +67,11 @@ async fn of_place(visit: Visit, Path(code): Path<String>) -> Result<Response> {
     let code = PlaceCode::parse(&code).ok_or(Error::Hidden)?;
     let today = visit.today;
     let (line, rows) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let line = place::line(tx, own.id)?;
             let rows = matter::list(tx, Within::of(&line), Far::Anywhere, None, None, ENTRIES_MAX)?;
-            Ok::<_, Error>((line, rows))
+            Ok((line, rows))
         })
         .await?;
     let w = visit.w();

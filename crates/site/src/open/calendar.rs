@@ -12,8 +12,8 @@ use civic::people::place::PlaceCode;
 use civic::people::standing::{Action, Visibility};
 use civic::time::{Day, Timestamp};
 use store::decide::matter::Within;
-use store::decide::meeting::{self, Line, When};
-use store::manage::{facility, roster};
+use store::decide::meeting::{self, ListedMeeting, When};
+use store::manage::roster;
 use store::people::place;
 
 /// Meetings to come, and past ones, of a calendar; turns of a roster.
@@ -110,7 +110,7 @@ fn calendar(visit: &Visit, name: &str, events: &[Event]) -> Response {
 }
 
 /// A meeting as an event; none while it has no day.
-fn meeting_event(visit: &Visit, w: &W, row: Line) -> Option<Event> {
+fn meeting_event(visit: &Visit, w: &W, row: ListedMeeting) -> Option<Event> {
     let own = row.meeting;
     let day = own.held_on?;
     let begins = match own.minute {
@@ -136,15 +136,13 @@ fn meeting_event(visit: &Visit, w: &W, row: Line) -> Option<Event> {
 async fn one_meeting(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = MeetingId::parse(&id).ok_or(Error::Hidden)?;
     let (row, path) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let meeting = meeting::get(tx, id)?;
+        .read(move |tx| {
+            let meeting = tx.get(id)?;
             let line = place::line(tx, meeting.place)?;
             let matter_title = meeting::matters_of(tx, id)?.into_iter().find_map(|matter| matter.title);
             let place_name = line.first().map(|place| place.name.clone()).unwrap_or_default();
             let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-            Ok::<_, Error>((Line { meeting, place_name, matter_title }, path))
+            Ok((ListedMeeting { meeting, place_name, matter_title }, path))
         })
         .await?;
     // A meeting of which nobody was told has no day that holds.
@@ -162,14 +160,12 @@ async fn meetings(visit: Visit, Path(code): Path<String>) -> Result<Response> {
     let code = PlaceCode::parse(&code).ok_or(Error::Hidden)?;
     let today = visit.today;
     let (name, rows) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let within = Within::of(&place::line(tx, own.id)?);
             let mut rows = meeting::list(tx, within, When::ToCome(today), None, EVENTS_MAX)?;
             rows.extend(meeting::list(tx, within, When::Past(today), None, EVENTS_MAX)?);
-            Ok::<_, Error>((own.name, rows))
+            Ok((own.name, rows))
         })
         .await?;
     let w = visit.w();
@@ -182,11 +178,9 @@ async fn turns(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = RosterId::parse(&id).ok_or(Error::Hidden)?;
     let today = visit.today;
     let (one, own, path, slots) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = roster::get(tx, id)?;
-            let own = facility::get(tx, one.facility)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
+            let own = tx.get(one.facility)?;
             let path: Vec<PlaceId> = place::path(tx, one.place)?;
             let taken = roster::taken_of(tx, id, today)?;
             let slots: Vec<_> = roster::slots(tx, id, today, EVENTS_MAX)?
@@ -196,7 +190,7 @@ async fn turns(visit: Visit, Path(id): Path<String>) -> Result<Response> {
                     (slot, taken)
                 })
                 .collect();
-            Ok::<_, Error>((one, own, path, slots))
+            Ok((one, own, path, slots))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;

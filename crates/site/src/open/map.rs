@@ -98,11 +98,9 @@ async fn facilities(visit: Visit, Path(code): Path<String>, asked: Fields) -> Re
     let code = PlaceCode::parse(&code).ok_or(Error::Hidden)?;
     let today = visit.today;
     let mut rows = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
-            Ok::<_, Error>(facility::list(tx, own.id, None, None, after, limit + 1)?)
+            Ok(facility::list(tx, own.id, None, None, after, limit + 1)?)
         })
         .await?;
     let more = cut(&mut rows, limit);
@@ -133,13 +131,11 @@ async fn matters(visit: Visit, Path(code): Path<String>, asked: Fields) -> Resul
     let code = PlaceCode::parse(&code).ok_or(Error::Hidden)?;
     let today = visit.today;
     let (mut rows, built) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let within = Within::of(&place::line(tx, own.id)?);
             let rows = matter::list(tx, within, Far::Anywhere, None, after, limit + 1)?;
-            Ok::<_, Error>((rows, facility::points(tx, own.id)?))
+            Ok((rows, facility::points(tx, own.id)?))
         })
         .await?;
     let more = cut(&mut rows, limit);

@@ -73,10 +73,8 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
     visit.may_anywhere()?;
     let (now, today, county) = (visit.now, visit.today, visit.county.clone());
     let (open, given_up, backups, unsealed, unused) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            Ok::<_, Error>((
+        .read(move |tx| {
+            Ok((
                 jobs::open(tx, now)?,
                 jobs::given_up(tx, JOBS_MAX)?,
                 backup::last(tx, BACKUPS_MAX)?,

@@ -170,9 +170,7 @@ async fn show(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<
     let today = visit.today;
     let file = ListFile::asked(&fields);
     let (line, below, villages, all) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let line = place::line(tx, own.id)?;
             let below = if own.kind.level() <= Level::Township {
@@ -183,7 +181,7 @@ async fn show(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<
             let deep = file.is_some();
             let villages = if deep { place::villages(tx, own.id, today, "", VILLAGES_MAX)? } else { Vec::new() };
             let all = overview::below(tx, own.id, deep, &month(today, 2 * YEAR - 1))?;
-            Ok::<_, Error>((line, below, villages, all))
+            Ok((line, below, villages, all))
         })
         .await?;
     let own = line.first().ok_or(Error::Hidden)?;
@@ -223,7 +221,7 @@ async fn show(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<
         parts: PARTS.iter().map(part).collect(),
         past: past.collect(),
         here: format!("{}/overview?of=all", brand.href),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(&visit).under(&brand),
     };
     Page(page).ok()
 }

@@ -13,7 +13,6 @@ pub const FOUND_MAX: u32 = 20;
 pub struct FoundView {
     /// The id of the resident.
     pub id: String,
-    /// The name.
     pub name: String,
     /// Hamlet and house.
     pub home: String,

@@ -4,11 +4,10 @@
 use crate::frame::{App, Error, Result};
 use civic::id::Id;
 use civic::people::resident::KEPT_DAYS;
-use civic::record::{Actor, Entry};
-use store::Tx;
 use store::people::county::County;
-use store::people::erasure::{self, Deed};
+use store::people::erasure;
 use store::people::{household, resident};
+use store::{Deed, Tx};
 
 /// Rows looked at in one unit of work.
 const PAGE: u32 = 500;
@@ -29,22 +28,15 @@ fn each<T: Send + 'static>(
     app: &App,
     county: &County,
     next: impl Fn(&mut Tx<'_>, Option<Id<T>>) -> store::Result<Vec<Id<T>>> + Copy + Send + 'static,
-    step: fn(&mut Tx<'_>, Id<T>, &mut Deed<'_>) -> store::Result<Vec<Entry>>,
+    step: fn(&mut Deed<'_, '_>, Id<T>) -> store::Result<()>,
 ) -> Result<usize> {
-    let (now, today) = (app.now(), App::zone(county).day(app.now()));
     let (mut after, mut gone) = (None, 0);
     loop {
         let page = app.db().read_now(county.id, move |tx| next(tx, after).map_err(Error::from))?;
         let Some(last) = page.last() else { return Ok(gone) };
         after = Some(*last);
         for id in page {
-            let own = app.clone();
-            let done = app.step(county.id, move |tx| {
-                let mut chance = own.chance();
-                let mut deed = Deed { today, now, actor: Actor::NOBODY, chance: &mut chance };
-                Ok(step(tx, id, &mut deed)?)
-            })?;
-            gone += usize::from(done);
+            gone += usize::from(app.step(county, move |deed| Ok(step(deed, id)?))?);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The page on which a person sets the hours without messages (domain: AF14).
+//! The page on which a person sets the hours without messages (limit AF14).
 
 use crate::frame::{Fields, Page, Result, Route, View, Visit, W, once_quiet};
 use askama::Template;
@@ -6,7 +6,7 @@ use axum::response::Response;
 use civic::people::quiet_hours::QuietHours;
 use civic::people::standing::{Action, Visibility};
 use store::Quiet;
-use store::people::{account, quiet_hours};
+use store::people::quiet_hours;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![Route::get("/mine/quiet", Action::OwnThings, show), Route::post("/mine/quiet", Action::OwnThings, set)]
@@ -47,8 +47,8 @@ async fn own(visit: &Visit) -> Result<Option<QuietHours>> {
     visit.may(&[], Visibility::Public)?;
     visit.own_resident()?;
     let id = visit.account()?;
-    let read = move |tx: &mut store::Tx<'_>| account::get(tx, id)?.phone.map(|_| quiet_hours::get(tx, id)).transpose();
-    Ok(visit.app.db().read(visit.county.id, read).await?)
+    let read = move |tx: &mut store::Tx<'_>| Ok(tx.get(id)?.phone.map(|_| quiet_hours::get(tx, id)).transpose()?);
+    visit.read(read).await
 }
 
 fn page(visit: &Visit, current: Option<QuietHours>, f: Fields, done: bool) -> Page<QuietPage> {

@@ -1,13 +1,13 @@
 //! Links to what is public here already, typed as people have them: the number of a matter, or the address of a page.
 
-use crate::frame::{Error, Fields, Result, Visit, W};
+use crate::frame::{Fields, Result, Visit, W};
 use civic::decide::code::PublicNumber;
 use civic::decide::meeting::MeetingState;
 use civic::id::{MeetingId, PostingId};
 use civic::programme::evidence::Evidence;
 use civic::time::Day;
 use store::Tx;
-use store::decide::{matter, meeting, posting};
+use store::decide::matter;
 use store::programme::evidence::{self, Linked};
 
 /// The most lines that are read.
@@ -41,12 +41,12 @@ fn named(line: &str) -> Option<Named> {
 fn found(tx: &mut Tx<'_>, named: &Named) -> store::Result<Option<Evidence>> {
     let result = match named {
         Named::Matter(number) => matter::by_number(tx, number).map(|one| Evidence::Matter(one.living())),
-        Named::Meeting(id) => match meeting::get(tx, *id) {
+        Named::Meeting(id) => match tx.get(*id) {
             // Of a meeting that was not called yet nobody knows.
             Ok(one) if one.state == MeetingState::Draft => return Ok(None),
             other => other.map(|one| Evidence::Meeting(one.id)),
         },
-        Named::Posting(id) => posting::get(tx, *id).map(|one| Evidence::Posting(one.id)),
+        Named::Posting(id) => tx.get(*id).map(|one| Evidence::Posting(one.id)),
     };
     match result {
         Ok(evidence) => Ok(Some(evidence)),
@@ -67,9 +67,7 @@ pub(crate) async fn read(visit: &Visit, f: &mut Fields, field: &str) -> Result<O
     let parsed: Vec<Option<Named>> = lines.iter().map(|line| named(line)).collect();
     let wanted = parsed.clone();
     let links = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let mut links = Vec::new();
             for one in &wanted {
                 links.push(match one {
@@ -77,7 +75,7 @@ pub(crate) async fn read(visit: &Visit, f: &mut Fields, field: &str) -> Result<O
                     None => None,
                 });
             }
-            Ok::<_, Error>(links)
+            Ok(links)
         })
         .await?;
     let mut good = Vec::new();

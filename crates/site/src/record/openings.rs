@@ -1,6 +1,6 @@
 //! How often what is kept of persons was opened, in numbers: for auditors, who see nobody's name and nobody's day.
 
-use crate::frame::{Error, Fields, ListFile, Page, Result, Route, View, Visit, post_name, whole_file};
+use crate::frame::{Fields, ListFile, Page, Result, Route, View, Visit, post_name, whole_file};
 use askama::Template;
 use axum::response::Response;
 use civic::people::opening::{KEPT_DAYS, Opened};
@@ -37,11 +37,9 @@ async fn show(visit: Visit, asked: Fields) -> Result<Response> {
     let today = visit.today;
     let spans = [(1 - MONTH_DAYS, 0), (1 - 2 * MONTH_DAYS, -MONTH_DAYS), (-KEPT_DAYS, 0)];
     let counts = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let of = |(from, until): (i32, i32)| opening::counts(tx, today.plus(from), today.plus(until));
-            Ok::<_, Error>(spans.map(of).into_iter().collect::<store::Result<Vec<_>>>()?)
+            Ok(spans.map(of).into_iter().collect::<store::Result<Vec<_>>>()?)
         })
         .await?;
     let w = visit.w();

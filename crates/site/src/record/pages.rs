@@ -36,8 +36,7 @@ struct RecordPage {
 
 async fn show(visit: Visit) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
-    let (head, waiting) =
-        visit.app.db().read(visit.county.id, |tx| Ok::<_, Error>((export::head(tx)?, verify::waiting(tx)?))).await?;
+    let (head, waiting) = visit.read(|tx| Ok((export::head(tx)?, verify::waiting(tx)?))).await?;
     let anywhere: Vec<_> = visit.asker().standings.iter().map(|s| s.place).collect();
     let page = RecordPage {
         count: head.map_or(0, |(seq, _)| seq),

@@ -2,7 +2,7 @@
 
 use super::lit::{Piece, part, whole};
 use crate::frame::{Fields, Page, Result, Route, View, Visit, cut};
-use crate::people::place::{brand, read_at};
+use crate::people::place::read_at;
 use askama::Template;
 use axum::response::Response;
 use civic::people::standing::{Action, Visibility};
@@ -97,7 +97,6 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
     })
     .await?;
     let w = visit.w();
-    let brand = brand(&line);
     let at = line.first().map(|place| place.code.to_string()).unwrap_or_default();
     let (kind_word, stage_word) =
         (kind.map(Token::as_str).unwrap_or_default(), stage.map(Token::as_str).unwrap_or_default());
@@ -151,7 +150,7 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
         wider: (asked && limited && (hits.n == 0 || hits.some)).then(|| format!("/search?{}", query(&[("q", &q)]))),
         first: after.map(|_| format!("/search?{}", query(&here))),
         raise: if line.len() > 1 { format!("/need?at={at}") } else { "/need".to_owned() },
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &line),
         q,
         asked,
         said,

@@ -1,16 +1,13 @@
 //! Who has something of a matter: counts, published at once, corrected by another edition.
 
 use crate::evaluate::{About, about};
-use crate::frame::{Error, Fields, Once, Page, Result, Route, View, Visit, W, once};
-use crate::people::place::brand;
+use crate::frame::{Fields, Page, Result, Route, View, Visit, W, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::BenefitId;
 use civic::people::standing::Action;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::share::benefit::{self as law, Benefit, BenefitForm};
-use store::decide::matter;
 use store::share::benefit;
 
 /// The most people of one matter.
@@ -50,14 +47,13 @@ struct FormPage {
 
 async fn page(visit: &Visit, about: &About, f: Fields) -> Result<Page<FormPage>> {
     let id = about.matter.id;
-    let before = visit.app.db().read(visit.county.id, move |tx| benefit::of_matter(tx, id)).await?;
-    let brand = brand(&about.line);
+    let before = visit.read(move |tx| Ok(benefit::of_matter(tx, id)?)).await?;
     Ok(Page(FormPage {
         number: about.number(),
         title: about.title(),
         corrects: !before.is_empty(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &about.line),
     }))
 }
 
@@ -76,13 +72,11 @@ async fn publish(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Res
     let [elderly, children, disabled] =
         ["elderly", "children", "disabled"].map(|name| f.count_or_none(name, PEOPLE_MAX, &w).flatten().map(i64::from));
     if let (Some(households), Some(persons), Some(gave_nothing), true) = (households, persons, gave_nothing, f.ok()) {
-        let (actor, now, today, app, id) =
-            (visit.actor(post), visit.now, visit.today, visit.app.clone(), about.matter.id);
+        let id = about.matter.id;
         let (typed, to) = (f.clone(), format!("/m/{}#share", about.number()));
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let own = matter::get(tx, id)?;
-            let before = benefit::of_matter(tx, id)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let own = deed.get(id)?;
+            let before = benefit::of_matter(deed.tx, id)?;
             let form = BenefitForm {
                 households,
                 persons,
@@ -93,17 +87,15 @@ async fn publish(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Res
                 basis: typed.value("basis"),
                 reason: typed.value("reason"),
             };
-            let with = (BenefitId::fresh(now, &mut chance), now, today);
-            let one = law::publish(&own, before.last(), &form, with).map_err(|r| Error::faults(&r))?;
-            benefit::put(tx, &one)?;
-            matter::moved(tx, id, now)?;
-            let verb = if before.is_empty() { Verb::Create } else { Verb::Correct };
-            Ok(Once { entries: vec![Entry::of(&one, verb, actor, now, &mut chance)], to: to.clone() })
+            let with = (deed.id(), deed.now, deed.today);
+            let one = law::publish(&own, before.last(), &form, with)?;
+            deed.put(&one, if before.is_empty() { Verb::Create } else { Verb::Correct })?;
+            deed.moved(id)?;
+            Ok(to.clone())
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "basis", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "basis", &visit)? {
+            return Ok(done);
         }
     }
     page(&visit, &about, f).await?.again()

@@ -2,9 +2,8 @@
 
 use crate::evaluate::{About, about, finish};
 use crate::frame::{
-    Error, Fields, ListFile, Once, OrRefuse, Page, Result, Route, View, Visit, cut, list_file, once, rows_to_read,
+    Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, cut, list_file, once, rows_to_read,
 };
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -12,7 +11,7 @@ use civic::decide::matter::Category;
 use civic::id::CaseId;
 use civic::people::place::{PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::share::case::{self as law, Case, CaseForm, CaseState};
 use civic::stage::Stage;
 use civic::text;
@@ -52,7 +51,7 @@ struct FormPage {
 
 async fn page(visit: &Visit, about: &About, f: Option<Fields>) -> Result<Page<FormPage>> {
     let id = about.matter.id;
-    let editions = visit.app.db().read(visit.county.id, move |tx| case::of_matter(tx, id)).await?;
+    let editions = visit.read(move |tx| Ok(case::of_matter(tx, id)?)).await?;
     let last = editions.last();
     let f = f.unwrap_or_else(|| match last.map(|case| &case.story) {
         None => Fields::empty(&visit.app).with("title", about.title()),
@@ -65,7 +64,6 @@ async fn page(visit: &Visit, about: &About, f: Option<Fields>) -> Result<Page<Fo
             .with("failed", &story.failed)
             .with("contact", &story.contact),
     });
-    let brand = brand(&about.line);
     Ok(Page(FormPage {
         number: about.number(),
         title: about.title(),
@@ -74,7 +72,7 @@ async fn page(visit: &Visit, about: &About, f: Option<Fields>) -> Result<Page<Fo
             .filter(|case| case.state == CaseState::Draft)
             .map(|_| format!("/m/{}/case/publish", about.number())),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &about.line),
     }))
 }
 
@@ -99,45 +97,36 @@ async fn write(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Resul
     match law::read(&form) {
         Err(faults) => f.refuse_all(&faults, "title", &w, &visit.today),
         Ok(story) => {
-            let (actor, now, today, app, id) =
-                (visit.actor(post), visit.now, visit.today, visit.app.clone(), about.matter.id);
+            let id = about.matter.id;
             let (typed, to) = (f.clone(), format!("/m/{}/case", about.number()));
-            let written = once(&visit, &f, move |tx| {
-                let mut chance = app.chance();
-                let own = matter::get(tx, id)?;
-                let there = case::of_matter(tx, id)?;
-                let fresh = CaseId::fresh(now, &mut chance);
+            let written = once(&visit, post, &f, move |deed| {
+                let own = deed.get(id)?;
+                let there = case::of_matter(deed.tx, id)?;
+                let fresh = deed.id();
                 match there.last() {
                     None => {
-                        let begun = law::draft(&own, &there, story.clone(), (fresh, now)).refuse()?;
-                        case::put(tx, &begun)?;
-                        let entry = Entry::of(&begun, Verb::Create, actor, now, &mut chance);
-                        Ok(Once { entries: vec![entry], to: to.clone() })
+                        let begun = law::draft(&own, &there, story.clone(), (fresh, deed.now)).refuse()?;
+                        deed.put(&begun, Verb::Create)?;
+                        Ok(to.clone())
                     }
                     Some(last) if last.state == CaseState::Draft => {
                         let edited = last.edited(story.clone()).refuse()?;
-                        case::change(tx, &edited)?;
-                        let entry = Entry::of(&edited, Verb::Change, actor, now, &mut chance);
-                        Ok(Once { entries: vec![entry], to: to.clone() })
+                        deed.change(&edited, Verb::Change)?;
+                        Ok(to.clone())
                     }
                     Some(last) => {
-                        let with = (fresh, now, today);
+                        let with = (fresh, deed.now, deed.today);
                         let (old, new) = last.corrected(story.clone(), typed.value("reason"), with).refuse()?;
-                        case::change(tx, &old)?;
-                        case::put(tx, &new)?;
-                        matter::moved(tx, id, now)?;
-                        let entries = vec![
-                            Entry::of(&old, Verb::Change, actor, now, &mut chance),
-                            Entry::of(&new, Verb::Correct, actor, now, &mut chance),
-                        ];
-                        Ok(Once { entries, to: format!("/cases/{}", new.id) })
+                        deed.change(&old, Verb::Change)?;
+                        deed.put(&new, Verb::Correct)?;
+                        deed.moved(id)?;
+                        Ok(format!("/cases/{}", new.id))
                     }
                 }
             })
             .await;
-            match written {
-                Err(error) => f.take(error, "title", &w, &visit.today)?,
-                done => return done,
+            if let Some(done) = f.accepted(written, "title", &visit)? {
+                return Ok(done);
             }
         }
     }
@@ -145,28 +134,20 @@ async fn write(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Resul
 }
 
 /// Publishes the draft; with it the last stage is done.
-async fn publish(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Result<Response> {
+async fn publish(visit: Visit, Path(number): Path<String>, f: Fields) -> Result<Response> {
     let (about, post) = about(&visit, &number).await?;
-    let (actor, now, today, app, id) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), about.matter.id);
-    let written = once(&visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let there = case::of_matter(tx, id)?;
+    let id = about.matter.id;
+    let written = once(&visit, post, &f, move |deed| {
+        let there = case::of_matter(deed.tx, id)?;
         let last = there.last().ok_or_else(|| Error::refused(&law::CaseRefusal::NotDraft))?;
-        let public = last.published(today).refuse()?;
-        case::change(tx, &public)?;
-        matter::moved(tx, id, now)?;
-        let mut entries = vec![Entry::of(&public, Verb::Post, actor, now, &mut chance)];
-        entries.extend(finish(tx, id, Stage::Share, (actor, now), &mut chance)?);
-        Ok(Once { entries, to: format!("/cases/{}", public.id) })
+        let public = last.published(deed.today).refuse()?;
+        deed.change(&public, Verb::Post)?;
+        deed.moved(id)?;
+        finish(deed, id, Stage::Share)?;
+        Ok(format!("/cases/{}", public.id))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "title", &visit.w(), &visit.today)?;
-            page(&visit, &about, Some(f)).await?.again()
-        }
-        done => done,
-    }
+    f.or_again(written, "title", &visit, |f| page(&visit, &about, Some(f))).await
 }
 
 #[derive(Template)]
@@ -186,14 +167,12 @@ struct ShowPage {
 async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = CaseId::parse(&id).ok_or(Error::Hidden)?;
     let (one, about, editions) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = case::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let matter = matter::living(tx, one.matter)?;
             let line = place::line(tx, matter.place)?;
             let editions = case::of_matter(tx, one.matter)?;
-            Ok::<_, Error>((one, About { matter, line }, editions))
+            Ok((one, About { matter, line }, editions))
         })
         .await?;
     let path = about.path();
@@ -213,7 +192,6 @@ async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
         (w.t("case-contact"), story.contact.clone()),
     ];
     let others = editions.iter().filter(|other| other.is_public() && other.id != one.id);
-    let brand = brand(&about.line);
     let page = ShowPage {
         number: about.number(),
         place: whole_name(&about.line),
@@ -229,7 +207,7 @@ async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
             .collect(),
         correct: (one.state == CaseState::Published && visit.could(Action::WriteCase, &path))
             .then(|| format!("/m/{}/case", about.number())),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &about.line),
     };
     Page(page).ok()
 }
@@ -264,9 +242,7 @@ async fn library(visit: Visit, asked: Fields) -> Result<Response> {
     let before = CaseId::parse(asked.value("before"));
     let (today, words, file) = (visit.today, said.clone(), ListFile::asked(&asked));
     let mut rows = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let within = match code {
                 None => Within::County,
                 Some(code) => {
@@ -277,7 +253,7 @@ async fn library(visit: Visit, asked: Fields) -> Result<Response> {
                     }
                 }
             };
-            Ok::<_, Error>(case::library(tx, within, category, &words, before, rows_to_read(file, LINES_MAX))?)
+            Ok(case::library(tx, within, category, &words, before, rows_to_read(file, LINES_MAX))?)
         })
         .await?;
     let w = visit.w();

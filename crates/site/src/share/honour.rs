@@ -1,25 +1,24 @@
 //! Thanks: written by the committee, shown when whoever is thanked agrees, gone with one press.
 
 use crate::evaluate::{About, about};
-use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, W, cut, once, once_quiet};
+use crate::frame::{App, Error, Fields, OrRefuse, Page, Result, Route, View, Visit, W, cut, once, once_quiet};
 use crate::people::notification::tell;
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{HonourId, ResidentId};
-use civic::people::notification::Deed;
-use civic::people::place::{PlaceCode, village_of};
+use civic::people::notification::Occasion;
+use civic::people::place::{Place, PlaceCode, village_of};
 use civic::people::standing::{Action, Visibility};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::share::honour::{self as law, Consent, Honour, HonourRefusal, HonourState};
 use civic::text;
 use civic::time::Day;
-use store::Tx;
-use store::decide::matter;
 use store::people::county::County;
 use store::people::{place, resident};
 use store::share::{honour, honour_pause};
+use store::{Deed, Tx};
 
 /// Thanks on one page of a board.
 const LINES_MAX: u32 = 20;
@@ -94,11 +93,10 @@ impl FormPage {
 
 async fn page(visit: &Visit, about: &About, f: Fields, at: Option<HonourId>) -> Result<Page<FormPage>> {
     let id = about.matter.id;
-    let there = visit.app.db().read(visit.county.id, move |tx| honour::of_matter(tx, id)).await?;
+    let there = visit.read(move |tx| Ok(honour::of_matter(tx, id)?)).await?;
     visit.opened(there.iter().filter_map(|one| one.resident).map(|id| id.uuid()));
     let (w, today, number) = (visit.w(), visit.today, about.number());
     let here = format!("/m/{number}/honour");
-    let brand = brand(&about.line);
     Ok(Page(FormPage {
         there: there.iter().map(|one| view(one, &w, today, &here, "agreed")).collect(),
         wholes: ["resident", "organisation"]
@@ -110,7 +108,7 @@ async fn page(visit: &Visit, about: &About, f: Fields, at: Option<HonourId>) -> 
         at: at.map_or_else(|| "f".to_owned(), |id| id.to_string()),
         fresh: fresh(visit),
         runs: visit.runs(civic::retirement::Function::Honour),
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &about.line),
     }))
 }
 
@@ -124,11 +122,11 @@ async fn form(visit: Visit, Path(number): Path<String>) -> Result<Response> {
 }
 
 /// Somebody on the roll of the matter's village by the whole name. Of two of the same name nobody can be chosen by it.
-fn named(tx: &mut Tx<'_>, about: &About, typed: &str, today: Day) -> Result<Option<ResidentId>> {
+fn named(tx: &mut Tx<'_>, line: &[Place], typed: &str, today: Day) -> Result<Option<ResidentId>> {
     let refused = |refusal: HonourRefusal| Error::faults(&[refusal]);
     // What is no name at all is said by the rules of the noun, with the other faults.
     let Ok(name) = text::line(typed, law::NAME_MAX) else { return Ok(None) };
-    let village = village_of(&about.line).map(|place| place.id).ok_or_else(|| refused(HonourRefusal::Nobody))?;
+    let village = village_of(line).map(|place| place.id).ok_or_else(|| refused(HonourRefusal::Nobody))?;
     match resident::of_name(tx, village, today, &name)?.as_slice() {
         [one] => law::may_ask(honour_pause::get(tx, *one)?, today).map(|()| Some(*one)).map_err(refused),
         [] => Err(refused(HonourRefusal::Nobody)),
@@ -137,96 +135,74 @@ fn named(tx: &mut Tx<'_>, about: &About, typed: &str, today: Day) -> Result<Opti
 }
 
 async fn ask(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Result<Response> {
-    let (loaded, post) = about(&visit, &number).await?;
-    let w = visit.w();
-    let on_roll = match f.value("whom") {
-        "resident" => Some(true),
-        "organisation" => Some(false),
-        _ => {
-            f.wrong("whom", w.t("field-choose"));
-            None
-        }
-    };
-    if let Some(on_roll) = on_roll {
-        let (actor, own, typed) = (visit.actor(post), visit.clone(), f.clone());
-        let again = About { matter: loaded.matter.clone(), line: loaded.line.clone() };
-        let to = format!("/m/{number}/honour");
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = own.app.chance();
-            let matter = matter::get(tx, again.matter.id)?;
-            let who = if on_roll { named(tx, &again, typed.value("name"), own.today)? } else { None };
-            let with = (HonourId::fresh(own.now, &mut chance), own.now, own.today);
-            let one = law::ask(&matter, who, (typed.value("name"), typed.value("words")), with)
-                .map_err(|r| Error::faults(&r))?;
-            honour::put(tx, &one)?;
-            let entry = Entry::of(&one, Verb::Create, actor, own.now, &mut chance);
-            Ok(Once { entries: vec![entry], to: to.clone() })
-        })
-        .await;
-        match written {
-            Err(error) => f.take(error, "name", &w, &visit.today)?,
-            done => return done,
-        }
+    let (about, post) = about(&visit, &number).await?;
+    let on_roll = f.value("whom") == "resident";
+    if !on_roll && f.value("whom") != "organisation" {
+        f.wrong("whom", visit.w().t("field-choose"));
+        return page(&visit, &about, f, None).await?.again();
     }
-    page(&visit, &loaded, f, None).await?.again()
-}
-
-/// One step of thanks of a matter; what is of another one does not exist here.
-async fn step<F>(visit: &Visit, number: &str, id: &str, mut f: Fields, verb: Verb, step: F) -> Result<Response>
-where
-    F: Fn(&Honour) -> Result<Honour> + Send + 'static,
-{
-    let (about, post) = about(visit, number).await?;
-    let id = HonourId::parse(id).ok_or(Error::Hidden)?;
-    let (own, actor, of) = (visit.clone(), visit.actor(post), about.matter.id);
-    let to = format!("/m/{number}/honour");
-    let written = once(visit, &f, move |tx| {
-        let before = honour::get(tx, id)?;
-        if before.matter != of {
-            return Err(Error::Hidden);
-        }
-        if let Some(who) = before.resident.filter(|_| verb == Verb::Post) {
-            tell(tx, &own, who, Deed::Honour)?;
-        }
-        Ok(Once { entries: vec![moved(tx, &step(&before)?, verb, actor, &own)?], to: to.clone() })
+    let (id, line, typed) = (about.matter.id, about.line.clone(), f.clone());
+    let written = once(&visit, post, &f, move |deed| {
+        let (name, words) = (typed.value("name"), typed.value("words"));
+        let who = if on_roll { named(deed.tx, &line, name, deed.today)? } else { None };
+        let one = law::ask(&deed.get(id)?, who, (name, words), (deed.id(), deed.now, deed.today))?;
+        deed.put(&one, Verb::Create)?;
+        Ok(format!("/m/{number}/honour"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "day", &visit.w(), &visit.today)?;
-            page(visit, &about, f, Some(id)).await?.again()
-        }
-        done => done,
+    f.or_again(written, "name", &visit, |f| page(&visit, &about, f, None)).await
+}
+
+/// Shows thanks to which the thanked person agreed on that day.
+fn show(deed: &mut Deed<'_, '_>, one: &Honour, consent: Consent, on: Day) -> Result<()> {
+    deed.change(&one.agreed(consent, on, deed.today).refuse()?, Verb::Post)?;
+    Ok(deed.moved(one.matter)?)
+}
+
+/// Erases thanks. The committee cannot ask that resident again during the pause.
+fn take_down(deed: &mut Deed<'_, '_>, one: &Honour) -> Result<()> {
+    deed.erase(&one.removed().refuse()?)?;
+    if let Some(who) = one.resident {
+        honour_pause::put(deed.tx, who, deed.today.period_end(law::PAUSE_DAYS))?;
     }
+    Ok(deed.moved(one.matter)?)
 }
 
-fn moved(tx: &mut Tx<'_>, after: &Honour, verb: Verb, actor: Actor, visit: &Visit) -> Result<Entry> {
-    let after = if after.state == HonourState::Ended {
-        if let Some(who) = honour::get(tx, after.id)?.resident {
-            honour_pause::put(tx, who, visit.today.period_end(law::PAUSE_DAYS))?;
-        }
-        honour::end(tx, after)?
-    } else {
-        honour::change(tx, after)?;
-        after.clone()
-    };
-    matter::moved(tx, after.matter, visit.now)?;
-    Ok(Entry::of(&after, verb, actor, visit.now, &mut visit.app.chance()))
+/// One step of the committee. Thanks of another matter do not exist here.
+async fn step<F>(visit: &Visit, number: String, id: &str, f: Fields, step: F) -> Result<Response>
+where
+    F: Fn(&mut Deed<'_, '_>, &Honour) -> Result<()> + Send + 'static,
+{
+    let (about, post) = about(visit, &number).await?;
+    let (id, matter) = (HonourId::parse(id).ok_or(Error::Hidden)?, about.matter.id);
+    let written = once(visit, post, &f, move |deed| {
+        let one = Some(deed.get(id)?).filter(|one| one.matter == matter).ok_or(Error::Hidden)?;
+        step(deed, &one)?;
+        Ok(format!("/m/{number}/honour"))
+    })
+    .await;
+    f.or_again(written, "day", visit, |f| page(visit, &about, f, Some(id))).await
 }
 
-/// Whoever is thanked said yes to somebody of the committee.
+/// The thanked person said yes to somebody of the committee.
 async fn agreed(visit: Visit, Path((number, id)): Path<(String, String)>, mut f: Fields) -> Result<Response> {
-    let today = visit.today;
     let Some(on) = f.day("day", &visit.w()) else {
         let (about, _) = about(&visit, &number).await?;
         return page(&visit, &about, f, HonourId::parse(&id)).await?.again();
     };
-    step(&visit, &number, &id, f, Verb::Post, move |one| one.agreed(Consent::Spoken, on, today).refuse()).await
+    let own = visit.clone();
+    step(&visit, number, &id, f, move |deed, one| {
+        if let Some(who) = one.resident {
+            tell(deed.tx, &own, who, Occasion::Honour)?;
+        }
+        show(deed, one, Consent::Spoken, on)
+    })
+    .await
 }
 
-/// Taken back at the word of whoever is thanked.
+/// The committee takes thanks down at the thanked person's word.
 async fn remove(visit: Visit, Path((number, id)): Path<(String, String)>, f: Fields) -> Result<Response> {
-    step(&visit, &number, &id, f, Verb::Erase, |one| one.removed().refuse()).await
+    step(&visit, number, &id, f, take_down).await
 }
 
 #[derive(Template)]
@@ -239,10 +215,9 @@ struct MinePage {
 }
 
 async fn mine_page(visit: &Visit, f: Fields) -> Result<Page<MinePage>> {
-    let who = visit.own_resident()?;
-    let rows = match who {
-        None => Vec::new(),
-        Some(who) => visit.app.db().read(visit.county.id, move |tx| honour::of_resident(tx, who)).await?,
+    let (rows, pause) = match visit.own_resident()? {
+        None => (Vec::new(), None),
+        Some(who) => visit.read(move |tx| Ok((honour::of_resident(tx, who)?, honour_pause::get(tx, who)?))).await?,
     };
     let (w, today) = (visit.w(), visit.today);
     let there = rows
@@ -252,10 +227,6 @@ async fn mine_page(visit: &Visit, f: Fields) -> Result<Page<MinePage>> {
             ..view(&line.honour, &w, today, "/mine/honours", "agree")
         })
         .collect();
-    let pause = match who {
-        None => None,
-        Some(who) => visit.app.db().read(visit.county.id, move |tx| honour_pause::get(tx, who)).await?,
-    };
     let pause = pause.map(|until| w.t1("honour-pause", "day", w.full_day(&until)));
     Ok(Page(MinePage { there, pause, f, v: View::new(visit) }))
 }
@@ -265,40 +236,25 @@ async fn mine(visit: Visit) -> Result<Response> {
     mine_page(&visit, Fields::empty(&visit.app)).await?.ok()
 }
 
-async fn mine_step<F>(visit: &Visit, id: &str, mut f: Fields, verb: Verb, step: F) -> Result<Response>
-where
-    F: Fn(&Honour) -> Result<Honour> + Send + 'static,
-{
+/// One step of the thanked resident. Thanks to another person do not exist here.
+async fn mine_step(visit: &Visit, id: &str, f: Fields, step: fn(&mut Deed, &Honour) -> Result<()>) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
-    let who = visit.own_resident()?.ok_or(Error::Hidden)?;
-    let id = HonourId::parse(id).ok_or(Error::Hidden)?;
-    let own = visit.clone();
-    let written = once(visit, &f, move |tx| {
-        let before = honour::get(tx, id)?;
-        // That there are another person's thanks of this id nobody learns here.
-        if before.resident != Some(who) {
-            return Err(Error::Hidden);
-        }
-        let entry = moved(tx, &step(&before)?, verb, own.actor(None), &own)?;
-        Ok(Once { entries: vec![entry], to: "/mine/honours".to_owned() })
+    let (who, id) = visit.own_resident()?.zip(HonourId::parse(id)).ok_or(Error::Hidden)?;
+    let written = once(visit, None, &f, move |deed| {
+        let one = Some(deed.get(id)?).filter(|one| one.resident == Some(who)).ok_or(Error::Hidden)?;
+        step(deed, &one)?;
+        Ok("/mine/honours".to_owned())
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "honour", &visit.w(), &visit.today)?;
-            mine_page(visit, f).await?.again()
-        }
-        done => done,
-    }
+    f.or_again(written, "honour", visit, |f| mine_page(visit, f)).await
 }
 
 async fn mine_agree(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
-    let today = visit.today;
-    mine_step(&visit, &id, f, Verb::Post, move |one| one.agreed(Consent::Own, today, today).refuse()).await
+    mine_step(&visit, &id, f, |deed, one| show(deed, one, Consent::Own, deed.today)).await
 }
 
 async fn mine_remove(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
-    mine_step(&visit, &id, f, Verb::Erase, |one| one.removed().refuse()).await
+    mine_step(&visit, &id, f, take_down).await
 }
 
 /// The resident ends the pause and may be asked again.
@@ -336,12 +292,10 @@ async fn board(visit: Visit, Path(code): Path<String>, asked: Fields) -> Result<
     let before = HonourId::parse(asked.value("before"));
     let today = visit.today;
     let (line, mut rows) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let rows = honour::board(tx, own.id, before, LINES_MAX + 1)?;
-            Ok::<_, Error>((place::line(tx, own.id)?, rows))
+            Ok((place::line(tx, own.id)?, rows))
         })
         .await?;
     let more = cut(&mut rows, LINES_MAX);
@@ -360,24 +314,20 @@ async fn board(visit: Visit, Path(code): Path<String>, asked: Fields) -> Result<
                 title: line.title,
             })
             .collect(),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(&visit).under(&brand),
     };
     Page(page).ok()
 }
 
 /// Ends thanks whose last day is over; says how many.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let (now, today) = (app.now(), App::zone(county).day(app.now()));
-    let due = app.db().read_now(county.id, move |tx| honour::ending(tx, today).map_err(Error::from))?;
+    let today = App::zone(county).day(app.now());
     let mut ended = 0;
-    for one in due {
-        let own = app.clone();
-        let gone = app.step(county.id, move |tx| {
-            let over = honour::get(tx, one.id)?.over(today).refuse()?;
-            let gone = honour::end(tx, &over)?;
-            Ok(vec![Entry::of(&gone, Verb::Erase, Actor::NOBODY, now, &mut own.chance())])
-        })?;
-        ended += usize::from(gone);
+    for one in app.db().read_now(county.id, move |tx| honour::ending(tx, today))? {
+        ended += usize::from(app.step(county, move |deed| {
+            let over = deed.get(one.id)?.over(deed.today).refuse()?;
+            Ok(deed.erase(&over)?)
+        })?);
     }
     Ok(ended)
 }

@@ -2,17 +2,16 @@
 
 use super::chain::{drawn, href};
 use super::met;
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, once};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
-use civic::id::{PlaceId, WaiverId};
+use civic::id::PlaceId;
 use civic::people::place::{Place, whole_name};
 use civic::people::standing::{Action, Post, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::stage::{self as law, Condition, Passed, Stage, StageState, Waiver, WaiverForm};
 use civic::token::Token;
 use store::Tx;
@@ -42,7 +41,7 @@ impl Loaded {
     }
 }
 
-fn load(tx: &mut Tx<'_>, number: &PublicNumber, today: civic::time::Day) -> store::Result<Loaded> {
+fn load(tx: &mut Tx<'_>, number: &PublicNumber, today: civic::time::Day) -> Result<Loaded> {
     let matter = matter::by_number(tx, number)?;
     let line = place::line(tx, matter.place)?;
     let met = met(tx, &matter, today)?;
@@ -55,7 +54,7 @@ async fn entered(visit: &Visit, number: &str, stage: &str) -> Result<(Loaded, St
     let number = PublicNumber::parse(number).map_err(|_| Error::Hidden)?;
     let stage = Stage::parse(stage).filter(|stage| Stage::GATED.contains(stage)).ok_or(Error::Hidden)?;
     let today = visit.today;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, &number, today)).await?;
+    let loaded = visit.read(move |tx| load(tx, &number, today)).await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
     Ok((loaded, stage, post))
 }
@@ -119,7 +118,6 @@ async fn page(visit: &Visit, number: &str, stage: &str, f: Fields) -> Result<Res
         .collect();
     let path = loaded.path();
     let here = href(&number, stage);
-    let brand = brand(&loaded.line);
     let again = !f.errors().is_empty();
     let page = GatePage {
         title: loaded.matter.title.clone().unwrap_or_default(),
@@ -136,7 +134,7 @@ async fn page(visit: &Visit, number: &str, stage: &str, f: Fields) -> Result<Res
         conditions,
         number,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     };
     if again { Page(page).again() } else { Page(page).ok() }
 }
@@ -144,24 +142,19 @@ async fn page(visit: &Visit, number: &str, stage: &str, f: Fields) -> Result<Res
 /// Opens the stage.
 async fn open(visit: Visit, Path((number, stage)): Path<(String, String)>, mut fields: Fields) -> Result<Response> {
     let (loaded, at, post) = entered(&visit, &number, &stage).await?;
-    let actor = visit.actor(post);
-    let (app, now, today, id) = (visit.app.clone(), visit.now, visit.today, loaded.matter.id);
+    let id = loaded.matter.id;
     let to = format!("/m/{number}#{}", at.as_str());
-    let done = once(&visit, &fields, move |tx| {
-        let own = matter::get(tx, id)?;
-        let met = met(tx, &own, today)?;
-        let opened = own.opened(at, &met, &waivers::of_matter(tx, id)?).refuse()?;
-        matter::change(tx, &opened, now)?;
-        let entry = Entry::of(&opened, Verb::Open, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: to.clone() })
+    let done = once(&visit, post, &fields, move |deed| {
+        let own = deed.get(id)?;
+        let met = met(deed.tx, &own, deed.today)?;
+        let opened = own.opened(at, &met, &waivers::of_matter(deed.tx, id)?).refuse()?;
+        deed.change(&opened, Verb::Open)?;
+        Ok(to.clone())
     })
     .await;
-    match done {
-        Ok(response) => Ok(response),
-        Err(error) => {
-            fields.take(error, "condition", &visit.w(), &visit.today)?;
-            page(&visit, &number, &stage, fields).await
-        }
+    match fields.accepted(done, "condition", &visit)? {
+        Some(done) => Ok(done),
+        None => page(&visit, &number, &stage, fields).await,
     }
 }
 
@@ -173,28 +166,22 @@ async fn waive(visit: Visit, Path((number, stage)): Path<(String, String)>, mut 
         return page(&visit, &number, &stage, fields).await;
     };
     let post = post.ok_or(Error::Hidden)?;
-    let actor = visit.actor(Some(post));
-    let (app, now, today, id) = (visit.app.clone(), visit.now, visit.today, loaded.matter.id);
+    let id = loaded.matter.id;
     let to = href(&number, at);
     let typed = fields.clone();
-    let done = once(&visit, &fields, move |tx| {
-        let mut chance = app.chance();
-        let own = matter::get(tx, id)?;
-        let (met, before) = (met(tx, &own, today)?, waivers::of_matter(tx, id)?);
+    let done = once(&visit, Some(post), &fields, move |deed| {
+        let own = deed.get(id)?;
+        let (met, before) = (met(deed.tx, &own, deed.today)?, waivers::of_matter(deed.tx, id)?);
         let form = WaiverForm { stage: at, condition, name: typed.value("name"), reason: typed.value("reason") };
-        let with = (WaiverId::fresh(now, &mut chance), post, now, today);
-        let waiver = law::waive(&own, &form, &met, &before, with).map_err(|r| Error::faults(&r))?;
-        waivers::put(tx, &waiver)?;
-        matter::moved(tx, id, now)?;
-        let entry = Entry::of(&waiver, Verb::Waive, actor, now, &mut chance);
-        Ok(Once { entries: vec![entry], to: to.clone() })
+        let with = (deed.id(), post, deed.now, deed.today);
+        let waiver = law::waive(&own, &form, &met, &before, with)?;
+        deed.put(&waiver, Verb::Waive)?;
+        deed.moved(id)?;
+        Ok(to.clone())
     })
     .await;
-    match done {
-        Ok(response) => Ok(response),
-        Err(error) => {
-            fields.take(error, "condition", &visit.w(), &visit.today)?;
-            page(&visit, &number, &stage, fields).await
-        }
+    match fields.accepted(done, "condition", &visit)? {
+        Some(done) => Ok(done),
+        None => page(&visit, &number, &stage, fields).await,
     }
 }

@@ -67,14 +67,12 @@ async fn show(visit: Visit, Path((code, stage)): Path<(String, String)>, fields:
         .and_then(|(at, id)| Some((Timestamp::from_millis(at.parse().ok()?), MatterId::parse(id)?)));
     let (today, file) = (visit.today, ListFile::asked(&fields));
     let (line, mut rows, open) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let line = place::line(tx, own.id)?;
             let rows = matter::list(tx, Within::of(&line), Far::In(stage), None, after, rows_to_read(file, LINES_MAX))?;
             let open = open(tx, stage, &line, today)?;
-            Ok::<_, Error>((line, rows, open))
+            Ok((line, rows, open))
         })
         .await?;
     if let Some(file) = file {
@@ -87,7 +85,7 @@ async fn show(visit: Visit, Path((code, stage)): Path<(String, String)>, fields:
     let here = format!("{}/stages/{}", brand.href, stage.as_str());
     let more = cut(&mut rows, LINES_MAX);
     let next = rows.last().filter(|_| more);
-    let v = View::new(&visit).at(&brand.name, &brand.above, &brand.href);
+    let v = View::new(&visit).under(&brand);
     let page = StagePage {
         stage: stage.as_str(),
         name: w.token(stage),

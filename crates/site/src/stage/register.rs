@@ -12,7 +12,7 @@ use civic::people::standing::{Action, Visibility};
 use civic::stage::Condition;
 use civic::token::Token;
 use store::people::place;
-use store::stage::{self, Asked, Line};
+use store::stage::{self, Asked, ListedStage};
 
 /// Waivers on one page.
 const LINES_MAX: u32 = 30;
@@ -65,9 +65,7 @@ async fn register(visit: Visit, mut f: Fields) -> Result<Response> {
     let (today, file) = (visit.today, ListFile::asked(&f));
     let rows_max = rows_to_read(file, LINES_MAX);
     let (line, below, mut rows) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = match asked {
                 Some(code) => place::by_code(tx, code, today)?,
                 None => place::root(tx)?,
@@ -75,7 +73,7 @@ async fn register(visit: Visit, mut f: Fields) -> Result<Response> {
             let line = place::line(tx, own.id)?;
             let below = place::children(tx, own.id, today, "", PLACES_MAX)?;
             let rows = stage::register(tx, &Asked { place: own.id, condition, from, until, before }, rows_max)?;
-            Ok::<_, Error>((line, below, rows))
+            Ok((line, below, rows))
         })
         .await?;
     if let Some(file) = file {
@@ -98,12 +96,12 @@ async fn register(visit: Visit, mut f: Fields) -> Result<Response> {
         condition,
         here,
         f,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(&visit).under(&brand),
     };
     if page.f.ok() { Page(page).ok() } else { Page(page).again() }
 }
 
-fn line_view(line: Line, visit: &Visit, w: &W) -> LineView {
+fn line_view(line: ListedStage, visit: &Visit, w: &W) -> LineView {
     LineView {
         id: format!("w-{}", line.waiver.id),
         day: line.waiver.waived_on.to_string(),
@@ -117,7 +115,7 @@ fn line_view(line: Line, visit: &Visit, w: &W) -> LineView {
 }
 
 /// The same as a file, a column for each thing that is known.
-async fn as_file(visit: &Visit, w: &W, file: ListFile, rows: Vec<Line>) -> Result<Response> {
+async fn as_file(visit: &Visit, w: &W, file: ListFile, rows: Vec<ListedStage>) -> Result<Response> {
     let head = [
         "waivers-col-day",
         "waivers-col-condition",

@@ -1,19 +1,17 @@
 //! The second person's page: one alarm, the whole text round it, an outcome and a reason.
 
-use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
+use crate::frame::{App, Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use crate::people::place::Placed;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{AccountId, ClearanceId};
 use civic::people::standing::{Post, Visibility};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::token::Token;
 use civic::wording::clearance::{Clearance, ClearanceState, HeldText, KEPT_DAYS};
 use store::Tx;
 use store::people::county::County;
-use store::people::erasure::Deed;
-use store::people::resident;
 use store::wording::clearance;
 
 /// The clearance, its text, and the name that it is about.
@@ -22,13 +20,13 @@ type Loaded = Placed<(Clearance, HeldText, Option<String>)>;
 async fn load(visit: &Visit, id: &str) -> Result<(Loaded, (AccountId, Post))> {
     let id = ClearanceId::parse(id).ok_or(Error::Hidden)?;
     let read = move |tx: &mut Tx<'_>| {
-        let one = clearance::get(tx, id)?;
+        let one = tx.get(id)?;
         let held = clearance::held(tx, one.held.ok_or(Error::Hidden)?)?;
-        let name = one.resident.map(|who| resident::get(tx, who)).transpose()?.map(|who| who.name);
+        let name = one.resident.map(|who| tx.get(who)).transpose()?.map(|who| who.name);
         let place = one.place;
         Placed::at(tx, (one, held, name), place)
     };
-    let loaded = visit.app.db().read(visit.county.id, read).await?;
+    let loaded = visit.read(read).await?;
     let post = visit.may(&loaded.path(), Visibility::Draft)?.ok_or(Error::Forbidden)?;
     Ok((loaded, (visit.account()?, post)))
 }
@@ -71,18 +69,15 @@ pub(super) async fn settle(visit: Visit, Path(id): Path<String>, mut f: Fields) 
     let (loaded, by) = load(&visit, &id).await?;
     let w = visit.w();
     if let Some(state) = f.token::<ClearanceState>("outcome", &w) {
-        let (id, held, reason, own) =
-            (loaded.noun.0.id, loaded.noun.1.clone(), f.value("reason").to_owned(), visit.clone());
-        let written = once(&visit, &f, move |tx| {
-            let settled = clearance::get(tx, id)?.settled(&held, by, state, &reason).refuse()?;
-            clearance::change(tx, &settled)?;
-            let entry = Entry::of(&settled, Verb::Confirm, own.actor(Some(by.1)), own.now, &mut own.app.chance());
-            Ok(Once { entries: vec![entry], to: format!("/clearances/{id}") })
+        let (id, held, reason) = (loaded.noun.0.id, loaded.noun.1.clone(), f.value("reason").to_owned());
+        let written = once(&visit, Some(by.1), &f, move |deed| {
+            let settled = deed.get(id)?.settled(&held, by, state, &reason).refuse()?;
+            deed.change(&settled, Verb::Confirm)?;
+            Ok(format!("/clearances/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "outcome", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "outcome", &visit)? {
+            return Ok(done);
         }
     }
     page(&visit, loaded, by, f).again()
@@ -94,11 +89,10 @@ pub fn sweep(app: &App, county: &County) -> Result<usize> {
     let today = App::zone(county).day(now);
     let mut gone = 0;
     for (id,) in app.db().read_now(county.id, move |tx| clearance::held_before(tx, today.plus(-KEPT_DAYS)))? {
-        let own = app.clone();
-        gone += usize::from(app.step(county.id, move |tx| {
+        gone += usize::from(app.step(county, move |deed| {
             // Another worker may have been faster.
-            clearance::held(tx, id)?;
-            Ok(clearance::erase(tx, id, &mut Deed { today, now, actor: Actor::NOBODY, chance: &mut own.chance() })?)
+            clearance::held(deed.tx, id)?;
+            Ok(clearance::erase(deed, id)?)
         })?);
     }
     Ok(gone)

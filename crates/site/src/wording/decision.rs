@@ -1,19 +1,19 @@
 //! The office decides a request: it finds the words among the published texts, ticks sentences, and answers.
 
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use crate::people::place::Placed;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{PlaceId, RemovalId};
 use civic::people::standing::{Post, Visibility};
-use civic::record::{Entry, Noun, Verb};
+use civic::record::{Noun, Verb};
 use civic::wording::removal::{REMOVED, Removal, RemovalRefusal, TEXT_MAX, holds, mark, sought};
 use civic::wording::sentences;
 use std::collections::BTreeSet;
-use store::people::erasure::{self, Deed};
+use store::people::erasure;
 use store::wording::{published, removal};
-use store::{Tx, jobs};
+use store::{Deed, Tx, jobs};
 
 /// Sentences on one page: fewer than a form may have fields.
 const SENTENCES_MAX: usize = 300;
@@ -21,11 +21,11 @@ const SENTENCES_MAX: usize = 300;
 async fn load(visit: &Visit, id: &str) -> Result<(Placed<Removal>, Option<Post>)> {
     let (id, account) = (RemovalId::parse(id).ok_or(Error::Hidden)?, visit.account()?);
     let read = move |tx: &mut Tx<'_>| {
-        let one = removal::get(tx, id)?;
+        let one = tx.get(id)?;
         let place = one.place;
         if removal::recused(tx, id, account)? { Err(Error::Hidden) } else { Placed::at(tx, one, place) }
     };
-    let loaded = visit.app.db().read(visit.county.id, read).await?;
+    let loaded = visit.read(read).await?;
     let path = loaded.path();
     let post = visit.may(&path, Visibility::Draft)?;
     if path.last() == Some(&loaded.noun.office) && post != Some(Post::County) {
@@ -60,7 +60,7 @@ async fn page(visit: &Visit, loaded: Placed<Removal>, f: Fields, first: bool) ->
     let words = sought(&format!("{}\n{further}", one.words));
     let (place, asked) = (one.place, words.clone());
     let texts = match one.answer {
-        None => visit.app.db().read(visit.county.id, move |tx| published::find(tx, place, &asked)).await?,
+        None => visit.read(move |tx| Ok(published::find(tx, place, &asked)?)).await?,
         Some(_) => Vec::new(),
     };
     let (mut found, mut seen) = (Vec::new(), BTreeSet::from([mark(one.id, REMOVED), mark(one.id, "")]));
@@ -88,50 +88,39 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
 }
 
 /// Grants or refuses.
-pub(super) async fn decide(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
+pub(super) async fn decide(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = load(&visit, &id).await?;
-    let (id, own, granted, answer) =
-        (loaded.noun.id, visit.clone(), f.is("outcome", "granted"), f.value("answer").to_owned());
+    let (id, granted, answer) = (loaded.noun.id, f.is("outcome", "granted"), f.value("answer").to_owned());
     let marks: Vec<String> = f.all("sentence").map(str::to_owned).collect();
-    let written = once(&visit, &f, move |tx| {
-        let (actor, now, mut chance) = (own.actor(post), own.now, own.app.chance());
-        let one = removal::get(tx, id)?.answered(granted, &answer).refuse()?;
-        removal::answer(tx, &one)?;
-        let mut entries = Vec::new();
+    let written = once(&visit, post, &f, move |deed| {
+        let one = deed.get(id)?.answered(granted, &answer).refuse()?;
+        deed.change(&one, Verb::Answer)?;
         if granted {
-            entries = remove(tx, one.place, id, &marks, &mut Deed { today: own.today, now, actor, chance: &mut chance })?;
-            if entries.is_empty() {
+            let before = deed.written().len();
+            remove(deed, one.place, id, &marks)?;
+            if deed.written().len() == before {
                 return Err(Error::refused(&RemovalRefusal::Nothing));
             }
             // A restored backup must not bring the sentences back.
             let note = serde_json::json!({
-                "accounts": [], "at": now.millis(), "place": one.place.to_string(), "removal": id.to_string(), "sentences": marks,
+                "accounts": [], "at": deed.now.millis(),
+                "place": one.place.to_string(), "removal": id.to_string(), "sentences": marks,
             });
-            jobs::put(tx, erasure::JOB, &note.to_string(), now, now, &mut chance)?;
+            jobs::put(deed.tx, erasure::JOB, &note.to_string(), deed.now, deed.now, deed.chance)?;
         }
-        entries.push(Entry::of(&one, Verb::Answer, actor, now, &mut chance));
-        Ok(Once { entries, to: format!("/removals/{id}") })
+        Ok(format!("/removals/{id}"))
     })
     .await;
-    match written {
-        Err(error) => f.take(error, "answer", &visit.w(), &visit.today)?,
-        done => return done,
-    }
-    page(&visit, loaded, f, false).await?.again()
+    f.or_again(written, "answer", &visit, |f| page(&visit, loaded, f, false)).await
 }
 
-/// Removes the marked sentences at a place, also from the files of counted votes. Answers the entries to commit.
-pub fn remove(
-    tx: &mut Tx<'_>,
-    place: PlaceId,
-    id: RemovalId,
-    marks: &[String],
-    deed: &mut Deed<'_>,
-) -> store::Result<Vec<Entry>> {
-    let mut entries = published::remove(tx, place, id, marks, deed)?;
-    for entry in entries.iter_mut().filter(|entry| entry.noun == Noun::Poll) {
-        let poll = crate::decide::poll::reworded(tx, entry.noun_id.into())?;
-        *entry = Entry::of(&poll, Verb::Erase, deed.actor, deed.now, deed.chance);
+/// Removes the marked sentences at a place, also from the files of counted votes.
+pub fn remove(deed: &mut Deed<'_, '_>, place: PlaceId, id: RemovalId, marks: &[String]) -> store::Result<()> {
+    let before = deed.written().len();
+    published::remove(deed, place, id, marks)?;
+    let polls: Vec<_> = deed.written().iter().skip(before).filter(|(noun, ..)| *noun == Noun::Poll).copied().collect();
+    for (.., poll) in polls {
+        crate::decide::poll::reworded(deed, poll.into())?;
     }
-    Ok(entries)
+    Ok(())
 }

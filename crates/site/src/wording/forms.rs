@@ -29,7 +29,6 @@ pub(super) enum Stored {
 
 /// Forms that share their fields.
 pub struct Form {
-    /// Their routes.
     pub routes: &'static str,
     /// The beginnings of the paths of their templates.
     pub pages: &'static str,

@@ -3,16 +3,17 @@
 
 use super::forms::{self, Form, Reach, Stored};
 use crate::frame::{Error, Fields, Result, Visit};
-use civic::id::{AccountId, PlaceId, ResidentId};
+use civic::id::{AccountId, NeedId, PlaceId, ResidentId};
 use civic::people::place::village_of;
-use civic::record::{Entry, Noun, Recorded, Shown, Verb};
+use civic::record::{Noun, Recorded, Shown, Verb};
 use civic::wording::clearance::{ALARMS_MAX, ClearanceState, HeldText, cleared, first_state};
 use civic::wording::{Alarm, Harm, Known, check};
 use std::collections::BTreeMap;
-use store::decide::{conversation, need};
+use store::decide::conversation;
 use store::people::place;
 use store::wording::{clearance, known, published};
 use store::{Beside, Tx};
+use uuid::Uuid;
 
 /// The gate of one form that was sent.
 pub(crate) struct Gate {
@@ -56,7 +57,7 @@ impl Gate {
     }
 
     /// Lets the write with these entries pass, or answers [`Error::Stopped`].
-    pub(crate) fn pass(&self, tx: &mut Tx<'_>, entries: &[Entry]) -> Result<()> {
+    pub(crate) fn pass(&self, tx: &mut Tx<'_>, entries: &[(Noun, Verb, Uuid)]) -> Result<()> {
         let line = self.officer.map(|(_, at)| place::line(tx, at)).transpose()?.unwrap_or_default();
         let at = village_of(&line).or(line.first());
         let place = at.map(|at| at.id);
@@ -99,7 +100,7 @@ impl Gate {
     }
 
     /// The texts that this write makes public.
-    fn parts(&self, tx: &mut Tx<'_>, entries: &[Entry], place: Option<PlaceId>) -> Result<Vec<Part>> {
+    fn parts(&self, tx: &mut Tx<'_>, entries: &[(Noun, Verb, Uuid)], place: Option<PlaceId>) -> Result<Vec<Part>> {
         let mut parts = Vec::new();
         let mut add = |field: Option<&String>, text: &str, reach| {
             if reach != Reach::Private && !text.trim().is_empty() {
@@ -108,13 +109,12 @@ impl Gate {
                 parts.push(Part { field: field.cloned(), text, alarms: Vec::new(), reach });
             }
         };
-        let written =
-            |noun| entries.iter().find(|one| one.noun == noun && one.verb != Verb::End).map(|one| one.noun_id);
+        let written = |noun| entries.iter().find(|(of, verb, _)| *of == noun && *verb != Verb::End).map(|(.., id)| *id);
         match self.form.stored {
             Stored::Nothing => {}
             Stored::Need => {
                 if let Some(id) = written(Noun::Need)
-                    && need::get(tx, id.into())?.shown() == Shown::Nothing
+                    && tx.get(NeedId::from(id))?.shown() == Shown::Nothing
                 {
                     return Ok(Vec::new());
                 }

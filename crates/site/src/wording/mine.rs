@@ -1,12 +1,12 @@
 //! Held texts under "my things": those that name the reader, and those that the reader wrote.
 
 use super::stopped::Resend;
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, once, once_quiet};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, once, once_quiet};
 use askama::Template;
 use axum::response::Response;
 use civic::id::{ClearanceId, HeldTextId, ResidentId};
 use civic::people::standing::Visibility;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::token::Token;
 use civic::wording::clearance::{Clearance, ClearanceState, HeldText};
 use civic::wording::{Harm, Known, check, masked};
@@ -53,7 +53,7 @@ pub(crate) fn named(tx: &mut Tx<'_>, who: ResidentId) -> Result<Vec<Named>> {
 /// How many sentences wait for the reader's own answer.
 pub(crate) async fn waiting(visit: &Visit) -> Result<i64> {
     let Ok(Some(who)) = visit.own_resident() else { return Ok(0) };
-    Ok(visit.app.db().read(visit.county.id, move |tx| clearance::waiting_for(tx, who)).await?)
+    Ok(visit.read(move |tx| Ok(clearance::waiting_for(tx, who)?)).await?)
 }
 
 struct HeldView {
@@ -94,7 +94,7 @@ pub(super) async fn show(visit: Visit) -> Result<Response> {
         }
         Ok::<_, Error>((who.map(|who| named(tx, who)).transpose()?.unwrap_or_default(), views))
     };
-    let (named, held) = visit.app.db().read(visit.county.id, read).await?;
+    let (named, held) = visit.read(read).await?;
     Page(MinePage { v: View::new(&visit), f: Fields::empty(&visit.app), named, held }).ok()
 }
 
@@ -102,22 +102,21 @@ pub(super) async fn show(visit: Visit) -> Result<Response> {
 pub(super) async fn answer(visit: Visit, f: Fields) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let id = ClearanceId::parse(f.value("id")).ok_or(Error::Malformed)?;
-    let (who, yes, own) = (visit.own_resident()?.ok_or(Error::Hidden)?, f.is("say", "yes"), visit.clone());
-    once(&visit, &f, move |tx| {
-        let asked = clearance::get(tx, id)?;
+    let (who, yes) = (visit.own_resident()?.ok_or(Error::Hidden)?, f.is("say", "yes"));
+    once(&visit, None, &f, move |deed| {
+        let asked = deed.get(id)?;
         if asked.resident != Some(who) {
             return Err(Error::Hidden);
         }
         // A yes lifts the person's earlier no to the same sentence.
-        let before = clearance::of_sentence(tx, asked.place, asked.harm, &asked.sentence)?.into_iter().map(|row| row.0);
+        let before =
+            clearance::of_sentence(deed.tx, asked.place, asked.harm, &asked.sentence)?.into_iter().map(|row| row.0);
         let before = before
             .filter(|one| yes && one.id != id && one.resident == Some(who) && one.state == ClearanceState::Declined);
-        let mut entries = Vec::new();
         for one in before.map(|one| Clearance { state: ClearanceState::Waiting, ..one }).chain([asked.answered(yes)]) {
-            clearance::change(tx, &one)?;
-            entries.push(Entry::of(&one, Verb::Answer, own.actor(None), own.now, &mut own.app.chance()));
+            deed.change(&one, Verb::Answer)?;
         }
-        Ok(Once { entries, to: "/mine/texts".to_owned() })
+        Ok("/mine/texts".to_owned())
     })
     .await
 }

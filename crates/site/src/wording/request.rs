@@ -1,16 +1,15 @@
 //! Asking for published words to come down, and the slip of that request. Nobody signs in, and the roll is never consulted.
 
 use crate::decide::need::{Whose, whose};
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, once};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, once};
 use crate::people::place::asked_at;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::code::SlipCode;
-use civic::id::{AccountId, PlaceId, RemovalId};
+use civic::id::{AccountId, PlaceId};
 use civic::people::place::{Level, Place, PlaceCode};
 use civic::people::standing::{Post, Visibility};
-use civic::record::{Actor, Entry, Verb};
 use civic::time::Day;
 use civic::wording::removal::{ANSWER_DAYS, Removal, RemovalState, TEXT_MAX, sought};
 use std::collections::BTreeSet;
@@ -56,7 +55,7 @@ async fn page(visit: &Visit, at: Option<PlaceCode>, f: Fields) -> Result<Page<Re
         }
         Ok::<_, Error>(places)
     };
-    let found = visit.app.db().read(visit.county.id, read).await?;
+    let found = visit.read(read).await?;
     let open = found.first().is_some_and(|one| one.kind.level() != Level::Village);
     let choose = open.then(|| (String::new(), visit.w().t("field-choose")));
     let places = choose.into_iter().chain(found.into_iter().map(|one| (one.code.to_string(), one.name))).collect();
@@ -132,7 +131,7 @@ pub(super) async fn send(visit: Visit, mut f: Fields) -> Result<Response> {
     else {
         return page(&visit, at, f).await?.again();
     };
-    let (now, today, app, nobody) = (visit.now, visit.today, visit.app.clone(), visit.nobody());
+    let (now, today) = (visit.now, visit.today);
     // Counted before the search, which reads every text of a place.
     if let Some(subject) = visit.limited("removal") {
         let count = move |tx: &mut Tx<'_>| {
@@ -142,28 +141,25 @@ pub(super) async fn send(visit: Visit, mut f: Fields) -> Result<Response> {
                 Err(Error::TooMany)
             }
         };
-        app.db().write(visit.county.id, count).await?;
+        visit.app.db().write(visit.county.id, count).await?;
     }
     let (said, to_county) = (words.clone(), f.is("county", "1"));
-    let Routed { place, office, recused } =
-        app.db().read(visit.county.id, move |tx| route(tx, code, &said, to_county, today)).await?;
-    once(&nobody, &f, move |tx| {
-        let mut chance = app.chance();
+    let Routed { place, office, recused } = visit.read(move |tx| route(tx, code, &said, to_county, today)).await?;
+    once(&visit.nobody(), None, &f, move |deed| {
         let one = Removal {
-            id: RemovalId::fresh(now, &mut chance),
-            code: question::fresh_code(tx, &mut chance)?,
+            id: deed.id(),
+            code: question::fresh_code(deed.tx, deed.chance)?,
             place,
             office,
             words: words.clone(),
             note: note.clone().unwrap_or_default(),
-            due: today.plus(ANSWER_DAYS),
+            due: deed.today.plus(ANSWER_DAYS),
             state: RemovalState::Waiting,
             answer: None,
             version: 1,
         };
-        removal::put(tx, &one, &recused)?;
-        let entry = Entry::of(&one, Verb::Create, Actor::NOBODY, now, &mut chance);
-        Ok(Once { entries: vec![entry], to: format!("/removal/{}", one.code.digits()) })
+        removal::put(deed, &one, &recused)?;
+        Ok(format!("/removal/{}", one.code.digits()))
     })
     .await
 }
@@ -187,9 +183,9 @@ pub(super) async fn slip(visit: Visit, Path(code): Path<String>) -> Result<Respo
     }
     let read = move |tx: &mut Tx<'_>| {
         let one = removal::by_code(tx, code)?.ok_or(Error::Hidden)?;
-        Ok::<_, Error>((place::get(tx, one.office)?.name, one))
+        Ok::<_, Error>((tx.get(one.office)?.name, one))
     };
-    let (office, one) = visit.app.db().read(visit.county.id, read).await?;
+    let (office, one) = visit.read(read).await?;
     let w = visit.w();
     let said =
         one.answer.unwrap_or_else(|| w.t2("removal-owed", "office", office, "day", w.day(&one.due, &visit.today)));

@@ -4,13 +4,13 @@ use super::gate::Stopped;
 use crate::frame::{Error, Fields, Page, Result, View, Visit, see_other};
 use askama::Template;
 use axum::response::Response;
-use civic::id::{ClearanceId, HeldTextId, PlaceId};
-use civic::record::{Entry, Verb};
+use civic::id::{AccountId, PlaceId};
+use civic::record::Verb;
 use civic::wording::clearance::{ALARMS_MAX, Clearance, HeldText};
 use civic::wording::masked;
 use serde::{Deserialize, Serialize};
 use store::wording::clearance;
-use store::{Quiet, Tx};
+use store::{Deed, Quiet};
 
 /// The name of the button that asks for clearances.
 const ASK: &str = "clearance";
@@ -53,34 +53,23 @@ impl Stopped {
         let typed = Resend::of(visit, fields);
         let Some(place) = self.place.filter(|_| fields.is(ASK, "ask")) else { return self.page(visit, typed) };
         let form = serde_json::to_string(&typed).map_err(|error| Error::Broken(error.to_string()))?;
-        let own = visit.clone();
-        let write = move |tx: &mut Tx<'_>| {
-            let entries = self.hold(tx, &own, place, &form)?;
-            Ok::<_, Error>(if entries.is_empty() {
-                tx.commit_quiet(Quiet::Again, ())
-            } else {
-                tx.commit(&entries, ())?
-            })
-        };
-        visit.app.db().write(visit.county.id, write).await?;
+        let author = visit.account()?;
+        visit.deed(None, Quiet::Again, move |deed| self.hold(deed, author, place, &form)).await?;
         Ok(see_other("/mine/texts"))
     }
 
     /// Keeps the form and opens its clearances. The same text sent twice opens none twice.
-    fn hold(&self, tx: &mut Tx<'_>, visit: &Visit, place: PlaceId, form: &str) -> Result<Vec<Entry>> {
-        let (author, mut chance) = (visit.account()?, visit.app.chance());
+    fn hold(&self, deed: &mut Deed<'_, '_>, author: AccountId, place: PlaceId, form: &str) -> Result<()> {
         let same =
-            clearance::held_of(tx, author)?.into_iter().find(|held| held.text == self.text && held.place == place);
-        let id = same.map_or_else(|| HeldTextId::fresh(visit.now, &mut chance), |held| held.id);
+            clearance::held_of(deed.tx, author)?.into_iter().find(|held| held.text == self.text && held.place == place);
+        let id = same.map_or_else(|| deed.id(), |held| held.id);
         let (text, form) = (self.text.clone(), Some(form.to_owned()));
-        clearance::hold(tx, &HeldText { id, place, author, text, form, asked: visit.today })?;
-        let there = clearance::of_held(tx, id)?;
-        let mut entries = Vec::new();
+        clearance::hold(deed.tx, &HeldText { id, place, author, text, form, asked: deed.today })?;
+        let there = clearance::of_held(deed.tx, id)?;
         for ((sentence, harm, resident), state) in self.open.iter().cloned() {
             if !there.iter().any(|one| one.sentence == sentence && one.harm == harm && one.resident == resident) {
-                let new = ClearanceId::fresh(visit.now, &mut chance);
                 let one = Clearance {
-                    id: new,
+                    id: deed.id(),
                     held: Some(id),
                     place,
                     harm,
@@ -90,11 +79,10 @@ impl Stopped {
                     reason: None,
                     version: 1,
                 };
-                clearance::put(tx, &one)?;
-                entries.push(Entry::of(&one, Verb::Create, visit.actor(None), visit.now, &mut chance));
+                deed.put(&one, Verb::Create)?;
             }
         }
-        Ok(entries)
+        Ok(())
     }
 
     fn page(&self, visit: &Visit, typed: Resend) -> Result<Response> {

@@ -1,10 +1,12 @@
 //! Acceptances with their lines and papers, and defects.
 
 use super::project;
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{Beside, Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::build::acceptance::{Acceptance, Actual, Defect};
 use civic::build::workday::Workdays;
 use civic::id::{AcceptanceId, DefectId, FileId, ProjectId};
+use civic::time::Timestamp;
 use civic::token::Token;
 
 impl FromRow for Acceptance {
@@ -30,6 +32,68 @@ impl FromRow for Acceptance {
             lines: Vec::new(),
             papers: Vec::new(),
         })
+    }
+}
+
+impl Kept for Acceptance {
+    type Id = AcceptanceId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("project_id", |one| one.project.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("level", |one| one.level.as_str().into()),
+        fixed("held_on", |one| one.held_on.into()),
+        fixed("quality", |one| one.quality.as_str().into()),
+        fixed("members", |one| one.members.as_str().into()),
+        fixed("content", |one| one.opinion.map(|(content, _)| i64::from(content)).into()),
+        fixed("asked", |one| one.opinion.map(|(_, asked)| i64::from(asked)).into()),
+        fixed("verdict", |one| one.verdict.as_str().into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("entered_by", |one| one.entered_by.into()),
+        open("refused_because", |one| one.refused_because.as_deref().into()),
+        open("passed_on", |one| one.passed_on.into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    /// The rows of the papers are written already.
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        for (position, line) in (1_i64..).zip(&self.lines) {
+            tx.run(
+                sql!(
+                    "INSERT INTO acceptance_line (county_id, acceptance_id, position, name, planned_quantity, cover, planned_fen,
+                         planned_quarters, quantity, amount_fen, quarters)
+                     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
+                ),
+                args![
+                    self.id,
+                    position,
+                    line.planned.name.as_str(),
+                    line.planned.quantity.as_deref(),
+                    line.planned.cover.as_str(),
+                    line.planned.amount,
+                    line.planned.days.map(Workdays::in_quarters),
+                    line.quantity.as_deref(),
+                    line.amount,
+                    line.days.map(Workdays::in_quarters)
+                ],
+            )?;
+        }
+        for (position, file) in (1_i64..).zip(&self.papers) {
+            tx.run(
+                sql!(
+                    "INSERT INTO acceptance_paper (county_id, acceptance_id, position, file_id) VALUES ($1, $2, $3, $4)"
+                ),
+                args![self.id, position, *file],
+            )?;
+        }
+        Ok(())
+    }
+
+    fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
+        whole(tx, self.project, vec![self])?.pop().ok_or(Error::Missing)
     }
 }
 
@@ -66,114 +130,24 @@ impl FromRow for Defect {
     }
 }
 
-/// Writes an acceptance with its lines, its papers and its defects. The rows of the papers are written already.
-pub fn put(tx: &mut Tx<'_>, one: &Acceptance, defects: &[Defect]) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO acceptance (county_id, id, project_id, matter_id, level, held_on, quality, members, content, asked, verdict,
-                 state, entered_by, refused_because, passed_on, recorded_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)"
-        ),
-        args![
-            one.id,
-            one.project,
-            one.matter,
-            one.level.as_str(),
-            one.held_on,
-            one.quality.as_str(),
-            one.members.as_str(),
-            one.opinion.map(|(content, _)| i64::from(content)),
-            one.opinion.map(|(_, asked)| i64::from(asked)),
-            one.verdict.as_str(),
-            one.state.as_str(),
-            one.entered_by,
-            one.refused_because.as_deref(),
-            one.passed_on,
-            one.recorded_at,
-            one.version
-        ],
-    )?;
-    for (position, line) in (1_i64..).zip(&one.lines) {
-        tx.run(
-            sql!(
-                "INSERT INTO acceptance_line (county_id, acceptance_id, position, name, planned_quantity, cover, planned_fen,
-                     planned_quarters, quantity, amount_fen, quarters)
-                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
-            ),
-            args![
-                one.id,
-                position,
-                line.planned.name.as_str(),
-                line.planned.quantity.as_deref(),
-                line.planned.cover.as_str(),
-                line.planned.amount,
-                line.planned.days.map(Workdays::in_quarters),
-                line.quantity.as_deref(),
-                line.amount,
-                line.days.map(Workdays::in_quarters)
-            ],
-        )?;
-    }
-    for (position, file) in (1_i64..).zip(&one.papers) {
-        tx.run(
-            sql!("INSERT INTO acceptance_paper (county_id, acceptance_id, position, file_id) VALUES ($1, $2, $3, $4)"),
-            args![one.id, position, *file],
-        )?;
-    }
-    for defect in defects {
-        tx.run(
-            sql!(
-                "INSERT INTO defect (county_id, id, acceptance_id, project_id, matter_id, position, what, due_on, owner_body, state,
-                     mended_on, mended_by, rechecked_on, version)
-                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)"
-            ),
-            args![
-                defect.id,
-                defect.acceptance,
-                defect.project,
-                defect.matter,
-                defect.position,
-                defect.what.as_str(),
-                defect.due_on,
-                defect.owner.as_str(),
-                defect.state.as_str(),
-                defect.mended_on,
-                defect.mended_by,
-                defect.rechecked_on,
-                defect.version
-            ],
-        )?;
-    }
-    Ok(())
-}
-
-/// Writes where an acceptance stands over the version that was read. What it found never changes.
-pub fn change(tx: &mut Tx<'_>, one: &Acceptance) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE acceptance SET state = $3, refused_because = $4, passed_on = $5, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $6"
-        ),
-        args![one.id, one.state.as_str(), one.refused_because.as_deref(), one.passed_on, one.version],
-    )
-}
-
-/// Writes where a defect stands over the version that was read.
-pub fn change_defect(tx: &mut Tx<'_>, defect: &Defect) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE defect SET state = $3, mended_on = $4, mended_by = $5, rechecked_on = $6, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $7"
-        ),
-        args![
-            defect.id,
-            defect.state.as_str(),
-            defect.mended_on,
-            defect.mended_by,
-            defect.rechecked_on,
-            defect.version
-        ],
-    )
+impl Kept for Defect {
+    type Id = DefectId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("acceptance_id", |one| one.acceptance.into()),
+        fixed("project_id", |one| one.project.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("position", |one| one.position.into()),
+        fixed("what", |one| one.what.as_str().into()),
+        fixed("due_on", |one| one.due_on.into()),
+        fixed("owner_body", |one| one.owner.as_str().into()),
+        open("state", |one| one.state.as_str().into()),
+        open("mended_on", |one| one.mended_on.into()),
+        open("mended_by", |one| one.mended_by.into()),
+        open("rechecked_on", |one| one.rechecked_on.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// Puts lines and papers into acceptances of one project: two statements, however many there are.
@@ -207,27 +181,10 @@ fn whole(tx: &mut Tx<'_>, project: ProjectId, mut read: Vec<Acceptance>) -> Resu
     Ok(read)
 }
 
-/// An acceptance by its id.
-pub fn get(tx: &mut Tx<'_>, id: AcceptanceId) -> Result<Acceptance> {
-    let read: Acceptance = tx.one(
-        sql!(
-            "SELECT id, project_id, matter_id, level, held_on, quality, members, content, asked, verdict, state, entered_by,
-                 refused_because, passed_on, recorded_at, version
-             FROM acceptance WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )?;
-    whole(tx, read.project, vec![read])?.pop().ok_or(Error::Missing)
-}
-
 /// The acceptances of a project, oldest first.
 pub fn of_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Acceptance>> {
     let read: Vec<Acceptance> = tx.all(
-        sql!(
-            "SELECT id, project_id, matter_id, level, held_on, quality, members, content, asked, verdict, state, entered_by,
-                 refused_because, passed_on, recorded_at, version
-             FROM acceptance WHERE county_id = $1 AND project_id = $2 ORDER BY id LIMIT 30"
-        ),
+        sql!(Acceptance, "SELECT {} FROM acceptance WHERE county_id = $1 AND project_id = $2 ORDER BY id LIMIT 30"),
         args![project],
     )?;
     whole(tx, project, read)
@@ -237,24 +194,11 @@ pub fn of_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Acceptance>
 pub fn of_matter(tx: &mut Tx<'_>, matter: civic::id::MatterId) -> Result<Vec<Acceptance>> {
     tx.all(
         sql!(
-            "SELECT a.id, a.project_id, a.matter_id, a.level, a.held_on, a.quality, a.members, a.content, a.asked, a.verdict, a.state,
-                 a.entered_by, a.refused_because, a.passed_on, a.recorded_at, a.version
-             FROM acceptance a JOIN matter m ON m.county_id = a.county_id AND m.id = a.matter_id
+            Acceptance,
+            "SELECT {a} FROM acceptance a JOIN matter m ON m.county_id = a.county_id AND m.id = a.matter_id
              WHERE a.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY a.id LIMIT 100"
         ),
         args![matter],
-    )
-}
-
-/// A defect by its id.
-pub fn defect(tx: &mut Tx<'_>, id: DefectId) -> Result<Defect> {
-    tx.one(
-        sql!(
-            "SELECT id, acceptance_id, project_id, matter_id, position, what, due_on, owner_body, state, mended_on, mended_by,
-                 rechecked_on, version
-             FROM defect WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
     )
 }
 
@@ -262,9 +206,8 @@ pub fn defect(tx: &mut Tx<'_>, id: DefectId) -> Result<Defect> {
 pub fn defects(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Defect>> {
     tx.all(
         sql!(
-            "SELECT id, acceptance_id, project_id, matter_id, position, what, due_on, owner_body, state, mended_on, mended_by,
-                 rechecked_on, version
-             FROM defect WHERE county_id = $1 AND project_id = $2 ORDER BY acceptance_id, position LIMIT 600"
+            Defect,
+            "SELECT {} FROM defect WHERE county_id = $1 AND project_id = $2 ORDER BY acceptance_id, position LIMIT 600"
         ),
         args![project],
     )

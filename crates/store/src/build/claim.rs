@@ -1,6 +1,7 @@
 //! Claims of awards and what was paid of them.
 
 use crate::decide::convocation::rule;
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::build::award::Known;
 use civic::build::claim::{Claim, Payment, PaymentState, Review};
@@ -8,6 +9,7 @@ use civic::build::workday::Workdays;
 use civic::id::{AccountId, ClaimId, MatterId, PaymentId, PlaceId, ProjectId};
 use civic::money::Fen;
 use civic::rules::RuleRef;
+use civic::time::Timestamp;
 use civic::token::Token;
 
 impl FromRow for Claim {
@@ -55,6 +57,52 @@ impl FromRow for Claim {
     }
 }
 
+impl Kept for Claim {
+    type Id = ClaimId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("project_id", |one| one.project.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("village_id", |one| one.village.into()),
+        fixed("scheme", |one| one.scheme.to_string().into()),
+        fixed("claimed_on", |one| one.claimed_on.into()),
+        fixed("cash_fen", |one| one.known.cash.into()),
+        fixed("quarters", |one| one.known.labour.in_quarters().into()),
+        fixed("cost_fen", |one| one.known.cost.into()),
+        fixed("planned_fen", |one| one.known.planned.into()),
+        fixed("people", |one| one.known.people.map(i64::from).into()),
+        fixed("came", |one| one.known.came.map(|(came, _)| came).into()),
+        fixed("roll", |one| one.known.came.map(|(_, roll)| roll).into()),
+        fixed("content", |one| one.known.content.map(|(content, _)| i64::from(content)).into()),
+        fixed("asked", |one| one.known.content.map(|(_, asked)| i64::from(asked)).into()),
+        fixed("there", |one| one.known.there_words().into()),
+        fixed("village_has_fen", |one| one.known.village_has.into()),
+        fixed("all_have_fen", |one| one.known.all_have.into()),
+        fixed("base_fen", |one| one.base.into()),
+        fixed("award_fen", |one| one.award.into()),
+        fixed("account_kind", |one| one.account.as_str().into()),
+        fixed("account_name", |one| one.account_name.as_str().into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("entered_by", |one| one.entered_by.into()),
+        fixed("township_first", |one| one.township_first.into()),
+        open("reviewed_by", |one| one.review.as_ref().map(|review| review.by).into()),
+        open("reviewed_on", |one| one.review.as_ref().map(|review| review.on).into()),
+        open("review", |one| one.review.as_ref().and_then(|review| review.opinion.as_deref()).into()),
+        open("decided_by", |one| one.decided_by.map(|(by, _)| by).into()),
+        open("decided_post", |one| one.decided_by.map(|(_, post)| post.as_str()).into()),
+        open("decided_on", |one| one.decided_on.into()),
+        open("reason", |one| one.reason.as_deref().into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const BESIDE: &[&str] = &["scheme_pack", "scheme_rule"];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, args![self.scheme.pack.as_str(), self.scheme.id.as_str()])
+    }
+}
+
 impl FromRow for Payment {
     const TABLE: &'static str = "payment";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -82,160 +130,37 @@ impl FromRow for Payment {
     }
 }
 
-/// Writes a claim.
-pub fn put(tx: &mut Tx<'_>, one: &Claim) -> Result<()> {
-    let known = &one.known;
-    tx.run(
-        sql!(
-            "INSERT INTO claim (county_id, id, project_id, matter_id, village_id, scheme, scheme_pack, scheme_rule, claimed_on, cash_fen,
-                 quarters, cost_fen, planned_fen, people, came, roll, content, asked, there, village_has_fen, all_have_fen, base_fen,
-                 award_fen, account_kind, account_name, state, entered_by, township_first, reviewed_by, reviewed_on, review, decided_by,
-                 decided_post, decided_on, reason, recorded_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
-                 $26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37)"
-        ),
-        args![
-            one.id,
-            one.project,
-            one.matter,
-            one.village,
-            one.scheme.to_string(),
-            one.scheme.pack.as_str(),
-            one.scheme.id.as_str(),
-            one.claimed_on,
-            known.cash,
-            known.labour.in_quarters(),
-            known.cost,
-            known.planned,
-            known.people.map(i64::from),
-            known.came.map(|(came, _)| came),
-            known.came.map(|(_, roll)| roll),
-            known.content.map(|(content, _)| i64::from(content)),
-            known.content.map(|(_, asked)| i64::from(asked)),
-            known.there_words(),
-            known.village_has,
-            known.all_have,
-            one.base,
-            one.award,
-            one.account.as_str(),
-            one.account_name.as_str(),
-            one.state.as_str(),
-            one.entered_by,
-            one.township_first,
-            one.review.as_ref().map(|review| review.by),
-            one.review.as_ref().map(|review| review.on),
-            one.review.as_ref().and_then(|review| review.opinion.as_deref()),
-            one.decided_by.map(|(by, _)| by),
-            one.decided_by.map(|(_, post)| post.as_str()),
-            one.decided_on,
-            one.reason.as_deref(),
-            one.recorded_at,
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes where a claim stands over the version that was read. What it was reckoned from never changes.
-pub fn change(tx: &mut Tx<'_>, one: &Claim) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE claim SET state = $3, decided_by = $4, decided_post = $5, decided_on = $6, reason = $7, reviewed_by = $8,
-                 reviewed_on = $9, review = $10, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $11"
-        ),
-        args![
-            one.id,
-            one.state.as_str(),
-            one.decided_by.map(|(by, _)| by),
-            one.decided_by.map(|(_, post)| post.as_str()),
-            one.decided_on,
-            one.reason.as_deref(),
-            one.review.as_ref().map(|review| review.by),
-            one.review.as_ref().map(|review| review.on),
-            one.review.as_ref().and_then(|review| review.opinion.as_deref()),
-            one.version
-        ],
-    )
-}
-
-/// Writes an entry about money. One at the same place of the same claim is a clash.
-pub fn put_payment(tx: &mut Tx<'_>, one: &Payment) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO payment (county_id, id, claim_id, project_id, matter_id, position, kind, amount_fen, paid_on, office, voucher,
-                 corrects, reason, state, entered_by, judged_by, judged_post, judged_on, refused_because, recorded_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21)"
-        ),
-        args![
-            one.id,
-            one.claim,
-            one.project,
-            one.matter,
-            one.position,
-            one.kind.as_str(),
-            one.amount,
-            one.paid_on,
-            one.office.as_str(),
-            one.voucher.as_str(),
-            one.corrects,
-            one.reason.as_deref(),
-            one.state.as_str(),
-            one.entered_by,
-            one.judged_by.map(|(by, _)| by),
-            one.judged_by.map(|(_, post)| post.as_str()),
-            one.judged_on,
-            one.refused_because.as_deref(),
-            one.recorded_at,
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes where an entry stands over the version that was read. What it says never changes.
-pub fn change_payment(tx: &mut Tx<'_>, one: &Payment) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE payment SET state = $3, judged_by = $4, judged_post = $5, judged_on = $6, refused_because = $7, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $8"
-        ),
-        args![
-            one.id,
-            one.state.as_str(),
-            one.judged_by.map(|(by, _)| by),
-            one.judged_by.map(|(_, post)| post.as_str()),
-            one.judged_on,
-            one.refused_because.as_deref(),
-            one.version
-        ],
-    )
-}
-
-/// A claim by its id.
-pub fn get(tx: &mut Tx<'_>, id: ClaimId) -> Result<Claim> {
-    tx.one(
-        sql!(
-            "SELECT id, project_id, matter_id, village_id, scheme, claimed_on, cash_fen, quarters, cost_fen, planned_fen,
-                 people, came, roll,
-                 content, asked, there, village_has_fen, all_have_fen, base_fen, award_fen, account_kind, account_name, state, entered_by,
-                 township_first, reviewed_by, reviewed_on, review, decided_by, decided_post, decided_on, reason, recorded_at, version
-             FROM claim WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Payment {
+    type Id = PaymentId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("claim_id", |one| one.claim.into()),
+        fixed("project_id", |one| one.project.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("position", |one| one.position.into()),
+        fixed("kind", |one| one.kind.as_str().into()),
+        fixed("amount_fen", |one| one.amount.into()),
+        fixed("paid_on", |one| one.paid_on.into()),
+        fixed("office", |one| one.office.as_str().into()),
+        fixed("voucher", |one| one.voucher.as_str().into()),
+        fixed("corrects", |one| one.corrects.into()),
+        fixed("reason", |one| one.reason.as_deref().into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("entered_by", |one| one.entered_by.into()),
+        open("judged_by", |one| one.judged_by.map(|(by, _)| by).into()),
+        open("judged_post", |one| one.judged_by.map(|(_, post)| post.as_str()).into()),
+        open("judged_on", |one| one.judged_on.into()),
+        open("refused_because", |one| one.refused_because.as_deref().into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// The claims of a project, oldest first.
 pub fn of_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Claim>> {
     tx.all(
-        sql!(
-            "SELECT id, project_id, matter_id, village_id, scheme, claimed_on, cash_fen, quarters, cost_fen, planned_fen,
-                 people, came, roll,
-                 content, asked, there, village_has_fen, all_have_fen, base_fen, award_fen, account_kind, account_name, state, entered_by,
-                 township_first, reviewed_by, reviewed_on, review, decided_by, decided_post, decided_on, reason, recorded_at, version
-             FROM claim WHERE county_id = $1 AND project_id = $2 ORDER BY id LIMIT 60"
-        ),
+        sql!(Claim, "SELECT {} FROM claim WHERE county_id = $1 AND project_id = $2 ORDER BY id LIMIT 60"),
         args![project],
     )
 }
@@ -244,39 +169,18 @@ pub fn of_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Claim>> {
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Claim>> {
     tx.all(
         sql!(
-            "SELECT c.id, c.project_id, c.matter_id, c.village_id, c.scheme, c.claimed_on, c.cash_fen, c.quarters, c.cost_fen,
-                 c.planned_fen, c.people, c.came, c.roll, c.content, c.asked, c.there, c.village_has_fen, c.all_have_fen,
-                 c.base_fen, c.award_fen, c.account_kind, c.account_name, c.state, c.entered_by, c.township_first,
-                 c.reviewed_by, c.reviewed_on, c.review, c.decided_by, c.decided_post, c.decided_on, c.reason, c.recorded_at, c.version
-             FROM claim c JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
+            Claim,
+            "SELECT {c} FROM claim c JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
              WHERE c.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY c.id LIMIT 100"
         ),
         args![matter],
     )
 }
 
-/// An entry about money by its id.
-pub fn payment(tx: &mut Tx<'_>, id: PaymentId) -> Result<Payment> {
-    tx.one(
-        sql!(
-            "SELECT id, claim_id, project_id, matter_id, position, kind, amount_fen, paid_on, office, voucher, corrects,
-                 reason, state, entered_by,
-                 judged_by, judged_post, judged_on, refused_because, recorded_at, version
-             FROM payment WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The entries about money of a claim, in their order.
 pub fn payments(tx: &mut Tx<'_>, claim: ClaimId) -> Result<Vec<Payment>> {
     tx.all(
-        sql!(
-            "SELECT id, claim_id, project_id, matter_id, position, kind, amount_fen, paid_on, office, voucher, corrects,
-                 reason, state, entered_by,
-                 judged_by, judged_post, judged_on, refused_because, recorded_at, version
-             FROM payment WHERE county_id = $1 AND claim_id = $2 ORDER BY position LIMIT 30"
-        ),
+        sql!(Payment, "SELECT {} FROM payment WHERE county_id = $1 AND claim_id = $2 ORDER BY position LIMIT 30"),
         args![claim],
     )
 }
@@ -285,10 +189,8 @@ pub fn payments(tx: &mut Tx<'_>, claim: ClaimId) -> Result<Vec<Payment>> {
 pub fn payments_of_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Payment>> {
     tx.all(
         sql!(
-            "SELECT id, claim_id, project_id, matter_id, position, kind, amount_fen, paid_on, office, voucher, corrects,
-                 reason, state, entered_by,
-                 judged_by, judged_post, judged_on, refused_because, recorded_at, version
-             FROM payment WHERE county_id = $1 AND project_id = $2 ORDER BY claim_id, position LIMIT 600"
+            Payment,
+            "SELECT {} FROM payment WHERE county_id = $1 AND project_id = $2 ORDER BY claim_id, position LIMIT 600"
         ),
         args![project],
     )
@@ -298,10 +200,8 @@ pub fn payments_of_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Pa
 pub fn payments_of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Payment>> {
     let mut found: Vec<Payment> = tx.all(
         sql!(
-            "SELECT p.id, p.claim_id, p.project_id, p.matter_id, p.position, p.kind, p.amount_fen, p.paid_on, p.office,
-                 p.voucher, p.corrects,
-                 p.reason, p.state, p.entered_by, p.judged_by, p.judged_post, p.judged_on, p.refused_because, p.recorded_at, p.version
-             FROM payment p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
+            Payment,
+            "SELECT {p} FROM payment p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
              WHERE p.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY p.paid_on, p.id LIMIT 600"
         ),
         args![matter],

@@ -1,13 +1,12 @@
 //! What people give to projects. Lists are ordered by the day, never by what somebody gave.
 
-use crate::record::entry::erase_salt;
-use crate::{Beside, FromRow, Reader, Result, Tx, args, sql};
+use crate::kept::{Field, Kept, fixed, open};
+use crate::{Beside, Deed, FromRow, Reader, Result, Tx, args, sql};
 use civic::build::contribution::{Contribution, ContributionState, Gift, GiftKind, Giver, GiverKind, Sum};
 use civic::build::project::Cover;
 use civic::build::workday::Workdays;
 use civic::id::{AccountId, ContributionId, Id, MatterId, ProjectId, ResidentId};
 use civic::money::Fen;
-use civic::record::{Noun, Recorded};
 use civic::time::Day;
 use civic::token::Token;
 use uuid::Uuid;
@@ -69,6 +68,49 @@ impl FromRow for Contribution {
     }
 }
 
+impl Kept for Contribution {
+    type Id = ContributionId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("project_id", |one| one.project.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("kind", |one| one.gift.kind().as_str().into()),
+        fixed("amount_fen", |one| columns(&one.gift).amount.into()),
+        fixed("task", |one| columns(&one.gift).task.into()),
+        fixed("people", |one| columns(&one.gift).people.into()),
+        fixed("quarters", |one| columns(&one.gift).quarters.into()),
+        fixed("item", |one| columns(&one.gift).item.into()),
+        fixed("quantity", |one| columns(&one.gift).quantity.into()),
+        fixed("sort", |one| columns(&one.gift).sort.into()),
+        fixed("tenure", |one| columns(&one.gift).tenure.into()),
+        fixed("worth_fen", |one| columns(&one.gift).worth.into()),
+        open("paper", |one| columns(&one.gift).paper.into()),
+        open("giver_kind", |one| one.giver.kind().as_str().into()),
+        open("resident_id", |one| giver(&one.giver).0.into()),
+        open("household_id", |one| giver(&one.giver).1.into()),
+        open("giver_name", |one| giver(&one.giver).2.into()),
+        open("named", |one| one.named.into()),
+        fixed("channel", |one| one.channel.as_str().into()),
+        fixed("line", |one| one.line.into()),
+        open("conditions", |one| one.conditions.as_deref().into()),
+        fixed("pledged_on", |one| one.pledged_on.into()),
+        open("given_on", |one| one.given_on.into()),
+        open("receipt", |one| one.receipt.as_deref().into()),
+        open("account_kind", |one| one.account.as_ref().map(|(kind, _)| kind.as_str()).into()),
+        open("account_name", |one| one.account.as_ref().map(|(_, name)| name.as_str()).into()),
+        open("state", |one| one.state.as_str().into()),
+        open("entered_by", |one| one.entered_by.into()),
+        open("confirmed_by", |one| one.confirmed_by.map(|(account, _)| account).into()),
+        open("confirmed_post", |one| one.confirmed_by.map(|(_, post)| post.as_str()).into()),
+        open("confirmed_on", |one| one.confirmed_on.into()),
+        open("reason", |one| one.reason.as_deref().into()),
+        open("ended_on", |one| one.ended_on.into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+}
+
 /// The columns of a gift that its kind decides.
 struct Columns<'g> {
     amount: Option<Fen>,
@@ -123,111 +165,6 @@ fn giver(giver: &Giver) -> (Option<Uuid>, Option<Uuid>, Option<&str>) {
     }
 }
 
-/// Writes a new gift.
-pub fn put(tx: &mut Tx<'_>, one: &Contribution) -> Result<()> {
-    let gift = columns(&one.gift);
-    let (resident, household, name) = giver(&one.giver);
-    tx.run(
-        sql!(
-            "INSERT INTO contribution (county_id, id, project_id, matter_id, kind, amount_fen, task, people, quarters, item, quantity,
-                 sort, tenure, worth_fen, paper, giver_kind, resident_id, household_id, giver_name, named, channel, line, conditions,
-                 pledged_on, given_on, receipt, account_kind, account_name, state, entered_by, confirmed_by, confirmed_post,
-                 confirmed_on, reason, ended_on, recorded_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24,
-                 $25, $26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37)"
-        ),
-        args![
-            one.id,
-            one.project,
-            one.matter,
-            one.gift.kind().as_str(),
-            gift.amount,
-            gift.task,
-            gift.people,
-            gift.quarters,
-            gift.item,
-            gift.quantity,
-            gift.sort,
-            gift.tenure,
-            gift.worth,
-            gift.paper,
-            one.giver.kind().as_str(),
-            resident,
-            household,
-            name,
-            one.named,
-            one.channel.as_str(),
-            one.line,
-            one.conditions.as_deref(),
-            one.pledged_on,
-            one.given_on,
-            one.receipt.as_deref(),
-            one.account.as_ref().map(|(kind, _)| kind.as_str()),
-            one.account.as_ref().map(|(_, name)| name.as_str()),
-            one.state.as_str(),
-            one.entered_by,
-            one.confirmed_by.map(|(account, _)| account),
-            one.confirmed_by.map(|(_, post)| post.as_str()),
-            one.confirmed_on,
-            one.reason.as_deref(),
-            one.ended_on,
-            one.recorded_at,
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed gift over the version that was read. What and how much never changes; what was wrong is struck and written anew.
-pub fn change(tx: &mut Tx<'_>, one: &Contribution) -> Result<()> {
-    let (resident, household, name) = giver(&one.giver);
-    tx.change(
-        sql!(
-            "UPDATE contribution SET paper = $3, giver_kind = $4, resident_id = $5, household_id = $6, giver_name = $7, named = $8,
-                 conditions = $9, given_on = $10, receipt = $11, account_kind = $12, account_name = $13, state = $14,
-                 entered_by = $15, confirmed_by = $16, confirmed_post = $17, confirmed_on = $18, reason = $19, ended_on = $20,
-                 version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $21"
-        ),
-        args![
-            one.id,
-            columns(&one.gift).paper,
-            one.giver.kind().as_str(),
-            resident,
-            household,
-            name,
-            one.named,
-            one.conditions.as_deref(),
-            one.given_on,
-            one.receipt.as_deref(),
-            one.account.as_ref().map(|(kind, _)| kind.as_str()),
-            one.account.as_ref().map(|(_, name)| name.as_str()),
-            one.state.as_str(),
-            one.entered_by,
-            one.confirmed_by.map(|(account, _)| account),
-            one.confirmed_by.map(|(_, post)| post.as_str()),
-            one.confirmed_on,
-            one.reason.as_deref(),
-            one.ended_on,
-            one.version
-        ],
-    )
-}
-
-/// A gift by its id.
-pub fn get(tx: &mut Tx<'_>, id: ContributionId) -> Result<Contribution> {
-    tx.one(
-        sql!(
-            "SELECT id, project_id, matter_id, kind, amount_fen, task, people, quarters, item, quantity, sort, tenure, worth_fen, paper,
-                 giver_kind, resident_id, household_id, giver_name, named, channel, line, conditions, pledged_on, given_on, receipt,
-                 account_kind, account_name, state, entered_by, confirmed_by, confirmed_post, confirmed_on, reason, ended_on,
-                 recorded_at, version
-             FROM contribution WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// A gift with the name of its giver, for whoever may read it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shown {
@@ -254,11 +191,8 @@ impl FromRow for Shown {
 pub fn shown(tx: &mut Tx<'_>, id: ContributionId) -> Result<Shown> {
     tx.one(
         sql!(
-            "SELECT c.id, c.project_id, c.matter_id, c.kind, c.amount_fen, c.task, c.people, c.quarters, c.item, c.quantity, c.sort,
-                 c.tenure, c.worth_fen, c.paper, c.giver_kind, c.resident_id, c.household_id, c.giver_name, c.named, c.channel, c.line,
-                 c.conditions, c.pledged_on, c.given_on, c.receipt, c.account_kind, c.account_name, c.state, c.entered_by,
-                 c.confirmed_by, c.confirmed_post, c.confirmed_on, c.reason, c.ended_on, c.recorded_at, c.version, r.name, h.label
-             FROM contribution c
+            Contribution,
+            "SELECT {c}, r.name, h.label FROM contribution c
              LEFT JOIN resident r ON r.county_id = c.county_id AND r.id = c.resident_id
              LEFT JOIN household h ON h.county_id = c.county_id AND h.id = c.household_id
              WHERE c.county_id = $1 AND c.id = $2"
@@ -277,12 +211,7 @@ pub fn ledger(
 ) -> Result<Vec<Shown>> {
     let (day, id) = after.map_or((String::new(), Uuid::nil()), |(day, id)| (day.to_string(), id.uuid()));
     tx.all(
-        sql!(
-            "SELECT c.id, c.project_id, c.matter_id, c.kind, c.amount_fen, c.task, c.people, c.quarters, c.item, c.quantity, c.sort,
-                 c.tenure, c.worth_fen, c.paper, c.giver_kind, c.resident_id, c.household_id, c.giver_name, c.named, c.channel, c.line,
-                 c.conditions, c.pledged_on, c.given_on, c.receipt, c.account_kind, c.account_name, c.state, c.entered_by,
-                 c.confirmed_by, c.confirmed_post, c.confirmed_on, c.reason, c.ended_on, c.recorded_at, c.version, r.name, h.label
-             FROM contribution c
+        sql!(Contribution, "SELECT {c}, r.name, h.label FROM contribution c
              LEFT JOIN resident r ON r.county_id = c.county_id AND r.id = c.resident_id
              LEFT JOIN household h ON h.county_id = c.county_id AND h.id = c.household_id
              WHERE c.county_id = $1 AND c.project_id = $2 AND c.kind = $3 AND c.state IN ('entered', 'confirmed', 'returned')
@@ -298,11 +227,8 @@ pub fn ledger(
 pub fn waiting(tx: &mut Tx<'_>, project: ProjectId, rows_max: u32) -> Result<Vec<Shown>> {
     tx.all(
         sql!(
-            "SELECT c.id, c.project_id, c.matter_id, c.kind, c.amount_fen, c.task, c.people, c.quarters, c.item, c.quantity, c.sort,
-                 c.tenure, c.worth_fen, c.paper, c.giver_kind, c.resident_id, c.household_id, c.giver_name, c.named, c.channel, c.line,
-                 c.conditions, c.pledged_on, c.given_on, c.receipt, c.account_kind, c.account_name, c.state, c.entered_by,
-                 c.confirmed_by, c.confirmed_post, c.confirmed_on, c.reason, c.ended_on, c.recorded_at, c.version, r.name, h.label
-             FROM contribution c
+            Contribution,
+            "SELECT {c}, r.name, h.label FROM contribution c
              LEFT JOIN resident r ON r.county_id = c.county_id AND r.id = c.resident_id
              LEFT JOIN household h ON h.county_id = c.county_id AND h.id = c.household_id
              WHERE c.county_id = $1 AND c.project_id = $2 AND c.state IN ('pledged', 'entered') ORDER BY c.id LIMIT $3"
@@ -320,12 +246,7 @@ pub fn of_resident(
     rows_max: u32,
 ) -> Result<Vec<Beside<Contribution, String>>> {
     tx.all(
-        sql!(
-            "SELECT c.id, c.project_id, c.matter_id, c.kind, c.amount_fen, c.task, c.people, c.quarters, c.item, c.quantity, c.sort, c.tenure,
-                 c.worth_fen, c.paper, c.giver_kind, c.resident_id, c.household_id, c.giver_name, c.named, c.channel, c.line, c.conditions,
-                 c.pledged_on, c.given_on, c.receipt, c.account_kind, c.account_name, c.state, c.entered_by, c.confirmed_by,
-                 c.confirmed_post, c.confirmed_on, c.reason, c.ended_on, c.recorded_at, c.version, p.title
-             FROM contribution c JOIN project p ON p.county_id = c.county_id AND p.id = c.project_id
+        sql!(Contribution, "SELECT {c}, p.title FROM contribution c JOIN project p ON p.county_id = c.county_id AND p.id = c.project_id
              WHERE c.county_id = $1 AND c.resident_id = $2 AND c.id < $3 ORDER BY c.id DESC LIMIT $4"
         ),
         args![resident, after.map_or(Uuid::max(), |id| id.uuid()), rows_max],
@@ -417,7 +338,6 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<OfProject>> {
 /// The confirmed sum of one ledger of one project.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OfProject {
-    /// The project.
     pub project: ProjectId,
     /// The ledger.
     pub kind: GiftKind,
@@ -425,7 +345,6 @@ pub struct OfProject {
     pub from: Day,
     /// The last day.
     pub until: Day,
-    /// The sum.
     pub sum: Sum,
 }
 
@@ -447,14 +366,9 @@ impl FromRow for OfProject {
     }
 }
 
-/// Erases who gave and under which conditions. That something was given stays, and is counted. The caller writes the entry.
-pub fn erase(tx: &mut Tx<'_>, one: &Contribution) -> Result<Contribution> {
-    let gone = one.erased();
-    change(tx, &gone)?;
-    for field in ["giver", "conditions"] {
-        erase_salt(tx, Noun::Contribution, gone.noun_id(), field)?;
-    }
-    Ok(Contribution { version: gone.version + 1, ..gone })
+/// Erases who gave and under which conditions. The contribution itself stays, and is counted.
+pub fn erase(deed: &mut Deed<'_, '_>, one: &Contribution) -> Result<Contribution> {
+    deed.erase_texts(&one.erased(), &["giver", "conditions"])
 }
 
 /// Kind and name of the account that a project's latest money went to.

@@ -2,12 +2,14 @@
 
 use super::project;
 use crate::decide::convocation::rule_or_none;
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{Beside, Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::build::claim::paid;
 use civic::build::final_account::{Books, FinalAccount, Income, Spent, THINGS_MAX};
 use civic::build::workday::Workdays;
 use civic::id::{AccountId, FinalAccountId, MatterId, ProjectId};
 use civic::money::Fen;
+use civic::time::Timestamp;
 use civic::token::Token;
 
 impl FromRow for FinalAccount {
@@ -34,6 +36,82 @@ impl FromRow for FinalAccount {
             lines: Vec::new(),
             income: Vec::new(),
         })
+    }
+}
+
+impl Kept for FinalAccount {
+    type Id = FinalAccountId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("project_id", |one| one.project.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("rest_use", |one| one.rest_use.as_deref().into()),
+        fixed("resolution_id", |one| one.resolution.into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("entered_by", |one| one.entered_by.into()),
+        open("checked_by", |one| one.checked_by.map(|(by, _)| by).into()),
+        open("checked_post", |one| one.checked_by.map(|(_, post)| post.as_str()).into()),
+        open("opinion", |one| one.opinion.as_deref().into()),
+        open("posted_on", |one| one.posted_on.into()),
+        open("posted_until", |one| one.posted_until.into()),
+        open("posting_rule", |one| one.posting_rule.as_ref().map(ToString::to_string).into()),
+        open("objections_until_on", |one| one.objections_until.into()),
+        open("objection_rule", |one| one.objection_rule.as_ref().map(ToString::to_string).into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        for (position, line) in (1_i64..).zip(&self.lines) {
+            tx.run(
+                sql!(
+                    "INSERT INTO final_account_line (county_id, final_account_id, position, name, planned_quantity, cover, planned_fen,
+                         planned_quarters, quantity, amount_fen, quarters, voucher)
+                     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)"
+                ),
+                args![
+                    self.id,
+                    position,
+                    line.planned.name.as_str(),
+                    line.planned.quantity.as_deref(),
+                    line.planned.cover.as_str(),
+                    line.planned.amount,
+                    line.planned.days.map(Workdays::in_quarters),
+                    line.quantity.as_deref(),
+                    line.amount,
+                    line.days.map(Workdays::in_quarters),
+                    line.voucher.as_deref()
+                ],
+            )?;
+        }
+        for (position, row) in (1_i64..).zip(&self.income) {
+            tx.run(
+                sql!(
+                    "INSERT INTO final_account_income (county_id, final_account_id, position, kind, whose, planned_fen, planned_quarters,
+                         amount_fen, quarters, things, from_books)
+                     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
+                ),
+                args![
+                    self.id,
+                    position,
+                    row.kind.as_str(),
+                    row.whose.as_deref(),
+                    row.planned,
+                    row.planned_days.map(Workdays::in_quarters),
+                    row.amount,
+                    row.days.map(Workdays::in_quarters),
+                    row.things.as_deref(),
+                    row.from_books
+                ],
+            )?;
+        }
+        Ok(())
+    }
+
+    fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
+        whole(tx, self.matter, vec![self])?.pop().ok_or(Error::Missing)
     }
 }
 
@@ -64,105 +142,6 @@ impl FromRow for Income {
             from_books: row.get()?,
         })
     }
-}
-
-/// Writes a final account with its lines.
-pub fn put(tx: &mut Tx<'_>, one: &FinalAccount) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO final_account (county_id, id, project_id, matter_id, rest_use, resolution_id, state, entered_by, checked_by,
-                 checked_post, opinion, posted_on, posted_until, posting_rule, objections_until_on, objection_rule, recorded_at,
-                 version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18)"
-        ),
-        args![
-            one.id,
-            one.project,
-            one.matter,
-            one.rest_use.as_deref(),
-            one.resolution,
-            one.state.as_str(),
-            one.entered_by,
-            one.checked_by.map(|(by, _)| by),
-            one.checked_by.map(|(_, post)| post.as_str()),
-            one.opinion.as_deref(),
-            one.posted_on,
-            one.posted_until,
-            one.posting_rule.as_ref().map(ToString::to_string),
-            one.objections_until,
-            one.objection_rule.as_ref().map(ToString::to_string),
-            one.recorded_at,
-            one.version
-        ],
-    )?;
-    for (position, line) in (1_i64..).zip(&one.lines) {
-        tx.run(
-            sql!(
-                "INSERT INTO final_account_line (county_id, final_account_id, position, name, planned_quantity, cover, planned_fen,
-                     planned_quarters, quantity, amount_fen, quarters, voucher)
-                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)"
-            ),
-            args![
-                one.id,
-                position,
-                line.planned.name.as_str(),
-                line.planned.quantity.as_deref(),
-                line.planned.cover.as_str(),
-                line.planned.amount,
-                line.planned.days.map(Workdays::in_quarters),
-                line.quantity.as_deref(),
-                line.amount,
-                line.days.map(Workdays::in_quarters),
-                line.voucher.as_deref()
-            ],
-        )?;
-    }
-    for (position, row) in (1_i64..).zip(&one.income) {
-        tx.run(
-            sql!(
-                "INSERT INTO final_account_income (county_id, final_account_id, position, kind, whose, planned_fen, planned_quarters,
-                     amount_fen, quarters, things, from_books)
-                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
-            ),
-            args![
-                one.id,
-                position,
-                row.kind.as_str(),
-                row.whose.as_deref(),
-                row.planned,
-                row.planned_days.map(Workdays::in_quarters),
-                row.amount,
-                row.days.map(Workdays::in_quarters),
-                row.things.as_deref(),
-                row.from_books
-            ],
-        )?;
-    }
-    Ok(())
-}
-
-/// Writes where a final account stands over the version that was read. What it says never changes.
-pub fn change(tx: &mut Tx<'_>, one: &FinalAccount) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE final_account SET state = $3, checked_by = $4, checked_post = $5, opinion = $6, posted_on = $7, posted_until = $8,
-                 posting_rule = $9, objections_until_on = $10, objection_rule = $11, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $12"
-        ),
-        args![
-            one.id,
-            one.state.as_str(),
-            one.checked_by.map(|(by, _)| by),
-            one.checked_by.map(|(_, post)| post.as_str()),
-            one.opinion.as_deref(),
-            one.posted_on,
-            one.posted_until,
-            one.posting_rule.as_ref().map(ToString::to_string),
-            one.objections_until,
-            one.objection_rule.as_ref().map(ToString::to_string),
-            one.version
-        ],
-    )
 }
 
 /// Puts the lines into final accounts of one matter and those merged into it: two statements, however many there are.
@@ -198,26 +177,12 @@ fn whole(tx: &mut Tx<'_>, matter: MatterId, mut read: Vec<FinalAccount>) -> Resu
     Ok(read)
 }
 
-/// A final account by its id.
-pub fn get(tx: &mut Tx<'_>, id: FinalAccountId) -> Result<FinalAccount> {
-    let read: FinalAccount = tx.one(
-        sql!(
-            "SELECT id, project_id, matter_id, rest_use, resolution_id, state, entered_by, checked_by, checked_post, opinion, posted_on,
-                 posted_until, posting_rule, objections_until_on, objection_rule, recorded_at, version
-             FROM final_account WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )?;
-    whole(tx, read.matter, vec![read])?.pop().ok_or(Error::Missing)
-}
-
 /// The final accounts of a project, oldest first.
 pub fn of_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<FinalAccount>> {
     let read: Vec<FinalAccount> = tx.all(
         sql!(
-            "SELECT id, project_id, matter_id, rest_use, resolution_id, state, entered_by, checked_by, checked_post, opinion, posted_on,
-                 posted_until, posting_rule, objections_until_on, objection_rule, recorded_at, version
-             FROM final_account WHERE county_id = $1 AND project_id = $2 ORDER BY id LIMIT 30"
+            FinalAccount,
+            "SELECT {} FROM final_account WHERE county_id = $1 AND project_id = $2 ORDER BY id LIMIT 30"
         ),
         args![project],
     )?;
@@ -231,9 +196,8 @@ pub fn of_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<FinalAccoun
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<FinalAccount>> {
     let read: Vec<FinalAccount> = tx.all(
         sql!(
-            "SELECT f.id, f.project_id, f.matter_id, f.rest_use, f.resolution_id, f.state, f.entered_by, f.checked_by, f.checked_post, f.opinion, f.posted_on,
-                 f.posted_until, f.posting_rule, f.objections_until_on, f.objection_rule, f.recorded_at, f.version
-             FROM final_account f JOIN matter m ON m.county_id = f.county_id AND m.id = f.matter_id
+            FinalAccount,
+            "SELECT {f} FROM final_account f JOIN matter m ON m.county_id = f.county_id AND m.id = f.matter_id
              WHERE f.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY f.id LIMIT 100"
         ),
         args![matter],

@@ -1,10 +1,13 @@
 //! Projects with the edition of their budget that counts. Editions before it stay, for the orders that changed them.
 
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::kept::{self, Field, Kept, fixed, open};
+use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
 use civic::build::project::{Budget, Line, Plan, Project, ProjectState, Source};
 use civic::build::workday::Workdays;
 use civic::id::{MatterId, PlaceId, ProjectId};
 use civic::money::Fen;
+use civic::record::Verb;
+use civic::time::Timestamp;
 use civic::token::Token;
 use uuid::Uuid;
 
@@ -43,6 +46,49 @@ impl FromRow for Project {
             created_at: row.get()?,
             version: row.get()?,
         })
+    }
+}
+
+impl Kept for Project {
+    type Id = ProjectId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("place_id", |one| one.place.into()),
+        open("resolution_id", |one| one.resolution.into()),
+        open("title", |one| one.plan.title.as_str().into()),
+        open("what", |one| one.plan.what.as_str().into()),
+        open("spot", |one| one.plan.spot.as_str().into()),
+        open("lead_body", |one| one.plan.lead.as_str().into()),
+        open("partners", |one| one.plan.partners.as_deref().into()),
+        open("nature", |one| one.plan.nature.as_str().into()),
+        open("purpose", |one| one.plan.purpose.as_str().into()),
+        open("scale", |one| one.plan.scale.as_str().into()),
+        open("from_on", |one| one.plan.from.into()),
+        open("until_on", |one| one.plan.until.into()),
+        open("upkeep", |one| one.plan.upkeep.as_deref().into()),
+        open("safety", |one| one.plan.safety.as_deref().into()),
+        open("result", |one| one.plan.result.as_deref().into()),
+        open("edition", |one| one.edition.into()),
+        open("state", |one| one.state.as_str().into()),
+        open("stopped_because", |one| one.stopped_because.as_deref().into()),
+        open("published_on", |one| one.published_on.into()),
+        open("begun_on", |one| one.begun_on.into()),
+        open("built_on", |one| one.built_on.into()),
+        open("ended_on", |one| one.ended_on.into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        put_budget(tx, self)
+    }
+
+    fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
+        let budget = budget(tx, self.id, self.edition)?;
+        Ok(Project { budget, ..self })
     }
 }
 
@@ -86,49 +132,6 @@ impl FromRow for OfSource {
     }
 }
 
-/// Writes a new project with its budget.
-pub fn put(tx: &mut Tx<'_>, project: &Project) -> Result<()> {
-    let plan = &project.plan;
-    tx.run(
-        sql!(
-            "INSERT INTO project (county_id, id, matter_id, place_id, resolution_id, title, what, spot, lead_body, partners, nature,
-                 purpose, scale, from_on, until_on, upkeep, safety, result, edition, state, stopped_because, published_on, begun_on,
-                 built_on, ended_on, created_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24,
-                 $25, $26, $27)"
-        ),
-        args![
-            project.id,
-            project.matter,
-            project.place,
-            project.resolution,
-            plan.title.as_str(),
-            plan.what.as_str(),
-            plan.spot.as_str(),
-            plan.lead.as_str(),
-            plan.partners.as_deref(),
-            plan.nature.as_str(),
-            plan.purpose.as_str(),
-            plan.scale.as_str(),
-            plan.from,
-            plan.until,
-            plan.upkeep.as_deref(),
-            plan.safety.as_deref(),
-            plan.result.as_deref(),
-            project.edition,
-            project.state.as_str(),
-            project.stopped_because.as_deref(),
-            project.published_on,
-            project.begun_on,
-            project.built_on,
-            project.ended_on,
-            project.created_at,
-            project.version
-        ],
-    )?;
-    put_budget(tx, project)
-}
-
 fn put_budget(tx: &mut Tx<'_>, project: &Project) -> Result<()> {
     for (position, line) in (1_i64..).zip(&project.budget.lines) {
         tx.run(
@@ -170,48 +173,10 @@ fn put_budget(tx: &mut Tx<'_>, project: &Project) -> Result<()> {
     Ok(())
 }
 
-/// Writes a changed project over the version that was read. Its budget stays as it is; see [`rewrite`] and [`extend`].
-pub fn change(tx: &mut Tx<'_>, project: &Project) -> Result<()> {
-    let plan = &project.plan;
-    tx.change(
-        sql!(
-            "UPDATE project SET resolution_id = $3, title = $4, what = $5, spot = $6, lead_body = $7, partners = $8, nature = $9,
-                 purpose = $10, scale = $11, from_on = $12, until_on = $13, upkeep = $14, safety = $15, result = $16, edition = $17,
-                 state = $18, stopped_because = $19, published_on = $20, begun_on = $21, built_on = $22, ended_on = $23,
-                 version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $24"
-        ),
-        args![
-            project.id,
-            project.resolution,
-            plan.title.as_str(),
-            plan.what.as_str(),
-            plan.spot.as_str(),
-            plan.lead.as_str(),
-            plan.partners.as_deref(),
-            plan.nature.as_str(),
-            plan.purpose.as_str(),
-            plan.scale.as_str(),
-            plan.from,
-            plan.until,
-            plan.upkeep.as_deref(),
-            plan.safety.as_deref(),
-            plan.result.as_deref(),
-            project.edition,
-            project.state.as_str(),
-            project.stopped_because.as_deref(),
-            project.published_on,
-            project.begun_on,
-            project.built_on,
-            project.ended_on,
-            project.version
-        ],
-    )
-}
-
 /// Writes a draft with another budget: nobody has seen the one before it, so that it goes.
-pub fn rewrite(tx: &mut Tx<'_>, project: &Project) -> Result<()> {
-    change(tx, project)?;
+pub fn rewrite(deed: &mut Deed<'_, '_>, project: &Project) -> Result<()> {
+    deed.change(project, Verb::Change)?;
+    let tx = &mut *deed.tx;
     tx.run(
         sql!("DELETE FROM project_line WHERE county_id = $1 AND project_id = $2 AND edition = $3"),
         args![project.id, project.edition],
@@ -224,24 +189,9 @@ pub fn rewrite(tx: &mut Tx<'_>, project: &Project) -> Result<()> {
 }
 
 /// Writes a project with the next edition of its budget; those before it stay.
-pub fn extend(tx: &mut Tx<'_>, project: &Project) -> Result<()> {
-    change(tx, project)?;
-    put_budget(tx, project)
-}
-
-/// A project by its id.
-pub fn get(tx: &mut Tx<'_>, id: ProjectId) -> Result<Project> {
-    let read: Project = tx.one(
-        sql!(
-            "SELECT id, matter_id, place_id, resolution_id, title, what, spot, lead_body, partners, nature, purpose, scale, from_on,
-                 until_on, upkeep, safety, result, edition, state, stopped_because, published_on, begun_on, built_on, ended_on,
-                 created_at, version
-             FROM project WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )?;
-    let budget = budget(tx, id, read.edition)?;
-    Ok(Project { budget, ..read })
+pub fn extend(deed: &mut Deed<'_, '_>, project: &Project) -> Result<()> {
+    deed.change(project, Verb::Change)?;
+    put_budget(deed.tx, project)
 }
 
 /// Lines and sources of one edition.
@@ -270,10 +220,8 @@ pub(super) fn budget(tx: &mut Tx<'_>, project: ProjectId, edition: i64) -> Resul
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Project>> {
     let mut projects: Vec<Project> = tx.all(
         sql!(
-            "SELECT p.id, p.matter_id, p.place_id, p.resolution_id, p.title, p.what, p.spot, p.lead_body, p.partners, p.nature,
-                 p.purpose, p.scale, p.from_on, p.until_on, p.upkeep, p.safety, p.result, p.edition, p.state, p.stopped_because,
-                 p.published_on, p.begun_on, p.built_on, p.ended_on, p.created_at, p.version
-             FROM project p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
+            Project,
+            "SELECT {p} FROM project p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
              WHERE p.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY p.id LIMIT 50"
         ),
         args![matter],
@@ -320,7 +268,6 @@ pub struct Listed {
     pub project: Project,
     /// The public number of the matter that goes on with it.
     pub number: String,
-    /// The name of its place.
     pub place_name: String,
     /// The money that its budget plans, where it plans any.
     pub money: Option<Fen>,
@@ -343,11 +290,7 @@ pub fn list(
     rows_max: u32,
 ) -> Result<Vec<Listed>> {
     tx.all(
-        sql!(
-            "SELECT p.id, p.matter_id, p.place_id, p.resolution_id, p.title, p.what, p.spot, p.lead_body, p.partners, p.nature,
-                 p.purpose, p.scale, p.from_on, p.until_on, p.upkeep, p.safety, p.result, p.edition, p.state, p.stopped_because,
-                 p.published_on, p.begun_on, p.built_on, p.ended_on, p.created_at, p.version, COALESCE(s.number, m.number), l.name,
-                 (SELECT CAST(SUM(b.amount_fen) AS BIGINT) FROM project_line b
+        sql!(Project, "SELECT {p}, COALESCE(s.number, m.number), l.name, (SELECT CAST(SUM(b.amount_fen) AS BIGINT) FROM project_line b
                   WHERE b.county_id = $1 AND b.project_id = p.id AND b.edition = p.edition)
              FROM place l JOIN project p ON p.county_id = l.county_id AND p.place_id = l.id
                  JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id

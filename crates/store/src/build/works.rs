@@ -1,8 +1,10 @@
 //! The works diary: notes, which are never changed, and their photos.
 
+use crate::kept::{self, Field, Kept, fixed};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::build::works::Works;
 use civic::id::{FileId, MatterId, ProjectId, WorksId};
+use civic::time::Timestamp;
 
 impl FromRow for Works {
     const TABLE: &'static str = "works";
@@ -25,60 +27,47 @@ impl FromRow for Works {
     }
 }
 
-/// Writes a note. The rows of its photos are written already ([`crate::files::put`]).
-pub fn put(tx: &mut Tx<'_>, note: &Works) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO works (county_id, id, project_id, matter_id, worked_on, line, progress, quality, safety, material, seen,
-                 recorded_at)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)"
-        ),
-        args![
-            note.id,
-            note.project,
-            note.matter,
-            note.on,
-            note.line,
-            note.progress.as_str(),
-            note.quality.as_deref(),
-            note.safety.as_deref(),
-            note.material.as_deref(),
-            note.seen.as_deref(),
-            note.recorded_at
-        ],
-    )?;
-    for (position, file) in (1_i64..).zip(&note.photos) {
-        tx.run(
-            sql!("INSERT INTO works_photo (county_id, works_id, position, file_id) VALUES ($1, $2, $3, $4)"),
-            args![note.id, position, *file],
-        )?;
-    }
-    Ok(())
-}
+impl Kept for Works {
+    type Id = WorksId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("project_id", |one| one.project.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("worked_on", |one| one.on.into()),
+        fixed("line", |one| one.line.into()),
+        fixed("progress", |one| one.progress.as_str().into()),
+        fixed("quality", |one| one.quality.as_deref().into()),
+        fixed("safety", |one| one.safety.as_deref().into()),
+        fixed("material", |one| one.material.as_deref().into()),
+        fixed("seen", |one| one.seen.as_deref().into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+    ];
 
-/// A note by its id.
-pub fn get(tx: &mut Tx<'_>, id: WorksId) -> Result<Works> {
-    let read: Works = tx.one(
-        sql!(
-            "SELECT id, project_id, matter_id, worked_on, line, progress, quality, safety, material, seen, recorded_at
-             FROM works WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )?;
-    let rows: Vec<(FileId,)> = tx.all(
-        sql!("SELECT file_id FROM works_photo WHERE county_id = $1 AND works_id = $2 ORDER BY position LIMIT 6"),
-        args![id],
-    )?;
-    Ok(Works { photos: rows.into_iter().map(|(file,)| file).collect(), ..read })
+    /// The rows of its photos are written already ([`crate::files::put`]).
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        for (position, file) in (1_i64..).zip(&self.photos) {
+            tx.run(
+                sql!("INSERT INTO works_photo (county_id, works_id, position, file_id) VALUES ($1, $2, $3, $4)"),
+                args![self.id, position, *file],
+            )?;
+        }
+        Ok(())
+    }
+
+    fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
+        let rows: Vec<(FileId,)> = tx.all(
+            sql!("SELECT file_id FROM works_photo WHERE county_id = $1 AND works_id = $2 ORDER BY position LIMIT 6"),
+            args![self.id],
+        )?;
+        Ok(Works { photos: rows.into_iter().map(|(file,)| file).collect(), ..self })
+    }
 }
 
 /// The latest `rows_max` notes of a project before (day, note), latest first, with their photos.
 pub fn of_project(tx: &mut Tx<'_>, project: ProjectId, before: Option<WorksId>, rows_max: u32) -> Result<Vec<Works>> {
     let mut notes: Vec<Works> = tx.all(
-        sql!(
-            "SELECT w.id, w.project_id, w.matter_id, w.worked_on, w.line, w.progress, w.quality, w.safety, w.material, w.seen,
-                 w.recorded_at
-             FROM works w LEFT JOIN works b ON b.county_id = w.county_id AND b.id = $3
+        sql!(Works, "SELECT {w} FROM works w LEFT JOIN works b ON b.county_id = w.county_id AND b.id = $3
              WHERE w.county_id = $1 AND w.project_id = $2 AND (b.id IS NULL OR (w.worked_on, w.id) < (b.worked_on, b.id))
              ORDER BY w.worked_on DESC, w.id DESC LIMIT $4"
         ),

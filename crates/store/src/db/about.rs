@@ -8,7 +8,6 @@ use std::path::Path;
 /// What the engine says of itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct About {
-    /// Its version.
     pub version: String,
     /// Its clock, in milliseconds, where it has one of its own.
     pub clock: Option<i64>,

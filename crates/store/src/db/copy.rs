@@ -55,7 +55,6 @@ impl Kind {
 /// A table and its columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    /// Its name.
     pub name: String,
     /// Name and type of each column.
     pub columns: Vec<(String, Kind)>,

@@ -1,12 +1,11 @@
 //! Answers on their way to who raised a need.
 
-use crate::record::entry::erase_salt;
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::kept::{Field, Kept, fixed, open};
+use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::answer::{Answer, AnswerState, ReplyChannel};
 use civic::decide::need::Need;
 use civic::id::{AnswerId, Chance, NeedId, PlaceId};
-use civic::record::{Actor, Entry, Noun, Verb};
-use civic::time::{Day, Timestamp};
+use civic::record::Verb;
 use civic::token::Token;
 use uuid::Uuid;
 
@@ -27,75 +26,31 @@ impl FromRow for Answer {
     }
 }
 
-/// Writes a new answer.
-pub fn put(tx: &mut Tx<'_>, answer: &Answer) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO answer (county_id, id, need_id, matter_id, channel, state, answered_on, day, by_id, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
-        ),
-        args![
-            answer.id,
-            answer.need,
-            answer.matter,
-            answer.channel.as_str(),
-            answer.state.as_str(),
-            answer.answered,
-            answer.day,
-            answer.by,
-            answer.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed answer over the version that was read.
-pub fn change(tx: &mut Tx<'_>, answer: &Answer) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE answer SET state = $3, day = $4, by_id = $5, channel = $7, answered_on = $8, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $6"
-        ),
-        args![
-            answer.id,
-            answer.state.as_str(),
-            answer.day,
-            answer.by,
-            answer.version,
-            answer.channel.as_str(),
-            answer.answered
-        ],
-    )
-}
-
-/// An answer by its id.
-pub fn get(tx: &mut Tx<'_>, id: AnswerId) -> Result<Answer> {
-    tx.one(
-        sql!(
-            "SELECT id, need_id, matter_id, channel, state, answered_on, day, by_id, version FROM answer
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Answer {
+    type Id = AnswerId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("need_id", |one| one.need.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        open("channel", |one| one.channel.as_str().into()),
+        open("state", |one| one.state.as_str().into()),
+        open("answered_on", |one| one.answered.into()),
+        open("day", |one| one.day.into()),
+        open("by_id", |one| one.by.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// The answer of a need, once there is one.
 pub fn of_need(tx: &mut Tx<'_>, need: NeedId) -> Result<Option<Answer>> {
-    tx.optional(
-        sql!(
-            "SELECT id, need_id, matter_id, channel, state, answered_on, day, by_id, version FROM answer
-             WHERE county_id = $1 AND need_id = $2"
-        ),
-        args![need],
-    )
+    tx.optional(sql!(Answer, "SELECT {} FROM answer WHERE county_id = $1 AND need_id = $2"), args![need])
 }
 
 /// An answer that somebody has to bring, with what it answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The answer.
+pub struct ListedAnswer {
     pub answer: Answer,
-    /// The need.
     pub need: Need,
     /// The name of the need's place.
     pub place_name: String,
@@ -105,7 +60,7 @@ pub struct Line {
     pub number: Option<String>,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedAnswer {
     const TABLE: &'static str = "answer";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let (answer, need) = (Answer::from_row(row)?, Need::from_row(row)?);
@@ -116,14 +71,9 @@ impl FromRow for Line {
 /// The answers of a hamlet, a village or a township that somebody has to tell or hand over, oldest first, after the answer `after`. A
 /// message is among them once it failed, or when there is no number any more. Who was erased waits no more: the channel that was
 /// chosen went with the person.
-pub fn waiting(tx: &mut Tx<'_>, place: PlaceId, after: Option<AnswerId>, rows_max: u32) -> Result<Vec<Line>> {
+pub fn waiting(tx: &mut Tx<'_>, place: PlaceId, after: Option<AnswerId>, rows_max: u32) -> Result<Vec<ListedAnswer>> {
     tx.all(
-        sql!(
-            "SELECT a.id, a.need_id, a.matter_id, a.channel, a.state, a.answered_on, a.day, a.by_id, a.version,
-                 n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
-                 n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
-                 n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
-                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version, p.name, l.title, l.number
+        sql!(Need, "SELECT a.id, a.need_id, a.matter_id, a.channel, a.state, a.answered_on, a.day, a.by_id, a.version, {n}, p.name, l.title, l.number
              FROM answer a JOIN need n ON n.county_id = a.county_id AND n.id = a.need_id
                  JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
@@ -144,42 +94,20 @@ pub fn waiting(tx: &mut Tx<'_>, place: PlaceId, after: Option<AnswerId>, rows_ma
     )
 }
 
-/// Takes the phone number out of an answered need, and its digests out of the record: it was given for the answer alone. Answers
-/// the entry to commit; none when there is no number.
-pub fn drop_phone(
-    tx: &mut Tx<'_>,
-    need: NeedId,
-    actor: Actor,
-    now: Timestamp,
-    chance: &mut dyn Chance,
-) -> Result<Option<Entry>> {
-    let old = super::need::get(tx, need)?;
-    if old.phone.is_none() {
-        return Ok(None);
+/// Erases the phone number of an answered need, if it has one. The resident gave it for the answer alone.
+pub fn drop_phone(deed: &mut Deed<'_, '_>, need: NeedId) -> Result<()> {
+    let old = deed.get(need)?;
+    if old.phone.is_some() {
+        deed.erase_texts(&old.without_phone(), &["phone"])?;
     }
-    let gone = old.without_phone();
-    super::need::change(tx, &gone)?;
-    // Eleven digits are guessed from a digest in a moment by whoever has its salt.
-    erase_salt(tx, Noun::Need, need.uuid(), "phone")?;
-    Ok(Some(Entry::of(&gone, Verb::Erase, actor, now, chance)))
+    Ok(())
 }
 
-/// Notes how the message with an answer ended, for the worker: `taken` when the network took it, otherwise after its last try. Answers
-/// the entries to commit; none when somebody has brought the answer in the meantime, so that it may run twice.
-pub fn message_ended(
-    tx: &mut Tx<'_>,
-    id: AnswerId,
-    taken: bool,
-    today: Day,
-    now: Timestamp,
-    chance: &mut dyn Chance,
-) -> Result<Vec<Entry>> {
-    let old = get(tx, id)?;
-    let Ok(new) = (if taken { old.sent(today) } else { old.failed(today) }) else { return Ok(Vec::new()) };
-    change(tx, &new)?;
-    let mut entries = vec![Entry::of(&new, Verb::Deliver, Actor::NOBODY, now, chance)];
-    if taken {
-        entries.extend(drop_phone(tx, new.need, Actor::NOBODY, now, chance)?);
-    }
-    Ok(entries)
+/// Notes how the message with an answer ended: `taken` if the network took it. It writes nothing if somebody has delivered the answer
+/// meanwhile, so the worker may run it twice.
+pub fn message_ended(deed: &mut Deed<'_, '_>, id: AnswerId, taken: bool) -> Result<()> {
+    let old = deed.get(id)?;
+    let Ok(new) = (if taken { old.sent(deed.today) } else { old.failed(deed.today) }) else { return Ok(()) };
+    deed.change(&new, Verb::Deliver)?;
+    if taken { drop_phone(deed, new.need) } else { Ok(()) }
 }

@@ -2,6 +2,7 @@
 
 use super::convocation::{rule_or_none, rule_word};
 use super::meeting::matters;
+use crate::kept::{Field, Kept, fixed, joined, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::attendance::{Attendance, AttendanceState};
 use civic::decide::roll::Weight;
@@ -31,76 +32,38 @@ impl FromRow for Attendance {
     }
 }
 
-/// Writes that somebody came for a unit. A unit for which somebody came already is a clash.
-pub fn put(tx: &mut Tx<'_>, attendance: &Attendance) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO attendance (county_id, id, meeting_id, roll_id, unit_id, resident_id, capacity, presence, state, came_at,
-                 left_at, rule, recorded_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)"
-        ),
-        args![
-            attendance.id,
-            attendance.meeting,
-            attendance.roll,
-            attendance.unit,
-            attendance.resident,
-            attendance.capacity.as_str(),
-            attendance.presence.as_str(),
-            attendance.state.as_str(),
-            attendance.came_at,
-            attendance.left_at,
-            rule_word(attendance.rule.as_ref()),
-            attendance.recorded_at,
-            attendance.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed attendance over the version that was read. The unit stays, who came for it may be another.
-pub fn change(tx: &mut Tx<'_>, attendance: &Attendance) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE attendance SET resident_id = $3, capacity = $4, presence = $5, state = $6, came_at = $7, left_at = $8, rule = $9,
-                 recorded_at = $10, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $11"
-        ),
-        args![
-            attendance.id,
-            attendance.resident,
-            attendance.capacity.as_str(),
-            attendance.presence.as_str(),
-            attendance.state.as_str(),
-            attendance.came_at,
-            attendance.left_at,
-            rule_word(attendance.rule.as_ref()),
-            attendance.recorded_at,
-            attendance.version
-        ],
-    )
-}
-
-/// An attendance by its id.
-pub fn get(tx: &mut Tx<'_>, id: AttendanceId) -> Result<Attendance> {
-    tx.one(
-        sql!(
-            "SELECT a.id, a.meeting_id, a.roll_id, e.matter_ids, a.unit_id, a.resident_id, a.capacity, a.presence, a.state, a.came_at,
-                 a.left_at, a.rule, a.recorded_at, a.version
-             FROM attendance a JOIN meeting e ON e.county_id = a.county_id AND e.id = a.meeting_id
+impl Kept for Attendance {
+    type Id = AttendanceId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("meeting_id", |one| one.meeting.into()),
+        fixed("roll_id", |one| one.roll.into()),
+        joined("e.matter_ids"),
+        fixed("unit_id", |one| one.unit.into()),
+        open("resident_id", |one| one.resident.into()),
+        open("capacity", |one| one.capacity.as_str().into()),
+        open("presence", |one| one.presence.as_str().into()),
+        open("state", |one| one.state.as_str().into()),
+        open("came_at", |one| one.came_at.into()),
+        open("left_at", |one| one.left_at.into()),
+        open("rule", |one| rule_word(one.rule.as_ref()).into()),
+        open("recorded_at", |one| one.recorded_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+    const BY_ID: &str = sql!(
+        Attendance,
+        "SELECT {a} FROM attendance a JOIN meeting e ON e.county_id = a.county_id AND e.id = a.meeting_id
              WHERE a.county_id = $1 AND a.id = $2"
-        ),
-        args![id],
-    )
+    );
 }
 
 /// What was entered for a unit of a roll.
 pub fn of_unit(tx: &mut Tx<'_>, roll: RollId, unit: Uuid) -> Result<Option<Attendance>> {
     tx.optional(
         sql!(
-            "SELECT a.id, a.meeting_id, a.roll_id, e.matter_ids, a.unit_id, a.resident_id, a.capacity, a.presence, a.state, a.came_at,
-                 a.left_at, a.rule, a.recorded_at, a.version
-             FROM attendance a JOIN meeting e ON e.county_id = a.county_id AND e.id = a.meeting_id
+            Attendance,
+            "SELECT {a} FROM attendance a JOIN meeting e ON e.county_id = a.county_id AND e.id = a.meeting_id
              WHERE a.county_id = $1 AND a.roll_id = $2 AND a.unit_id = $3 LIMIT 1"
         ),
         args![roll, unit],
@@ -111,9 +74,8 @@ pub fn of_unit(tx: &mut Tx<'_>, roll: RollId, unit: Uuid) -> Result<Option<Atten
 pub fn of_roll(tx: &mut Tx<'_>, roll: RollId) -> Result<Vec<Attendance>> {
     tx.all(
         sql!(
-            "SELECT a.id, a.meeting_id, a.roll_id, e.matter_ids, a.unit_id, a.resident_id, a.capacity, a.presence, a.state, a.came_at,
-                 a.left_at, a.rule, a.recorded_at, a.version
-             FROM attendance a JOIN meeting e ON e.county_id = a.county_id AND e.id = a.meeting_id
+            Attendance,
+            "SELECT {a} FROM attendance a JOIN meeting e ON e.county_id = a.county_id AND e.id = a.meeting_id
              WHERE a.county_id = $1 AND a.roll_id = $2 ORDER BY a.id LIMIT 30001"
         ),
         args![roll],
@@ -125,7 +87,6 @@ pub fn of_roll(tx: &mut Tx<'_>, roll: RollId) -> Result<Vec<Attendance>> {
 pub struct Sums {
     /// Who came, with those who left again.
     pub came: Weight,
-    /// Who is there.
     pub there: Weight,
 }
 

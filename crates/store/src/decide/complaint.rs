@@ -8,10 +8,8 @@ use uuid::Uuid;
 
 /// A case in the register.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The need.
+pub struct ListedComplaint {
     pub need: Need,
-    /// The name of its village.
     pub village_name: String,
     /// The name of its handler, once it has one.
     pub owner_name: Option<String>,
@@ -19,7 +17,7 @@ pub struct Line {
     pub path: Vec<PlaceId>,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedComplaint {
     const TABLE: &'static str = "need";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let (need, village_name, owner_name) = (Need::from_row(row)?, row.get()?, row.get()?);
@@ -38,13 +36,13 @@ pub fn register(
     today: Day,
     after: Option<(Day, NeedId)>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedComplaint>> {
     let (day, id) = after.map_or(("9999".to_owned(), Uuid::max()), |(day, id)| (day.to_string(), id.uuid()));
     lines(tx, reader, today, (day, id), None, rows_max)
 }
 
 /// One case, if it stands in the reader's [`register`].
-pub fn known(tx: &mut Tx<'_>, reader: AccountId, today: Day, id: NeedId) -> Result<Option<Line>> {
+pub fn known(tx: &mut Tx<'_>, reader: AccountId, today: Day, id: NeedId) -> Result<Option<ListedComplaint>> {
     Ok(lines(tx, reader, today, ("9999".to_owned(), Uuid::max()), Some(id), 1)?.pop())
 }
 
@@ -55,15 +53,10 @@ fn lines(
     (day, id): (String, Uuid),
     only: Option<NeedId>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedComplaint>> {
     let (first, last) = only.map_or((Uuid::nil(), Uuid::max()), |id| (id.uuid(), id.uuid()));
     tx.all(
-        sql!(
-            "SELECT n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
-                 n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
-                 n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
-                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version, v.name, a.name, v.id, v.township_id, v.root_id
-             FROM need n JOIN place v ON v.county_id = n.county_id AND v.id = n.village_id
+        sql!(Need, "SELECT {n}, v.name, a.name, v.id, v.township_id, v.root_id FROM need n JOIN place v ON v.county_id = n.county_id AND v.id = n.village_id
                  LEFT JOIN account a ON a.county_id = n.county_id AND a.id = n.owner_id
              WHERE n.county_id = $1 AND (n.desk <> 'village' OR n.sorting IN ('mediation', 'legal_channel'))
                  AND (n.raised_on, n.id) < ($4, $5) AND n.id >= $6 AND n.id <= $7

@@ -1,8 +1,10 @@
 //! Conversations: statements, what people say to them until the last day, and then the sums (docs/states/conversation.md).
 
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::kept::{self, Field, Kept, fixed, open};
+use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::conversation::{Conversation, Outcome, Say, Statement, read, written};
 use civic::id::{ConversationId, MatterId, PlaceId, ResidentId};
+use civic::record::Verb;
 use civic::time::Day;
 use civic::token::Token;
 
@@ -29,6 +31,24 @@ impl FromRow for Conversation {
     }
 }
 
+impl Kept for Conversation {
+    type Id = ConversationId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("title", |one| one.title.as_str().into()),
+        fixed("until_on", |one| one.until.into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("version", |one| one.version.into()),
+        open("people", |one| one.outcome.as_ref().map(|outcome| outcome.people).into()),
+        open("result_digest", |one| one.outcome.as_ref().map(|outcome| outcome.result.clone()).into()),
+        open("closed_on", |one| one.outcome.as_ref().map(|outcome| outcome.closed_on).into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+}
+
 impl FromRow for Statement {
     const TABLE: &'static str = "statement";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -52,27 +72,13 @@ impl FromRow for Answered {
 }
 
 /// Writes a new conversation with its first statements.
-pub fn put(tx: &mut Tx<'_>, one: &Conversation, statements: &[Statement]) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO conversation (county_id, id, matter_id, place_id, title, until_on, state, created_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)"
-        ),
-        args![
-            one.id,
-            one.matter,
-            one.place,
-            one.title.as_str(),
-            one.until,
-            one.state.as_str(),
-            one.created_at,
-            one.version
-        ],
-    )?;
+pub fn put(deed: &mut Deed<'_, '_>, one: &Conversation, statements: &[Statement]) -> Result<()> {
+    let tx = &mut *deed.tx;
+    kept::insert(tx, one, &[])?;
     for statement in statements {
         add(tx, one.id, statement, None)?;
     }
-    Ok(())
+    deed.follow(one, Verb::Create)
 }
 
 /// Adds a statement, with whoever wrote it until the conversation is over.
@@ -94,36 +100,6 @@ pub fn look(tx: &mut Tx<'_>, id: ConversationId, one: &Statement) -> Result<()> 
              WHERE county_id = $1 AND conversation_id = $2 AND position = $3 AND state = 'waiting'"
         ),
         args![id, one.position, one.state.as_str(), one.fault.map(Token::as_str)],
-    )
-}
-
-/// Writes a changed conversation over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Conversation) -> Result<()> {
-    let outcome = one.outcome.as_ref();
-    tx.change(
-        sql!(
-            "UPDATE conversation SET state = $3, people = $4, result_digest = $5, closed_on = $6, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $7"
-        ),
-        args![
-            one.id,
-            one.state.as_str(),
-            outcome.map(|outcome| outcome.people),
-            outcome.map(|outcome| outcome.result.clone()),
-            outcome.map(|outcome| outcome.closed_on),
-            one.version
-        ],
-    )
-}
-
-/// A conversation by its id.
-pub fn get(tx: &mut Tx<'_>, id: ConversationId) -> Result<Conversation> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, place_id, title, until_on, state, created_at, version, people, result_digest, closed_on
-             FROM conversation WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
     )
 }
 
@@ -150,9 +126,8 @@ pub fn own(tx: &mut Tx<'_>, id: ConversationId, writer: ResidentId) -> Result<i6
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Conversation>> {
     tx.all(
         sql!(
-            "SELECT v.id, v.matter_id, v.place_id, v.title, v.until_on, v.state, v.created_at, v.version, v.people, v.result_digest,
-                 v.closed_on
-             FROM conversation v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
+            Conversation,
+            "SELECT {v} FROM conversation v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
              WHERE v.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY v.id LIMIT 50"
         ),
         args![matter],

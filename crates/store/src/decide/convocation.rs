@@ -1,6 +1,7 @@
 //! Convocations.
 
 use super::meeting::matters;
+use crate::kept::{Field, Kept, fixed, joined};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::convocation::{Call, Convocation, Petition, channels_parse, channels_word};
 use civic::id::{ConvocationId, MatterId, MeetingId};
@@ -69,66 +70,46 @@ impl FromRow for Convocation {
     }
 }
 
-/// Writes a call. It is never changed: a meeting that was put off is called again by another one.
-pub fn put(tx: &mut Tx<'_>, made: &Convocation) -> Result<()> {
-    let call = &made.call;
-    tx.run(
-        sql!(
-            "INSERT INTO convocation (county_id, id, meeting_id, convener, petition_by, petition_asked, petition_of, notice_on, channels,
-                 ad_hoc_reason, also_told, held_on, minute, venue, agenda, earliest_on, in_time, notice_rule, convener_rule,
-                 petition_rule, created_at, accounts_on, accounts_rule)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23)"
-        ),
-        args![
-            made.id,
-            made.meeting,
-            call.convener.as_str(),
-            call.petition.map(|p| p.by.as_str()),
-            call.petition.map(|p| p.asked),
-            call.petition.map(|p| p.of),
-            call.notice_on,
-            channels_word(&call.channels),
-            call.ad_hoc_reason.as_deref(),
-            call.also_told,
-            call.held_on,
-            call.minute,
-            call.venue.as_str(),
-            call.agenda.as_str(),
-            made.earliest,
-            made.in_time,
-            rule_word(made.notice_rule.as_ref()),
-            rule_word(made.convener_rule.as_ref()),
-            rule_word(made.petition_rule.as_ref()),
-            made.created_at,
-            call.accounts_on,
-            rule_word(made.accounts_rule.as_ref())
-        ],
-    )?;
-    Ok(())
-}
-
-/// A call by its id.
-pub fn get(tx: &mut Tx<'_>, id: ConvocationId) -> Result<Convocation> {
-    tx.one(
-        sql!(
-            "SELECT c.id, c.meeting_id, e.matter_ids, c.convener, c.petition_by, c.petition_asked, c.petition_of, c.notice_on, c.channels,
-                 c.ad_hoc_reason, c.also_told, c.held_on, c.minute, c.venue, c.agenda, c.earliest_on, c.in_time, c.notice_rule,
-                 c.convener_rule, c.petition_rule, c.created_at, c.accounts_on, c.accounts_rule
-             FROM convocation c JOIN meeting e ON e.county_id = c.county_id AND e.id = c.meeting_id
+impl Kept for Convocation {
+    type Id = ConvocationId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("meeting_id", |one| one.meeting.into()),
+        joined("e.matter_ids"),
+        fixed("convener", |one| one.call.convener.as_str().into()),
+        fixed("petition_by", |one| one.call.petition.map(|p| p.by.as_str()).into()),
+        fixed("petition_asked", |one| one.call.petition.map(|p| p.asked).into()),
+        fixed("petition_of", |one| one.call.petition.map(|p| p.of).into()),
+        fixed("notice_on", |one| one.call.notice_on.into()),
+        fixed("channels", |one| channels_word(&one.call.channels).into()),
+        fixed("ad_hoc_reason", |one| one.call.ad_hoc_reason.as_deref().into()),
+        fixed("also_told", |one| one.call.also_told.into()),
+        fixed("held_on", |one| one.call.held_on.into()),
+        fixed("minute", |one| one.call.minute.into()),
+        fixed("venue", |one| one.call.venue.as_str().into()),
+        fixed("agenda", |one| one.call.agenda.as_str().into()),
+        fixed("earliest_on", |one| one.earliest.into()),
+        fixed("in_time", |one| one.in_time.into()),
+        fixed("notice_rule", |one| rule_word(one.notice_rule.as_ref()).into()),
+        fixed("convener_rule", |one| rule_word(one.convener_rule.as_ref()).into()),
+        fixed("petition_rule", |one| rule_word(one.petition_rule.as_ref()).into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("accounts_on", |one| one.call.accounts_on.into()),
+        fixed("accounts_rule", |one| rule_word(one.accounts_rule.as_ref()).into()),
+    ];
+    const BY_ID: &str = sql!(
+        Convocation,
+        "SELECT {c} FROM convocation c JOIN meeting e ON e.county_id = c.county_id AND e.id = c.meeting_id
              WHERE c.county_id = $1 AND c.id = $2"
-        ),
-        args![id],
-    )
+    );
 }
 
 /// The calls of a meeting, oldest first; the last one holds.
 pub fn of_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Convocation>> {
     tx.all(
         sql!(
-            "SELECT c.id, c.meeting_id, e.matter_ids, c.convener, c.petition_by, c.petition_asked, c.petition_of, c.notice_on, c.channels,
-                 c.ad_hoc_reason, c.also_told, c.held_on, c.minute, c.venue, c.agenda, c.earliest_on, c.in_time, c.notice_rule,
-                 c.convener_rule, c.petition_rule, c.created_at, c.accounts_on, c.accounts_rule
-             FROM convocation c JOIN meeting e ON e.county_id = c.county_id AND e.id = c.meeting_id
+            Convocation,
+            "SELECT {c} FROM convocation c JOIN meeting e ON e.county_id = c.county_id AND e.id = c.meeting_id
              WHERE c.county_id = $1 AND c.meeting_id = $2 ORDER BY c.id LIMIT 100"
         ),
         args![meeting],
@@ -138,11 +119,7 @@ pub fn of_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Convocation
 /// The calls of all meetings that hear a matter or one merged into it, oldest first.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Convocation>> {
     tx.all(
-        sql!(
-            "SELECT c.id, c.meeting_id, e.matter_ids, c.convener, c.petition_by, c.petition_asked, c.petition_of, c.notice_on, c.channels,
-                 c.ad_hoc_reason, c.also_told, c.held_on, c.minute, c.venue, c.agenda, c.earliest_on, c.in_time, c.notice_rule,
-                 c.convener_rule, c.petition_rule, c.created_at, c.accounts_on, c.accounts_rule
-             FROM convocation c JOIN meeting e ON e.county_id = c.county_id AND e.id = c.meeting_id
+        sql!(Convocation, "SELECT {c} FROM convocation c JOIN meeting e ON e.county_id = c.county_id AND e.id = c.meeting_id
              WHERE c.county_id = $1 AND c.meeting_id IN
                  (SELECT l.meeting_id FROM meeting_matter l JOIN matter m ON m.county_id = l.county_id AND m.id = l.matter_id
                   WHERE l.county_id = $1 AND (m.id = $2 OR m.merged_into = $2))

@@ -1,5 +1,6 @@
 //! Corrections of postings: what a sheet said before and after. None is ever changed or deleted.
 
+use crate::kept::{Field, Kept, fixed};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::posting::Correction;
 use civic::id::{CorrectionId, MatterId, PostingId};
@@ -24,51 +25,30 @@ impl FromRow for Correction {
     }
 }
 
-/// Writes a new correction.
-pub fn put(tx: &mut Tx<'_>, correction: &Correction) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO posting_correction (county_id, id, posting_id, matter_id, turn, before_text, after_text, reason, substantial,
-                 corrected_on, until_before_on, until_after_on, recorded_at)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)"
-        ),
-        args![
-            correction.id,
-            correction.posting,
-            correction.matter,
-            correction.turn,
-            correction.before.as_str(),
-            correction.after.as_str(),
-            correction.reason.as_str(),
-            correction.substantial,
-            correction.corrected_on,
-            correction.until_before,
-            correction.until_after,
-            correction.recorded_at
-        ],
-    )?;
-    Ok(())
-}
-
-/// A correction by its id.
-pub fn get(tx: &mut Tx<'_>, id: CorrectionId) -> Result<Correction> {
-    tx.one(
-        sql!(
-            "SELECT id, posting_id, matter_id, turn, before_text, after_text, reason, substantial, corrected_on, until_before_on,
-                 until_after_on, recorded_at
-             FROM posting_correction WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Correction {
+    type Id = CorrectionId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("posting_id", |one| one.posting.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("turn", |one| one.turn.into()),
+        fixed("before_text", |one| one.before.as_str().into()),
+        fixed("after_text", |one| one.after.as_str().into()),
+        fixed("reason", |one| one.reason.as_str().into()),
+        fixed("substantial", |one| one.substantial.into()),
+        fixed("corrected_on", |one| one.corrected_on.into()),
+        fixed("until_before_on", |one| one.until_before.into()),
+        fixed("until_after_on", |one| one.until_after.into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+    ];
 }
 
 /// The corrections of a posting, in order.
 pub fn of_posting(tx: &mut Tx<'_>, posting: PostingId) -> Result<Vec<Correction>> {
     tx.all(
         sql!(
-            "SELECT id, posting_id, matter_id, turn, before_text, after_text, reason, substantial, corrected_on, until_before_on,
-                 until_after_on, recorded_at
-             FROM posting_correction WHERE county_id = $1 AND posting_id = $2 ORDER BY turn LIMIT 200"
+            Correction,
+            "SELECT {} FROM posting_correction WHERE county_id = $1 AND posting_id = $2 ORDER BY turn LIMIT 200"
         ),
         args![posting],
     )
@@ -78,9 +58,8 @@ pub fn of_posting(tx: &mut Tx<'_>, posting: PostingId) -> Result<Vec<Correction>
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Correction>> {
     tx.all(
         sql!(
-            "SELECT c.id, c.posting_id, c.matter_id, c.turn, c.before_text, c.after_text, c.reason, c.substantial, c.corrected_on,
-                 c.until_before_on, c.until_after_on, c.recorded_at
-             FROM posting_correction c JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
+            Correction,
+            "SELECT {c} FROM posting_correction c JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
              WHERE c.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY c.corrected_on, c.id LIMIT 200"
         ),
         args![matter],

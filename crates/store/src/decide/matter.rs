@@ -1,5 +1,6 @@
 //! Matters: the spine.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::{Category, Matter, PlanState};
@@ -9,14 +10,6 @@ use civic::stage::{Stage, StageState, Stages};
 use civic::time::Timestamp;
 use civic::token::{self, Token};
 use uuid::Uuid;
-
-/// The rows that stand under other places than their own place does.
-pub(super) const LEVELS: &str = sql!(
-    "SELECT t.id, FALSE, t.township_id IS DISTINCT FROM p.township_id, t.village_id IS DISTINCT FROM p.village_id
-     FROM matter t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
-     WHERE t.county_id = $1 AND (t.township_id IS DISTINCT FROM p.township_id OR t.village_id IS DISTINCT FROM p.village_id)
-     ORDER BY t.id LIMIT 1000"
-);
 
 fn stages(row: &mut Reader<'_>) -> Result<Stages> {
     Ok(Stages { build: row.token()?, manage: row.token()?, evaluate: row.token()?, share: row.token()? })
@@ -45,113 +38,73 @@ impl FromRow for Matter {
     }
 }
 
+impl Kept for Matter {
+    type Id = MatterId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("place_id", |one| one.place.into()),
+        open("title", |one| one.title.as_deref().into()),
+        open("number", |one| one.number.as_ref().map(ToString::to_string).into()),
+        open("categories", |one| token::join(&one.categories).into()),
+        open("plan", |one| one.plan.as_str().into()),
+        open("build", |one| one.stages.build.as_str().into()),
+        open("manage", |one| one.stages.manage.as_str().into()),
+        open("evaluate", |one| one.stages.evaluate.as_str().into()),
+        open("share", |one| one.stages.share.as_str().into()),
+        open("merged_into", |one| one.merged_into.into()),
+        fixed("created_on", |one| one.created.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const BESIDE: &[&str] = &["township_id", "village_id", "moved_at"];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+    const MISPLACED: Option<&str> = kept::misplaced::<Self>();
+
+    fn put(&self, tx: &mut Tx<'_>, now: Timestamp) -> Result<()> {
+        let (township, village) = levels(tx, self.place)?;
+        kept::insert(tx, self, args![township, village, now])?;
+        if let Some(now) = counted(self) {
+            count(tx, self, now, 1)?;
+        }
+        crate::search::matter_changed(tx, self)
+    }
+
+    fn change(&self, tx: &mut Tx<'_>, now: Timestamp) -> Result<()> {
+        let (before, after) = (counted(&tx.get(self.id)?), counted(self));
+        kept::update(tx, self)?;
+        moved(tx, self.id, now)?;
+        if before != after {
+            for (states, more) in [(before, -1), (after, 1)] {
+                if let Some(states) = states {
+                    count(tx, self, states, more)?;
+                }
+            }
+        }
+        crate::search::matter_changed(tx, self)
+    }
+}
+
 /// The township and the village of a place (itself, when it is one).
 pub fn levels(tx: &mut Tx<'_>, place: PlaceId) -> Result<(Option<PlaceId>, Option<PlaceId>)> {
     tx.one(sql!("SELECT township_id, village_id FROM place WHERE county_id = $1 AND id = $2"), args![place])
 }
 
-/// Writes a new matter.
-pub fn put(tx: &mut Tx<'_>, matter: &Matter, now: Timestamp) -> Result<()> {
-    let (township, village) = levels(tx, matter.place)?;
-    tx.run(
-        sql!(
-            "INSERT INTO matter (county_id, id, place_id, township_id, village_id, title, number, categories, plan, merged_into,
-                 created_on, moved_at, version, build, manage, evaluate, share)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)"
-        ),
-        args![
-            matter.id,
-            matter.place,
-            township,
-            village,
-            matter.title.as_deref(),
-            matter.number.as_ref().map(ToString::to_string),
-            token::join(&matter.categories),
-            matter.plan.as_str(),
-            matter.merged_into,
-            matter.created,
-            now,
-            matter.version,
-            matter.stages.build.as_str(),
-            matter.stages.manage.as_str(),
-            matter.stages.evaluate.as_str(),
-            matter.stages.share.as_str()
-        ],
-    )?;
-    if let Some(now) = counted(matter) {
-        count(tx, matter, now, 1)?;
-    }
-    crate::search::matter_changed(tx, matter)
-}
-
-/// Writes a changed matter over the version that was read.
-pub fn change(tx: &mut Tx<'_>, matter: &Matter, now: Timestamp) -> Result<()> {
-    let (before, after) = (counted(&get(tx, matter.id)?), counted(matter));
-    tx.change(
-        sql!(
-            "UPDATE matter SET title = $3, number = $4, categories = $5, plan = $6, merged_into = $7, moved_at = $8,
-                 build = $10, manage = $11, evaluate = $12, share = $13, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $9"
-        ),
-        args![
-            matter.id,
-            matter.title.as_deref(),
-            matter.number.as_ref().map(ToString::to_string),
-            token::join(&matter.categories),
-            matter.plan.as_str(),
-            matter.merged_into,
-            now,
-            matter.version,
-            matter.stages.build.as_str(),
-            matter.stages.manage.as_str(),
-            matter.stages.evaluate.as_str(),
-            matter.stages.share.as_str()
-        ],
-    )?;
-    if before != after {
-        for (states, more) in [(before, -1), (after, 1)] {
-            if let Some(states) = states {
-                count(tx, matter, states, more)?;
-            }
-        }
-    }
-    crate::search::matter_changed(tx, matter)
-}
-
-/// A matter by its id.
-pub fn get(tx: &mut Tx<'_>, id: MatterId) -> Result<Matter> {
-    tx.one(
-        sql!(
-            "SELECT id, place_id, title, number, categories, plan, build, manage, evaluate, share, merged_into, created_on, version FROM matter
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The matter that goes on with what belongs to one: itself, or the one that it was merged into.
 pub fn living(tx: &mut Tx<'_>, id: MatterId) -> Result<Matter> {
-    let own = get(tx, id)?;
-    if own.merged_into.is_some() { get(tx, own.living()) } else { Ok(own) }
+    let own = tx.get(id)?;
+    if own.merged_into.is_some() { tx.get(own.living()) } else { Ok(own) }
 }
 
 /// A matter by its public number.
 pub fn by_number(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Matter> {
-    tx.one(
-        sql!(
-            "SELECT id, place_id, title, number, categories, plan, build, manage, evaluate, share, merged_into, created_on, version FROM matter
-             WHERE county_id = $1 AND number = $2"
-        ),
-        args![number.to_string()],
-    )
+    tx.one(sql!(Matter, "SELECT {} FROM matter WHERE county_id = $1 AND number = $2"), args![number.to_string()])
 }
 
 /// The matters that were merged into one.
 pub fn under(tx: &mut Tx<'_>, survivor: MatterId) -> Result<Vec<Matter>> {
     tx.all(
         sql!(
-            "SELECT id, place_id, title, number, categories, plan, build, manage, evaluate, share, merged_into, created_on, version FROM matter
-             WHERE county_id = $1 AND merged_into = $2 ORDER BY created_on, id LIMIT 1000"
+            Matter,
+            "SELECT {} FROM matter WHERE county_id = $1 AND merged_into = $2 ORDER BY created_on, id LIMIT 1000"
         ),
         args![survivor],
     )
@@ -204,16 +157,14 @@ impl Bounds {
 
 /// One line of a list of public matters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The matter.
+pub struct ListedMatter {
     pub matter: Matter,
     /// When something last happened to it.
     pub moved_at: Timestamp,
-    /// The name of its place.
     pub place_name: String,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedMatter {
     const TABLE: &'static str = "matter";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let matter = Matter::from_row(row)?;
@@ -259,7 +210,7 @@ pub fn list(
     category: Option<Category>,
     after: Option<(Timestamp, MatterId)>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedMatter>> {
     let (at, id) = match after {
         Some((at, alias)) if alias.is_alias() => (at.millis(), behind(tx, at, alias.uuid())?),
         Some((at, id)) => (at.millis(), id.uuid()),
@@ -278,10 +229,7 @@ pub fn list(
     let category = category.map(Token::as_str);
     match within {
         Within::County if let Far::Plans([plan]) = far => tx.all(
-            sql!(
-                "SELECT m.id, m.place_id, m.title, m.number, m.categories, m.plan, m.build, m.manage, m.evaluate, m.share,
-                     m.merged_into, m.created_on, m.version, m.moved_at, p.name
-                 FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+            sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.plan = $4 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
                    AND (CAST($6 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $6 || ',%')
@@ -290,10 +238,7 @@ pub fn list(
             args![at, id, plan.as_str(), rows_max, category],
         ),
         Within::County => tx.all(
-            sql!(
-                "SELECT m.id, m.place_id, m.title, m.number, m.categories, m.plan, m.build, m.manage, m.evaluate, m.share,
-                     m.merged_into, m.created_on, m.version, m.moved_at, p.name
-                 FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+            sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.number IS NOT NULL AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3)
                    AND ($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
@@ -306,10 +251,7 @@ pub fn list(
             args![at, id, any, states, rows_max, category],
         ),
         Within::Township(place) => tx.all(
-            sql!(
-                "SELECT m.id, m.place_id, m.title, m.number, m.categories, m.plan, m.build, m.manage, m.evaluate, m.share,
-                     m.merged_into, m.created_on, m.version, m.moved_at, p.name
-                 FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+            sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.township_id = $8 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
                    AND ($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
@@ -323,10 +265,7 @@ pub fn list(
             args![at, id, any, states, rows_max, category, place],
         ),
         Within::Village(place) => tx.all(
-            sql!(
-                "SELECT m.id, m.place_id, m.title, m.number, m.categories, m.plan, m.build, m.manage, m.evaluate, m.share,
-                     m.merged_into, m.created_on, m.version, m.moved_at, p.name
-                 FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+            sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.village_id = $8 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
                    AND ($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
@@ -340,10 +279,7 @@ pub fn list(
             args![at, id, any, states, rows_max, category, place],
         ),
         Within::Near(hamlet, village) => tx.all(
-            sql!(
-                "SELECT m.id, m.place_id, m.title, m.number, m.categories, m.plan, m.build, m.manage, m.evaluate, m.share,
-                     m.merged_into, m.created_on, m.version, m.moved_at, p.name
-                 FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+            sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.place_id IN ($8, $9) AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
                    AND ($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'

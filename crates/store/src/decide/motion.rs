@@ -1,8 +1,10 @@
 //! Motions, and the units that stand back from them.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::motion::Motion;
 use civic::id::{MatterId, MeetingId, MotionId};
+use civic::time::Timestamp;
 use civic::token::Token;
 use uuid::Uuid;
 
@@ -31,6 +33,48 @@ impl FromRow for Motion {
     }
 }
 
+impl Kept for Motion {
+    type Id = MotionId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("meeting_id", |one| one.meeting.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("topic_id", |one| one.topic.into()),
+        fixed("option_id", |one| one.option.into()),
+        fixed("item", |one| one.item.as_str().into()),
+        fixed("ballot_mode", |one| one.ballot_mode.as_str().into()),
+        fixed("text", |one| one.text.as_str().into()),
+        fixed("mover", |one| one.mover.as_deref().into()),
+        fixed("seconder", |one| one.seconder.as_deref().into()),
+        open("state", |one| one.state.as_str().into()),
+        open("outcome", |one| one.outcome.map(Token::as_str).into()),
+        open("count_id", |one| one.count.into()),
+        fixed("put_at", |one| one.put_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        put_recusals(tx, self)
+    }
+
+    /// Its wording never changes: another wording is another motion.
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::update(tx, self)?;
+        tx.run(sql!("DELETE FROM motion_recusal WHERE county_id = $1 AND motion_id = $2"), args![self.id])?;
+        put_recusals(tx, self)
+    }
+
+    fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
+        let recused: Vec<(Uuid,)> = tx.all(
+        sql!("SELECT unit_id FROM motion_recusal WHERE county_id = $1 AND motion_id = $2 ORDER BY unit_id LIMIT 30001"),
+        args![self.id],
+    )?;
+        Ok(Motion { recused: recused.into_iter().map(|(unit,)| unit).collect(), ..self })
+    }
+}
+
 /// Gives each motion its recusals.
 fn with_recusals(mut motions: Vec<Motion>, recusals: Vec<(MotionId, Uuid)>) -> Vec<Motion> {
     for (id, unit) in recusals {
@@ -39,35 +83,6 @@ fn with_recusals(mut motions: Vec<Motion>, recusals: Vec<(MotionId, Uuid)>) -> V
         }
     }
     motions
-}
-
-/// Writes a new motion.
-pub fn put(tx: &mut Tx<'_>, motion: &Motion) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO motion (county_id, id, meeting_id, matter_id, topic_id, option_id, item, ballot_mode, text, mover, seconder, state,
-                 outcome, count_id, put_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)"
-        ),
-        args![
-            motion.id,
-            motion.meeting,
-            motion.matter,
-            motion.topic,
-            motion.option,
-            motion.item.as_str(),
-            motion.ballot_mode.as_str(),
-            motion.text.as_str(),
-            motion.mover.as_deref(),
-            motion.seconder.as_deref(),
-            motion.state.as_str(),
-            motion.outcome.map(Token::as_str),
-            motion.count,
-            motion.put_at,
-            motion.version
-        ],
-    )?;
-    put_recusals(tx, motion)
 }
 
 fn put_recusals(tx: &mut Tx<'_>, motion: &Motion) -> Result<()> {
@@ -80,44 +95,10 @@ fn put_recusals(tx: &mut Tx<'_>, motion: &Motion) -> Result<()> {
     Ok(())
 }
 
-/// Writes a changed motion over the version that was read. Its wording never changes: another wording is another motion.
-pub fn change(tx: &mut Tx<'_>, motion: &Motion) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE motion SET state = $3, outcome = $4, count_id = $5, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $6"
-        ),
-        args![motion.id, motion.state.as_str(), motion.outcome.map(Token::as_str), motion.count, motion.version],
-    )?;
-    tx.run(sql!("DELETE FROM motion_recusal WHERE county_id = $1 AND motion_id = $2"), args![motion.id])?;
-    put_recusals(tx, motion)
-}
-
-/// A motion by its id.
-pub fn get(tx: &mut Tx<'_>, id: MotionId) -> Result<Motion> {
-    let motion: Motion = tx.one(
-        sql!(
-            "SELECT id, meeting_id, matter_id, topic_id, option_id, item, ballot_mode, text, mover, seconder, state, outcome, count_id,
-                 put_at, version
-             FROM motion WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )?;
-    let recused: Vec<(Uuid,)> = tx.all(
-        sql!("SELECT unit_id FROM motion_recusal WHERE county_id = $1 AND motion_id = $2 ORDER BY unit_id LIMIT 30001"),
-        args![id],
-    )?;
-    Ok(Motion { recused: recused.into_iter().map(|(unit,)| unit).collect(), ..motion })
-}
-
 /// The motions of a meeting in the order in which they were put. Two statements.
 pub fn of_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Motion>> {
     let motions = tx.all(
-        sql!(
-            "SELECT id, meeting_id, matter_id, topic_id, option_id, item, ballot_mode, text, mover, seconder, state, outcome, count_id,
-                 put_at, version
-             FROM motion WHERE county_id = $1 AND meeting_id = $2 ORDER BY id LIMIT 100"
-        ),
+        sql!(Motion, "SELECT {} FROM motion WHERE county_id = $1 AND meeting_id = $2 ORDER BY id LIMIT 100"),
         args![meeting],
     )?;
     let recusals = tx.all(
@@ -135,9 +116,8 @@ pub fn of_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Motion>> {
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Motion>> {
     let motions = tx.all(
         sql!(
-            "SELECT o.id, o.meeting_id, o.matter_id, o.topic_id, o.option_id, o.item, o.ballot_mode, o.text, o.mover, o.seconder, o.state,
-                 o.outcome, o.count_id, o.put_at, o.version
-             FROM motion o JOIN matter m ON m.county_id = o.county_id AND m.id = o.matter_id
+            Motion,
+            "SELECT {o} FROM motion o JOIN matter m ON m.county_id = o.county_id AND m.id = o.matter_id
              WHERE o.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY o.id LIMIT 500"
         ),
         args![matter],

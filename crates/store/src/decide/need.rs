@@ -1,26 +1,17 @@
 //! Needs.
 
-use super::matter;
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::people::consent;
-use crate::people::erasure::Deed;
-use crate::record::entry::{erase_salt, erase_salts};
-use crate::{Error, FromRow, Reader, Result, Tx, args, files, sql};
+use crate::record::entry::erase_salt;
+use crate::{Deed, Error, FromRow, Reader, Result, Tx, args, files, sql};
 use civic::decide::code::SlipCode;
 use civic::decide::need::{Due, Need, NeedState, Sorting};
 use civic::id::{Chance, MatterId, NeedId, PlaceId, ResidentId};
 use civic::people::consent::{Consent, ConsentKind};
-use civic::record::{Entry, Noun, Verb};
-use civic::time::Day;
+use civic::record::{Noun, Verb};
+use civic::time::{Day, Timestamp};
 use civic::token::{self, Token};
 use uuid::Uuid;
-
-/// The rows that stand under other places than their own place does.
-pub(super) const LEVELS: &str = sql!(
-    "SELECT t.id, FALSE, t.township_id IS DISTINCT FROM p.township_id, t.village_id IS DISTINCT FROM p.village_id
-     FROM need t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
-     WHERE t.county_id = $1 AND (t.township_id IS DISTINCT FROM p.township_id OR t.village_id IS DISTINCT FROM p.village_id)
-     ORDER BY t.id LIMIT 1000"
-);
 
 impl FromRow for Need {
     const TABLE: &'static str = "need";
@@ -80,138 +71,78 @@ impl FromRow for Need {
     }
 }
 
-/// Writes a new need.
-pub fn put(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
-    let (township, village) = matter::levels(tx, need.place)?;
-    tx.run(
-        sql!(
-            "INSERT INTO need (county_id, id, matter_id, place_id, township_id, village_id, code, via, raised_on, what, audio_id, spot,
-                 who, name, resident_id, show_surname, helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on,
-                 due_rule, pressing, version, desk)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24,
-                 $25, $26, $27, $28)"
-        ),
-        args![
-            need.id,
-            need.matter,
-            need.place,
-            township,
-            village,
-            need.code.digits(),
-            need.via.as_str(),
-            need.raised,
-            need.what.as_deref(),
-            need.audio,
-            need.spot.as_deref(),
-            need.who.as_str(),
-            need.name.as_deref(),
-            need.resident,
-            need.show_surname,
-            need.helper,
-            need.consent,
-            need.reply_channel.as_str(),
-            need.phone.as_deref(),
-            need.affected.map(Token::as_str),
-            need.same_as,
-            need.state.as_str(),
-            need.due.as_ref().map(|d| d.day),
-            need.due.as_ref().map(|d| d.rule.as_str()),
-            token::join(&need.pressing),
-            need.version,
-            need.desk.as_str()
-        ],
-    )?;
-    crate::search::need_changed(tx, need)
-}
+impl Kept for Need {
+    type Id = NeedId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("code", |one| one.code.digits().into()),
+        fixed("via", |one| one.via.as_str().into()),
+        fixed("raised_on", |one| one.raised.into()),
+        open("what", |one| one.what.as_deref().into()),
+        open("audio_id", |one| one.audio.into()),
+        open("spot", |one| one.spot.as_deref().into()),
+        open("who", |one| one.who.as_str().into()),
+        open("name", |one| one.name.as_deref().into()),
+        open("resident_id", |one| one.resident.into()),
+        open("show_surname", |one| one.show_surname.into()),
+        open("helper_id", |one| one.helper.into()),
+        open("consent_id", |one| one.consent.into()),
+        open("reply_channel", |one| one.reply_channel.as_str().into()),
+        open("phone", |one| one.phone.as_deref().into()),
+        fixed("affected", |one| one.affected.map(Token::as_str).into()),
+        open("same_as_id", |one| one.same_as.into()),
+        open("state", |one| one.state.as_str().into()),
+        open("due_on", |one| one.due.as_ref().map(|d| d.day).into()),
+        open("due_rule", |one| one.due.as_ref().map(|d| d.rule.as_str()).into()),
+        open("sorting", |one| one.sorting.map(Token::as_str).into()),
+        open("sorted_on", |one| one.sorted.into()),
+        open("pressing", |one| token::join(&one.pressing).into()),
+        open("owner_id", |one| one.owner.into()),
+        open("referred_to", |one| one.referred_to.as_deref().into()),
+        open("public_text", |one| one.public_text.as_deref().into()),
+        open("answered_on", |one| one.answered.into()),
+        open("reply", |one| one.reply.as_deref().into()),
+        open("adoption", |one| one.adoption.map(Token::as_str).into()),
+        open("reason", |one| one.reason.as_deref().into()),
+        open("desk", |one| one.desk.as_str().into()),
+        open("passed_on", |one| one.passed.into()),
+        open("handed_on", |one| one.handed.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const BESIDE: &[&str] = kept::LEVELS;
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+    const MISPLACED: Option<&str> = kept::misplaced::<Self>();
 
-/// Writes a changed need over the version that was read.
-pub fn change(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE need SET what = $3, audio_id = $4, spot = $5, who = $6, name = $7, resident_id = $8, show_surname = $9,
-                 helper_id = $10, consent_id = $11, reply_channel = $12, phone = $13, state = $14, sorting = $15, sorted_on = $16,
-                 pressing = $17, owner_id = $18, referred_to = $19, public_text = $20, answered_on = $21, reply = $22,
-                 adoption = $23, reason = $24, same_as_id = $25, desk = $27, passed_on = $28, handed_on = $29, due_on = $30,
-                 due_rule = $31, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $26"
-        ),
-        args![
-            need.id,
-            need.what.as_deref(),
-            need.audio,
-            need.spot.as_deref(),
-            need.who.as_str(),
-            need.name.as_deref(),
-            need.resident,
-            need.show_surname,
-            need.helper,
-            need.consent,
-            need.reply_channel.as_str(),
-            need.phone.as_deref(),
-            need.state.as_str(),
-            need.sorting.map(Token::as_str),
-            need.sorted,
-            token::join(&need.pressing),
-            need.owner,
-            need.referred_to.as_deref(),
-            need.public_text.as_deref(),
-            need.answered,
-            need.reply.as_deref(),
-            need.adoption.map(Token::as_str),
-            need.reason.as_deref(),
-            need.same_as,
-            need.version,
-            need.desk.as_str(),
-            need.passed,
-            need.handed,
-            need.due.as_ref().map(|d| d.day),
-            need.due.as_ref().map(|d| d.rule.as_str())
-        ],
-    )?;
-    crate::search::need_changed(tx, need)
-}
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert_at(tx, self, self.place)?;
+        crate::search::need_changed(tx, self)
+    }
 
-/// A need by its id.
-pub fn get(tx: &mut Tx<'_>, id: NeedId) -> Result<Need> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, place_id, code, via, raised_on, what, audio_id, spot, who, name, resident_id, show_surname,
-                 helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on, due_rule, sorting, sorted_on,
-                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, desk, passed_on, handed_on, version
-             FROM need WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::update(tx, self)?;
+        crate::search::need_changed(tx, self)
+    }
 }
 
 /// A need by its id, for the pages of the village. A complaint is missing there.
 pub fn at_village(tx: &mut Tx<'_>, id: NeedId) -> Result<Need> {
-    let need = get(tx, id)?;
+    let need = tx.get(id)?;
     if need.is_complaint() { Err(Error::Missing) } else { Ok(need) }
 }
 
 /// A need by the code on its slip.
 pub fn by_code(tx: &mut Tx<'_>, code: SlipCode) -> Result<Need> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, place_id, code, via, raised_on, what, audio_id, spot, who, name, resident_id, show_surname,
-                 helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on, due_rule, sorting, sorted_on,
-                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, desk, passed_on, handed_on, version
-             FROM need WHERE county_id = $1 AND code = $2"
-        ),
-        args![code.digits()],
-    )
+    tx.one(sql!(Need, "SELECT {} FROM need WHERE county_id = $1 AND code = $2"), args![code.digits()])
 }
 
 /// The needs of a matter and of every matter merged into it, oldest first.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Need>> {
     tx.all(
         sql!(
-            "SELECT n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
-                 n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
-                 n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
-                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version
-             FROM need n JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
+            Need,
+            "SELECT {n} FROM need n JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
              WHERE n.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY n.raised_on, n.id LIMIT 500"
         ),
         args![matter],
@@ -222,10 +153,8 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Need>> {
 pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, after: Option<NeedId>, rows_max: u32) -> Result<Vec<Need>> {
     tx.all(
         sql!(
-            "SELECT id, matter_id, place_id, code, via, raised_on, what, audio_id, spot, who, name, resident_id, show_surname,
-                 helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on, due_rule, sorting, sorted_on,
-                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, desk, passed_on, handed_on, version
-             FROM need WHERE county_id = $1 AND resident_id = $2 AND id < $3 ORDER BY id DESC LIMIT $4"
+            Need,
+            "SELECT {} FROM need WHERE county_id = $1 AND resident_id = $2 AND id < $3 ORDER BY id DESC LIMIT $4"
         ),
         args![resident, after.map_or(Uuid::max(), |id| id.uuid()), rows_max],
     )
@@ -233,10 +162,8 @@ pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, after: Option<NeedId>,
 
 /// A need in a list of those who handle it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The need.
+pub struct ListedNeed {
     pub need: Need,
-    /// The name of its place.
     pub place_name: String,
     /// Its matter's title, once it has one.
     pub title: Option<String>,
@@ -244,7 +171,7 @@ pub struct Line {
     pub number: Option<String>,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedNeed {
     const TABLE: &'static str = "need";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let need = Need::from_row(row)?;
@@ -257,7 +184,6 @@ impl FromRow for Line {
 pub struct Which<'a> {
     /// A hamlet, a village or a township with what is under it.
     pub place: PlaceId,
-    /// In which states.
     pub states: &'a [NeedState],
     /// Which way they go; `None` takes all, those not sorted yet too.
     pub sorting: Option<Sorting>,
@@ -277,16 +203,11 @@ const NO_DAY: &str = "9999";
 
 /// The needs that are waited for, the one with the earliest last day of answer first and those without one at the end, after the
 /// need `after`.
-pub fn waiting(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<&Need>, rows_max: u32) -> Result<Vec<Line>> {
+pub fn waiting(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<&Need>, rows_max: u32) -> Result<Vec<ListedNeed>> {
     let due =
         after.map_or(String::new(), |need| need.due.as_ref().map_or(NO_DAY.to_owned(), |due| due.day.to_string()));
     tx.all(
-        sql!(
-            "SELECT n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
-                 n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
-                 n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
-                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version, p.name, m.title, m.number
-             FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
+        sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
              WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
                  AND CAST($3 AS TEXT) LIKE '%,' || n.state || ',%' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
@@ -307,14 +228,9 @@ pub fn waiting(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<&Need>, rows_ma
 }
 
 /// The needs that nobody waits for any more, the newest first, after the need `after`.
-pub fn ended(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<NeedId>, rows_max: u32) -> Result<Vec<Line>> {
+pub fn ended(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<NeedId>, rows_max: u32) -> Result<Vec<ListedNeed>> {
     tx.all(
-        sql!(
-            "SELECT n.id, n.matter_id, n.place_id, n.code, n.via, n.raised_on, n.what, n.audio_id, n.spot, n.who, n.name,
-                 n.resident_id, n.show_surname, n.helper_id, n.consent_id, n.reply_channel, n.phone, n.affected, n.same_as_id, n.state,
-                 n.due_on, n.due_rule, n.sorting, n.sorted_on, n.pressing, n.owner_id, n.referred_to, n.public_text, n.answered_on, n.reply,
-                 n.adoption, n.reason, n.desk, n.passed_on, n.handed_on, n.version, p.name, m.title, m.number
-             FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
+        sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
              WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
                  AND CAST($3 AS TEXT) LIKE '%,' || n.state || ',%' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
@@ -335,9 +251,7 @@ pub fn ended(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<NeedId>, rows_max
 /// How many needs of a place stand in a state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tally {
-    /// The state.
     pub state: NeedState,
-    /// How many.
     pub all: i64,
     /// How many of these should have been answered before today.
     pub overdue: i64,
@@ -366,12 +280,7 @@ pub fn tally(tx: &mut Tx<'_>, place: PlaceId, private: bool, today: Day) -> Resu
 /// The needs that were raised with a matter, without those of matters merged into it.
 pub fn raised_with(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Need>> {
     tx.all(
-        sql!(
-            "SELECT id, matter_id, place_id, code, via, raised_on, what, audio_id, spot, who, name, resident_id, show_surname,
-                 helper_id, consent_id, reply_channel, phone, affected, same_as_id, state, due_on, due_rule, sorting, sorted_on,
-                 pressing, owner_id, referred_to, public_text, answered_on, reply, adoption, reason, desk, passed_on, handed_on, version
-             FROM need WHERE county_id = $1 AND matter_id = $2 ORDER BY raised_on, id LIMIT 500"
-        ),
+        sql!(Need, "SELECT {} FROM need WHERE county_id = $1 AND matter_id = $2 ORDER BY raised_on, id LIMIT 500"),
         args![matter],
     )
 }
@@ -432,45 +341,40 @@ pub fn waiting_in_public(tx: &mut Tx<'_>, village: PlaceId, rows_max: u32) -> Re
 }
 
 /// Erases what a need holds of its raiser: words, voice, spot, name, phone, with the salts of their digests; the consents given for it
-/// end. One that nobody had looked at is taken back with it, and its matter closed. Answers the entries to commit.
-pub fn erase(tx: &mut Tx<'_>, need: &Need, deed: &mut Deed<'_>) -> Result<Vec<Entry>> {
+/// end. One that nobody had looked at is taken back with it, and its matter closed.
+pub fn erase(deed: &mut Deed<'_, '_>, need: &Need) -> Result<()> {
     let gone = need.erased();
-    change(tx, &gone)?;
+    deed.erase(&gone)?;
     if let Some(audio) = need.audio {
-        files::remove(tx, audio)?;
+        files::remove(deed.tx, audio)?;
     }
-    erase_salts(tx, Noun::Need, need.id.uuid())?;
-    let mut entries = vec![Entry::of(&gone, Verb::Erase, deed.actor, deed.now, deed.chance)];
-    for given in consent::of_need(tx, need.id)? {
+    for given in consent::of_need(deed.tx, need.id)? {
         if let Ok(withdrawn) = given.withdraw(deed.now) {
-            consent::change(tx, &withdrawn)?;
-            entries.push(Entry::of(&withdrawn, Verb::End, deed.actor, deed.now, deed.chance));
+            deed.change(&withdrawn, Verb::End)?;
         }
     }
     if need.state == NeedState::Raised {
-        let unanswered = usize::try_from(unanswered(tx, need.matter)?).unwrap_or(usize::MAX);
+        let unanswered = usize::try_from(unanswered(deed.tx, need.matter)?).unwrap_or(usize::MAX);
         // Where others' needs were merged into this matter, it goes on for them.
-        if let Ok(closed) = matter::get(tx, need.matter)?.close(unanswered) {
-            matter::change(tx, &closed, deed.now)?;
-            entries.push(Entry::of(&closed, Verb::Close, deed.actor, deed.now, deed.chance));
+        if let Ok(closed) = deed.get(need.matter)?.close(unanswered) {
+            deed.change(&closed, Verb::Close)?;
         }
     }
-    Ok(entries)
+    Ok(())
 }
 
 /// Does what follows when a consent that was given for one need was withdrawn: the surname leaves public sight, the phone number goes.
-/// Answers the entries to commit.
-pub fn consent_ended(tx: &mut Tx<'_>, consent: &Consent, deed: &mut Deed<'_>) -> Result<Vec<Entry>> {
-    let Some(id) = consent.need else { return Ok(Vec::new()) };
-    let old = get(tx, id)?;
+pub fn consent_ended(deed: &mut Deed<'_, '_>, consent: &Consent) -> Result<()> {
+    let Some(id) = consent.need else { return Ok(()) };
+    let old = deed.get(id)?;
     let new = match consent.kind {
         ConsentKind::ShowSurname if old.show_surname => old.without_surname(),
         ConsentKind::KeepPhone if old.phone.is_some() => {
-            erase_salt(tx, Noun::Need, id.uuid(), "phone")?;
+            erase_salt(deed.tx, Noun::Need, id.uuid(), "phone")?;
             old.without_phone()
         }
-        _ => return Ok(Vec::new()),
+        _ => return Ok(()),
     };
-    change(tx, &new)?;
-    Ok(vec![Entry::of(&new, Verb::Change, deed.actor, deed.now, deed.chance)])
+    deed.change(&new, Verb::Change)?;
+    Ok(())
 }

@@ -1,5 +1,6 @@
 //! Options under a topic.
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::option::TopicOption;
 use civic::id::{MatterId, OptionId, TopicId};
@@ -25,74 +26,32 @@ impl FromRow for TopicOption {
     }
 }
 
-/// Writes a new option.
-pub fn put(tx: &mut Tx<'_>, option: &TopicOption) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO topic_option (county_id, id, topic_id, matter_id, position, title, cost_fen, benefits, pays, upkeep,
-                 feasibility, created_on, withdrawn_on, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)"
-        ),
-        args![
-            option.id,
-            option.topic,
-            option.matter,
-            option.position,
-            option.title.as_str(),
-            option.cost,
-            option.benefits.as_str(),
-            option.pays.as_str(),
-            option.upkeep.as_str(),
-            option.feasibility.as_str(),
-            option.created,
-            option.withdrawn,
-            option.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed option over the version that was read.
-pub fn change(tx: &mut Tx<'_>, option: &TopicOption) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE topic_option SET title = $3, cost_fen = $4, benefits = $5, pays = $6, upkeep = $7, feasibility = $8,
-                 withdrawn_on = $9, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $10"
-        ),
-        args![
-            option.id,
-            option.title.as_str(),
-            option.cost,
-            option.benefits.as_str(),
-            option.pays.as_str(),
-            option.upkeep.as_str(),
-            option.feasibility.as_str(),
-            option.withdrawn,
-            option.version
-        ],
-    )
-}
-
-/// An option by its id.
-pub fn get(tx: &mut Tx<'_>, id: OptionId) -> Result<TopicOption> {
-    tx.one(
-        sql!(
-            "SELECT id, topic_id, matter_id, position, title, cost_fen, benefits, pays, upkeep, feasibility, created_on, withdrawn_on,
-                 version
-             FROM topic_option WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for TopicOption {
+    type Id = OptionId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("topic_id", |one| one.topic.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("position", |one| one.position.into()),
+        open("title", |one| one.title.as_str().into()),
+        open("cost_fen", |one| one.cost.into()),
+        open("benefits", |one| one.benefits.as_str().into()),
+        open("pays", |one| one.pays.as_str().into()),
+        open("upkeep", |one| one.upkeep.as_str().into()),
+        open("feasibility", |one| one.feasibility.as_str().into()),
+        fixed("created_on", |one| one.created.into()),
+        open("withdrawn_on", |one| one.withdrawn.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// The options of a topic in their order, withdrawn ones too.
 pub fn of_topic(tx: &mut Tx<'_>, topic: TopicId) -> Result<Vec<TopicOption>> {
     tx.all(
         sql!(
-            "SELECT id, topic_id, matter_id, position, title, cost_fen, benefits, pays, upkeep, feasibility, created_on, withdrawn_on,
-                 version
-             FROM topic_option WHERE county_id = $1 AND topic_id = $2 ORDER BY position LIMIT 100"
+            TopicOption,
+            "SELECT {} FROM topic_option WHERE county_id = $1 AND topic_id = $2 ORDER BY position LIMIT 100"
         ),
         args![topic],
     )
@@ -102,9 +61,8 @@ pub fn of_topic(tx: &mut Tx<'_>, topic: TopicId) -> Result<Vec<TopicOption>> {
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<TopicOption>> {
     tx.all(
         sql!(
-            "SELECT id, topic_id, matter_id, position, title, cost_fen, benefits, pays, upkeep, feasibility, created_on, withdrawn_on,
-                 version
-             FROM topic_option WHERE county_id = $1 AND matter_id = $2 ORDER BY topic_id, position LIMIT 500"
+            TopicOption,
+            "SELECT {} FROM topic_option WHERE county_id = $1 AND matter_id = $2 ORDER BY topic_id, position LIMIT 500"
         ),
         args![matter],
     )

@@ -1,5 +1,6 @@
 //! Panels drawn by lot: who said yes, and what was published (docs/states/panel.md).
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::panel::{Booked, Panel, Volunteer, changes_from, changes_text};
 use civic::id::{HouseholdId, MatterId, PanelId, PlaceId, ResidentId};
@@ -37,6 +38,32 @@ impl FromRow for Panel {
     }
 }
 
+impl Kept for Panel {
+    type Id = PanelId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("title", |one| one.title.as_str().into()),
+        fixed("task", |one| one.task.as_str().into()),
+        fixed("seats", |one| one.seats.into()),
+        open("until_on", |one| one.until.into()),
+        open("draw_on", |one| one.draw_on.into()),
+        fixed("draw_by", |one| one.draw_by.as_str().into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("version", |one| one.version.into()),
+        open("people", |one| one.booked.as_ref().map(|it| it.people).into()),
+        open("book_digest", |one| one.booked.as_ref().map(|it| it.book.clone()).into()),
+        open("relaxed", |one| one.booked.as_ref().map(|it| it.relaxed).into()),
+        open("booked_on", |one| one.booked.as_ref().map(|it| it.on).into()),
+        open("ticket", |one| one.drawn.map(|(number, _)| number).into()),
+        open("drawn_on", |one| one.drawn.map(|(_, on)| on).into()),
+        open("changes", |one| changes_text(&one.changes).into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+}
+
 impl FromRow for Volunteer {
     const TABLE: &'static str = "panel_volunteer";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -44,77 +71,12 @@ impl FromRow for Volunteer {
     }
 }
 
-/// Writes a new panel.
-pub fn put(tx: &mut Tx<'_>, panel: &Panel) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO panel (county_id, id, matter_id, place_id, title, task, seats, until_on, draw_on, draw_by, state, created_at,
-                 version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)"
-        ),
-        args![
-            panel.id,
-            panel.matter,
-            panel.place,
-            panel.title.as_str(),
-            panel.task.as_str(),
-            panel.seats,
-            panel.until,
-            panel.draw_on,
-            panel.draw_by.as_str(),
-            panel.state.as_str(),
-            panel.created_at,
-            panel.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed panel over the version that was read.
-pub fn change(tx: &mut Tx<'_>, panel: &Panel) -> Result<()> {
-    let booked = panel.booked.as_ref();
-    tx.change(
-        sql!(
-            "UPDATE panel SET until_on = $3, draw_on = $4, state = $5, people = $6, book_digest = $7, relaxed = $8, booked_on = $9,
-                 ticket = $10, drawn_on = $11, changes = $12, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $13"
-        ),
-        args![
-            panel.id,
-            panel.until,
-            panel.draw_on,
-            panel.state.as_str(),
-            booked.map(|one| one.people),
-            booked.map(|one| one.book.clone()),
-            booked.map(|one| one.relaxed),
-            booked.map(|one| one.on),
-            panel.drawn.map(|(number, _)| number),
-            panel.drawn.map(|(_, on)| on),
-            changes_text(&panel.changes),
-            panel.version
-        ],
-    )
-}
-
-/// A panel by its id.
-pub fn get(tx: &mut Tx<'_>, id: PanelId) -> Result<Panel> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, place_id, title, task, seats, until_on, draw_on, draw_by, state, created_at, version, people,
-                 book_digest, relaxed, booked_on, ticket, drawn_on, changes
-             FROM panel WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The panels of a matter and of those merged into it, oldest first.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Panel>> {
     tx.all(
         sql!(
-            "SELECT v.id, v.matter_id, v.place_id, v.title, v.task, v.seats, v.until_on, v.draw_on, v.draw_by, v.state, v.created_at,
-                 v.version, v.people, v.book_digest, v.relaxed, v.booked_on, v.ticket, v.drawn_on, v.changes
-             FROM panel v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
+            Panel,
+            "SELECT {v} FROM panel v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
              WHERE v.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY v.id LIMIT 50"
         ),
         args![matter],
@@ -189,18 +151,14 @@ pub fn clear(tx: &mut Tx<'_>, panel: PanelId) -> Result<()> {
 /// Where somebody lives, as a panel sees it: the place of the membership and the two above it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct At {
-    /// The place.
     pub place: PlaceId,
-    /// Its village.
     pub village: Option<PlaceId>,
-    /// Its township.
     pub township: Option<PlaceId>,
 }
 
 /// Somebody who said yes, as the lottery needs them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Candidate {
-    /// Who.
     pub resident: ResidentId,
     /// The household, if any.
     pub household: Option<HouseholdId>,

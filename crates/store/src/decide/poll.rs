@@ -1,12 +1,13 @@
 //! Priority votes: what can be ticked, the ballots until they are counted, and the file that they become (docs/states/poll.md).
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::poll::{Outcome, Part, Poll, PollOption, SHOWN_FROM, read, written};
 use civic::decide::poll_paper::PaperCount;
 use civic::few::{Figure, enough};
 use civic::id::{MatterId, PlaceId, PollId};
 use civic::money::Fen;
-use civic::time::Day;
+use civic::time::{Day, Timestamp};
 use civic::token::Token;
 use uuid::Uuid;
 
@@ -56,6 +57,63 @@ impl FromRow for Poll {
     }
 }
 
+impl Kept for Poll {
+    type Id = PollId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("title", |one| one.title.as_str().into()),
+        fixed("budget_fen", |one| one.budget.into()),
+        fixed("frame", |one| one.frame.as_str().into()),
+        fixed("invited", |one| one.invited.into()),
+        fixed("decided_by", |one| one.decided_by.as_str().into()),
+        fixed("from_on", |one| one.from.into()),
+        fixed("until_on", |one| one.until.into()),
+        open("sheets", |one| one.sheets.into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("version", |one| one.version.into()),
+        open("ballots", |one| one.outcome.as_ref().and_then(|it| it.ballots).into()),
+        open("file_digest", |one| one.outcome.as_ref().and_then(|it| it.file.clone()).into()),
+        open("chosen", |one| one.outcome.as_ref().map(|it| written(&it.chosen)).into()),
+        open("lot", |one| one.outcome.as_ref().and_then(|it| it.lot.clone()).into()),
+        open("closed_on", |one| one.outcome.as_ref().map(|it| it.closed_on).into()),
+        open("paper_handed", |one| one.outcome.as_ref().and_then(|it| it.paper).map(|it| it.handed).into()),
+        open("paper_out", |one| one.outcome.as_ref().and_then(|it| it.paper).and_then(|it| it.out).into()),
+        open("paper_back", |one| one.outcome.as_ref().and_then(|it| it.paper).and_then(|it| it.back).into()),
+        open("paper_differing", |one| one.outcome.as_ref().and_then(|it| it.paper).map(|it| it.differing).into()),
+        open("paper_retyped", |one| one.outcome.as_ref().and_then(|it| it.paper).map(|it| it.retyped).into()),
+        open("paper_denied", |one| one.outcome.as_ref().and_then(|it| it.paper).map(|it| it.denied).into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        for (position, one) in (1_i64..).zip(&self.options) {
+            tx.run(
+                sql!(
+                    "INSERT INTO poll_option (county_id, poll_id, position, name, cost_fen, note, matter_id)
+                     VALUES ($1, $2, $3, $4, $5, $6, $7)"
+                ),
+                args![self.id, position, one.name.as_str(), one.cost, one.note.as_deref(), one.matter],
+            )?;
+        }
+        Ok(())
+    }
+
+    fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
+        let rows: Vec<(String, Fen, Option<String>, Option<MatterId>)> = tx.all(
+        sql!(
+            "SELECT name, cost_fen, note, matter_id FROM poll_option WHERE county_id = $1 AND poll_id = $2 ORDER BY position LIMIT 100"
+        ),
+        args![self.id],
+    )?;
+        let options = rows.into_iter().map(|(name, cost, note, matter)| PollOption { name, cost, note, matter });
+        Ok(Poll { options: options.collect(), ..self })
+    }
+}
+
 struct Ticked(Vec<usize>);
 impl FromRow for Ticked {
     const TABLE: &'static str = "poll_ballot";
@@ -65,103 +123,12 @@ impl FromRow for Ticked {
     }
 }
 
-/// Writes a new vote with what can be ticked.
-pub fn put(tx: &mut Tx<'_>, poll: &Poll) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO poll (county_id, id, matter_id, place_id, title, budget_fen, frame, invited, decided_by, from_on, until_on, sheets,
-                 state, created_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)"
-        ),
-        args![
-            poll.id,
-            poll.matter,
-            poll.place,
-            poll.title.as_str(),
-            poll.budget,
-            poll.frame.as_str(),
-            poll.invited,
-            poll.decided_by.as_str(),
-            poll.from,
-            poll.until,
-            poll.sheets,
-            poll.state.as_str(),
-            poll.created_at,
-            poll.version
-        ],
-    )?;
-    for (position, one) in (1_i64..).zip(&poll.options) {
-        tx.run(
-            sql!(
-                "INSERT INTO poll_option (county_id, poll_id, position, name, cost_fen, note, matter_id)
-                 VALUES ($1, $2, $3, $4, $5, $6, $7)"
-            ),
-            args![poll.id, position, one.name.as_str(), one.cost, one.note.as_deref(), one.matter],
-        )?;
-    }
-    Ok(())
-}
-
-/// Writes a changed vote over the version that was read. What can be ticked never changes.
-pub fn change(tx: &mut Tx<'_>, poll: &Poll) -> Result<()> {
-    let outcome = poll.outcome.as_ref();
-    let paper = outcome.and_then(|one| one.paper);
-    tx.change(
-        sql!(
-            "UPDATE poll SET sheets = $3, state = $4, ballots = $5, file_digest = $6, chosen = $7, lot = $8, closed_on = $9,
-                 paper_handed = $11, paper_out = $12, paper_back = $13, paper_differing = $14, paper_retyped = $15, paper_denied = $16,
-                 version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $10"
-        ),
-        args![
-            poll.id,
-            poll.sheets,
-            poll.state.as_str(),
-            outcome.and_then(|one| one.ballots),
-            outcome.and_then(|one| one.file.clone()),
-            outcome.map(|one| written(&one.chosen)),
-            outcome.and_then(|one| one.lot.clone()),
-            outcome.map(|one| one.closed_on),
-            poll.version,
-            paper.map(|one| one.handed),
-            paper.and_then(|one| one.out),
-            paper.and_then(|one| one.back),
-            paper.map(|one| one.differing),
-            paper.map(|one| one.retyped),
-            paper.map(|one| one.denied)
-        ],
-    )
-}
-
-/// A vote by its id.
-pub fn get(tx: &mut Tx<'_>, id: PollId) -> Result<Poll> {
-    let poll: Poll = tx.one(
-        sql!(
-            "SELECT id, matter_id, place_id, title, budget_fen, frame, invited, decided_by, from_on, until_on, sheets, state, created_at,
-                 version, ballots, file_digest, chosen, lot, closed_on,
-                 paper_handed, paper_out, paper_back, paper_differing, paper_retyped, paper_denied
-             FROM poll WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )?;
-    let rows: Vec<(String, Fen, Option<String>, Option<MatterId>)> = tx.all(
-        sql!(
-            "SELECT name, cost_fen, note, matter_id FROM poll_option WHERE county_id = $1 AND poll_id = $2 ORDER BY position LIMIT 100"
-        ),
-        args![id],
-    )?;
-    let options = rows.into_iter().map(|(name, cost, note, matter)| PollOption { name, cost, note, matter });
-    Ok(Poll { options: options.collect(), ..poll })
-}
-
 /// The votes of a matter and of those merged into it, oldest first, without what can be ticked.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Poll>> {
     tx.all(
         sql!(
-            "SELECT v.id, v.matter_id, v.place_id, v.title, v.budget_fen, v.frame, v.invited, v.decided_by, v.from_on, v.until_on, v.sheets,
-                 v.state, v.created_at, v.version, v.ballots, v.file_digest, v.chosen, v.lot, v.closed_on,
-                 v.paper_handed, v.paper_out, v.paper_back, v.paper_differing, v.paper_retyped, v.paper_denied
-             FROM poll v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
+            Poll,
+            "SELECT {v} FROM poll v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
              WHERE v.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY v.id LIMIT 50"
         ),
         args![matter],

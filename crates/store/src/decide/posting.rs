@@ -2,20 +2,13 @@
 
 use super::convocation::{rule, rule_or_none};
 use super::matter::{Bounds, Within};
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::posting::Posting;
 use civic::id::{MatterId, PostingId, ResolutionId};
-use civic::time::Day;
+use civic::time::{Day, Timestamp};
 use civic::token::Token;
 use uuid::Uuid;
-
-/// The rows that stand under other places than their own place does.
-pub(super) const LEVELS: &str = sql!(
-    "SELECT t.id, FALSE, t.township_id IS DISTINCT FROM p.township_id, t.village_id IS DISTINCT FROM p.village_id
-     FROM posting t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
-     WHERE t.county_id = $1 AND (t.township_id IS DISTINCT FROM p.township_id OR t.village_id IS DISTINCT FROM p.village_id)
-     ORDER BY t.id LIMIT 1000"
-);
 
 impl FromRow for Posting {
     const TABLE: &'static str = "posting";
@@ -41,94 +34,54 @@ impl FromRow for Posting {
     }
 }
 
-/// Writes a new posting. A resolution that hangs out already is a clash.
-pub fn put(tx: &mut Tx<'_>, posting: &Posting) -> Result<()> {
-    let (township, village) = super::matter::levels(tx, posting.place)?;
-    tx.run(
-        sql!(
-            "INSERT INTO posting (county_id, id, matter_id, place_id, township_id, village_id, resolution_id, posted_on, until_on,
-                 objections_until_on, text, hangs_at, state, taken_down_on, corrections, posting_rule, objection_rule, created_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)"
-        ),
-        args![
-            posting.id,
-            posting.matter,
-            posting.place,
-            township,
-            village,
-            posting.resolution,
-            posting.posted_on,
-            posting.until,
-            posting.objections_until,
-            posting.text.as_str(),
-            posting.hangs_at.as_str(),
-            posting.state.as_str(),
-            posting.taken_down_on,
-            posting.corrections,
-            posting.posting_rule.to_string(),
-            posting.objection_rule.as_ref().map(ToString::to_string),
-            posting.created_at,
-            posting.version
-        ],
-    )?;
-    crate::search::posting(tx, posting)
-}
+impl Kept for Posting {
+    type Id = PostingId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("resolution_id", |one| one.resolution.into()),
+        fixed("posted_on", |one| one.posted_on.into()),
+        open("until_on", |one| one.until.into()),
+        open("objections_until_on", |one| one.objections_until.into()),
+        open("text", |one| one.text.as_str().into()),
+        fixed("hangs_at", |one| one.hangs_at.as_str().into()),
+        open("state", |one| one.state.as_str().into()),
+        open("taken_down_on", |one| one.taken_down_on.into()),
+        open("corrections", |one| one.corrections.into()),
+        open("posting_rule", |one| one.posting_rule.to_string().into()),
+        open("objection_rule", |one| one.objection_rule.as_ref().map(ToString::to_string).into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const BESIDE: &[&str] = kept::LEVELS;
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+    const MISPLACED: Option<&str> = kept::misplaced::<Self>();
 
-/// Writes a changed posting over the version that was read. There is no statement that deletes one or shortens its days.
-pub fn change(tx: &mut Tx<'_>, posting: &Posting) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE posting SET until_on = $3, objections_until_on = $4, text = $5, state = $6, taken_down_on = $7, corrections = $8,
-                 posting_rule = $9, objection_rule = $10, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $11"
-        ),
-        args![
-            posting.id,
-            posting.until,
-            posting.objections_until,
-            posting.text.as_str(),
-            posting.state.as_str(),
-            posting.taken_down_on,
-            posting.corrections,
-            posting.posting_rule.to_string(),
-            posting.objection_rule.as_ref().map(ToString::to_string),
-            posting.version
-        ],
-    )?;
-    crate::search::posting(tx, posting)
-}
+    /// A resolution that hangs out already is a clash.
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert_at(tx, self, self.place)?;
+        crate::search::posting(tx, self)
+    }
 
-/// A posting by its id.
-pub fn get(tx: &mut Tx<'_>, id: PostingId) -> Result<Posting> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, place_id, resolution_id, posted_on, until_on, objections_until_on, text, hangs_at, state, taken_down_on,
-                 corrections, posting_rule, objection_rule, created_at, version
-             FROM posting WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+    /// There is no statement that deletes one or shortens its days.
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::update(tx, self)?;
+        crate::search::posting(tx, self)
+    }
 }
 
 /// The posting of a resolution, once it hangs.
 pub fn of_resolution(tx: &mut Tx<'_>, resolution: ResolutionId) -> Result<Option<Posting>> {
-    tx.optional(
-        sql!(
-            "SELECT id, matter_id, place_id, resolution_id, posted_on, until_on, objections_until_on, text, hangs_at, state, taken_down_on,
-                 corrections, posting_rule, objection_rule, created_at, version
-             FROM posting WHERE county_id = $1 AND resolution_id = $2"
-        ),
-        args![resolution],
-    )
+    tx.optional(sql!(Posting, "SELECT {} FROM posting WHERE county_id = $1 AND resolution_id = $2"), args![resolution])
 }
 
 /// The postings in a matter and in those merged into it, oldest first.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Posting>> {
     tx.all(
         sql!(
-            "SELECT p.id, p.matter_id, p.place_id, p.resolution_id, p.posted_on, p.until_on, p.objections_until_on, p.text, p.hangs_at,
-                 p.state, p.taken_down_on, p.corrections, p.posting_rule, p.objection_rule, p.created_at, p.version
-             FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
+            Posting,
+            "SELECT {p} FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
              WHERE p.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY p.posted_on, p.id LIMIT 100"
         ),
         args![matter],
@@ -137,18 +90,16 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Posting>> {
 
 /// One line of a list of postings.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The posting.
+pub struct ListedPosting {
     pub posting: Posting,
     /// Its matter's title.
     pub title: Option<String>,
     /// Its matter's public number.
     pub number: Option<String>,
-    /// The name of its place.
     pub place_name: String,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedPosting {
     const TABLE: &'static str = "posting";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let posting = Posting::from_row(row)?;
@@ -157,20 +108,17 @@ impl FromRow for Line {
 }
 
 /// Postings that still hang on `today`, the one that ends first at the head, after the line `after`.
-pub fn open(
+pub fn hanging(
     tx: &mut Tx<'_>,
     within: Within,
     today: Day,
     after: Option<(Day, PostingId)>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedPosting>> {
     let (until, id) = after.map_or((String::new(), Uuid::nil()), |(day, id)| (day.to_string(), id.uuid()));
     match Bounds::of(within) {
         Bounds::Near(village, whole, hamlet) => tx.all(
-            sql!(
-                "SELECT p.id, p.matter_id, p.place_id, p.resolution_id, p.posted_on, p.until_on, p.objections_until_on, p.text, p.hangs_at,
-                     p.state, p.taken_down_on, p.corrections, p.posting_rule, p.objection_rule, p.created_at, p.version, m.title,
-                     m.number, l.name
+            sql!(Posting, "SELECT {p}, m.title, m.number, l.name
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                  WHERE p.county_id = $1 AND p.village_id = $6 AND ($7 OR p.place_id IN ($6, $8))
@@ -180,10 +128,7 @@ pub fn open(
             args![today, until, id, rows_max, village, whole, hamlet],
         ),
         Bounds::Wide(whole, township) => tx.all(
-            sql!(
-                "SELECT p.id, p.matter_id, p.place_id, p.resolution_id, p.posted_on, p.until_on, p.objections_until_on, p.text, p.hangs_at,
-                     p.state, p.taken_down_on, p.corrections, p.posting_rule, p.objection_rule, p.created_at, p.version, m.title,
-                     m.number, l.name
+            sql!(Posting, "SELECT {p}, m.title, m.number, l.name
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                  WHERE p.county_id = $1 AND ($6 OR p.township_id = $7) AND p.until_on >= $2 AND (p.until_on, p.id) > ($3, $4)
@@ -201,14 +146,11 @@ pub fn over(
     today: Day,
     after: Option<(Day, PostingId)>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedPosting>> {
     let (until, id) = after.map_or(("9999".to_owned(), Uuid::max()), |(day, id)| (day.to_string(), id.uuid()));
     match Bounds::of(within) {
         Bounds::Near(village, whole, hamlet) => tx.all(
-            sql!(
-                "SELECT p.id, p.matter_id, p.place_id, p.resolution_id, p.posted_on, p.until_on, p.objections_until_on, p.text, p.hangs_at,
-                     p.state, p.taken_down_on, p.corrections, p.posting_rule, p.objection_rule, p.created_at, p.version, m.title,
-                     m.number, l.name
+            sql!(Posting, "SELECT {p}, m.title, m.number, l.name
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                  WHERE p.county_id = $1 AND p.village_id = $6 AND ($7 OR p.place_id IN ($6, $8))
@@ -218,10 +160,7 @@ pub fn over(
             args![today, until, id, rows_max, village, whole, hamlet],
         ),
         Bounds::Wide(whole, township) => tx.all(
-            sql!(
-                "SELECT p.id, p.matter_id, p.place_id, p.resolution_id, p.posted_on, p.until_on, p.objections_until_on, p.text, p.hangs_at,
-                     p.state, p.taken_down_on, p.corrections, p.posting_rule, p.objection_rule, p.created_at, p.version, m.title,
-                     m.number, l.name
+            sql!(Posting, "SELECT {p}, m.title, m.number, l.name
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                  WHERE p.county_id = $1 AND ($6 OR p.township_id = $7) AND p.until_on < $2 AND (p.until_on, p.id) < ($3, $4)

@@ -1,5 +1,6 @@
 //! Prior steps of a matter.
 
+use crate::kept::{Field, Kept, fixed};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::prior_step::{PriorStep, Taken};
 use civic::id::{MatterId, PriorStepId};
@@ -25,47 +26,28 @@ impl FromRow for PriorStep {
     }
 }
 
-/// Writes a step. It is never changed: a step taken again is another one.
-pub fn put(tx: &mut Tx<'_>, step: &PriorStep) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO prior_step (county_id, id, matter_id, body, taken_on, eligible, present, in_favour, against, document,
-                 recorded_at)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
-        ),
-        args![
-            step.id,
-            step.matter,
-            step.taken.body.as_str(),
-            step.taken.on,
-            step.taken.eligible,
-            step.taken.present,
-            step.taken.in_favour,
-            step.taken.against,
-            step.taken.document.as_deref(),
-            step.recorded_at
-        ],
-    )?;
-    Ok(())
-}
-
-/// A step by its id.
-pub fn get(tx: &mut Tx<'_>, id: PriorStepId) -> Result<PriorStep> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, body, taken_on, eligible, present, in_favour, against, document, recorded_at FROM prior_step
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for PriorStep {
+    type Id = PriorStepId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("body", |one| one.taken.body.as_str().into()),
+        fixed("taken_on", |one| one.taken.on.into()),
+        fixed("eligible", |one| one.taken.eligible.into()),
+        fixed("present", |one| one.taken.present.into()),
+        fixed("in_favour", |one| one.taken.in_favour.into()),
+        fixed("against", |one| one.taken.against.into()),
+        fixed("document", |one| one.taken.document.as_deref().into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+    ];
 }
 
 /// The steps taken in a matter and in those merged into it, in the order of their days.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<PriorStep>> {
     tx.all(
         sql!(
-            "SELECT s.id, s.matter_id, s.body, s.taken_on, s.eligible, s.present, s.in_favour, s.against, s.document, s.recorded_at
-             FROM prior_step s JOIN matter m ON m.county_id = s.county_id AND m.id = s.matter_id
+            PriorStep,
+            "SELECT {s} FROM prior_step s JOIN matter m ON m.county_id = s.county_id AND m.id = s.matter_id
              WHERE s.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY s.taken_on, s.id LIMIT 200"
         ),
         args![matter],

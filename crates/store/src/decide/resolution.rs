@@ -1,20 +1,13 @@
 //! Resolutions, and the photos of their signed sheets. The row names the first photo of the attempt that counts; the others follow from it.
 
 use super::matter::{Bounds, Within};
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::resolution::Resolution;
 use civic::id::{FileId, MatterId, MotionId, ResolutionId};
-use civic::time::Day;
+use civic::time::{Day, Timestamp};
 use civic::token::Token;
 use uuid::Uuid;
-
-/// The rows that stand under other places than their own place does.
-pub(super) const LEVELS: &str = sql!(
-    "SELECT t.id, FALSE, t.township_id IS DISTINCT FROM p.township_id, t.village_id IS DISTINCT FROM p.village_id
-     FROM resolution t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
-     WHERE t.county_id = $1 AND (t.township_id IS DISTINCT FROM p.township_id OR t.village_id IS DISTINCT FROM p.village_id)
-     ORDER BY t.id LIMIT 1000"
-);
 
 impl FromRow for Resolution {
     const TABLE: &'static str = "resolution";
@@ -40,54 +33,44 @@ impl FromRow for Resolution {
     }
 }
 
-/// Writes a new resolution. A motion that has one already is a clash.
-pub fn put(tx: &mut Tx<'_>, resolution: &Resolution) -> Result<()> {
-    let (township, village) = super::matter::levels(tx, resolution.place)?;
-    tx.run(
-        sql!(
-            "INSERT INTO resolution (county_id, id, matter_id, place_id, township_id, village_id, meeting_id, motion_id, count_id, text,
-                 who_acts, deadline_on, resolved_on, effective_on, state, scan_id, created_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18)"
-        ),
-        args![
-            resolution.id,
-            resolution.matter,
-            resolution.place,
-            township,
-            village,
-            resolution.meeting,
-            resolution.motion,
-            resolution.count,
-            resolution.text.as_str(),
-            resolution.who_acts.as_str(),
-            resolution.deadline,
-            resolution.resolved_on,
-            resolution.effective_on,
-            resolution.state.as_str(),
-            resolution.scans.first().copied(),
-            resolution.created_at,
-            resolution.version
-        ],
-    )?;
-    crate::search::resolution(tx, resolution)
-}
+impl Kept for Resolution {
+    type Id = ResolutionId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("meeting_id", |one| one.meeting.into()),
+        fixed("motion_id", |one| one.motion.into()),
+        open("count_id", |one| one.count.into()),
+        fixed("text", |one| one.text.as_str().into()),
+        fixed("who_acts", |one| one.who_acts.as_str().into()),
+        fixed("deadline_on", |one| one.deadline.into()),
+        fixed("resolved_on", |one| one.resolved_on.into()),
+        fixed("effective_on", |one| one.effective_on.into()),
+        open("state", |one| one.state.as_str().into()),
+        open("scan_id", |one| one.scans.first().copied().into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const BESIDE: &[&str] = kept::LEVELS;
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+    const MISPLACED: Option<&str> = kept::misplaced::<Self>();
 
-/// Writes a changed resolution over the version that was read. What was resolved never changes, only how it stands.
-pub fn change(tx: &mut Tx<'_>, resolution: &Resolution) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE resolution SET count_id = $3, state = $4, scan_id = $5, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $6"
-        ),
-        args![
-            resolution.id,
-            resolution.count,
-            resolution.state.as_str(),
-            resolution.scans.first().copied(),
-            resolution.version
-        ],
-    )?;
-    crate::search::resolution(tx, resolution)
+    /// A motion that has one already is a clash.
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert_at(tx, self, self.place)?;
+        crate::search::resolution(tx, self)
+    }
+
+    /// What was resolved never changes, only how it stands.
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::update(tx, self)?;
+        crate::search::resolution(tx, self)
+    }
+
+    fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
+        whole(tx, self)
+    }
 }
 
 /// A resolution with every page of its signed paper.
@@ -98,27 +81,10 @@ fn whole(tx: &mut Tx<'_>, read: Resolution) -> Result<Resolution> {
     Ok(Resolution { scans: scans(tx, read.id)?, ..read })
 }
 
-/// A resolution by its id.
-pub fn get(tx: &mut Tx<'_>, id: ResolutionId) -> Result<Resolution> {
-    let read = tx.one(
-        sql!(
-            "SELECT id, matter_id, place_id, meeting_id, motion_id, count_id, text, who_acts, deadline_on, resolved_on, effective_on,
-                 state, scan_id, created_at, version
-             FROM resolution WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )?;
-    whole(tx, read)
-}
-
 /// The resolution of a motion, once there is one.
 pub fn of_motion(tx: &mut Tx<'_>, motion: MotionId) -> Result<Option<Resolution>> {
     let read = tx.optional(
-        sql!(
-            "SELECT id, matter_id, place_id, meeting_id, motion_id, count_id, text, who_acts, deadline_on, resolved_on, effective_on,
-                 state, scan_id, created_at, version
-             FROM resolution WHERE county_id = $1 AND motion_id = $2"
-        ),
+        sql!(Resolution, "SELECT {} FROM resolution WHERE county_id = $1 AND motion_id = $2"),
         args![motion],
     )?;
     read.map(|read| whole(tx, read)).transpose()
@@ -128,9 +94,8 @@ pub fn of_motion(tx: &mut Tx<'_>, motion: MotionId) -> Result<Option<Resolution>
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Resolution>> {
     let mut made: Vec<Resolution> = tx.all(
         sql!(
-            "SELECT r.id, r.matter_id, r.place_id, r.meeting_id, r.motion_id, r.count_id, r.text, r.who_acts, r.deadline_on,
-                 r.resolved_on, r.effective_on, r.state, r.scan_id, r.created_at, r.version
-             FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
+            Resolution,
+            "SELECT {r} FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
              WHERE r.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY r.resolved_on, r.id LIMIT 100"
         ),
         args![matter],
@@ -191,7 +156,6 @@ pub struct Listed {
     pub title: String,
     /// Its public number.
     pub number: String,
-    /// The name of the place.
     pub place_name: String,
 }
 
@@ -214,9 +178,8 @@ pub fn list(tx: &mut Tx<'_>, within: Within, after: Option<(Day, ResolutionId)>,
     match Bounds::of(within) {
         Bounds::Near(village, whole, hamlet) => tx.all(
             sql!(
-                "SELECT r.id, r.matter_id, r.place_id, r.meeting_id, r.motion_id, r.count_id, r.text, r.who_acts, r.deadline_on,
-                     r.resolved_on, r.effective_on, r.state, r.scan_id, r.created_at, r.version, COALESCE(s.title, m.title, ''),
-                     COALESCE(s.number, m.number), l.name
+                Resolution,
+                "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name
                  FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
                      JOIN place l ON l.county_id = r.county_id AND l.id = r.place_id
                      LEFT JOIN matter s ON s.county_id = m.county_id AND s.id = m.merged_into
@@ -228,9 +191,8 @@ pub fn list(tx: &mut Tx<'_>, within: Within, after: Option<(Day, ResolutionId)>,
         ),
         Bounds::Wide(whole, township) => tx.all(
             sql!(
-                "SELECT r.id, r.matter_id, r.place_id, r.meeting_id, r.motion_id, r.count_id, r.text, r.who_acts, r.deadline_on,
-                     r.resolved_on, r.effective_on, r.state, r.scan_id, r.created_at, r.version, COALESCE(s.title, m.title, ''),
-                     COALESCE(s.number, m.number), l.name
+                Resolution,
+                "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name
                  FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
                      JOIN place l ON l.county_id = r.county_id AND l.id = r.place_id
                      LEFT JOIN matter s ON s.county_id = m.county_id AND s.id = m.merged_into

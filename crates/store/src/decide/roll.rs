@@ -1,12 +1,13 @@
 //! Rolls: candidates from households and memberships, and the frozen rows.
 
 use super::meeting::matters;
-use crate::record::verify::again;
-use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
+use crate::kept::{self, Field, Kept, fixed, joined};
+use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::roll::{Candidate, Frozen, Roll, RollRow, Weight};
-use civic::id::{HouseholdId, Id, PlaceId, ResidentId, RollId};
+use civic::id::{HouseholdId, PlaceId, ResidentId, RollId};
 use civic::people::membership::MembershipKind;
-use civic::record::Facts;
+use civic::record::Verb;
+use civic::record::{Entry, Facts};
 use civic::rules::Mode;
 use civic::time::Day;
 use civic::token::Token;
@@ -30,6 +31,34 @@ impl FromRow for Roll {
             digest: row.bytes()?,
             frozen_at: row.get()?,
         })
+    }
+}
+
+impl Kept for Roll {
+    type Id = RollId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("meeting_id", |one| one.meeting.into()),
+        joined("e.matter_ids"),
+        fixed("mode", |one| one.mode.as_str().into()),
+        fixed("day", |one| one.day.into()),
+        fixed("units", |one| one.size.units.into()),
+        fixed("area_cm2", |one| one.size.area_cm2.into()),
+        fixed("digest", |one| one.digest.into()),
+        fixed("frozen_at", |one| one.frozen_at.into()),
+    ];
+    const BY_ID: &str = sql!(
+        Roll,
+        "SELECT {r} FROM roll r JOIN meeting e ON e.county_id = r.county_id AND e.id = r.meeting_id
+             WHERE r.county_id = $1 AND r.id = $2"
+    );
+
+    /// A roll whose rows are not the frozen ones reports an empty digest, so that the edit shows.
+    fn facts_now(mut self, tx: &mut Tx<'_>, salts: kept::Salts<'_>) -> Result<Facts> {
+        if !self.holds(&rows(tx, self.id)?) {
+            self.digest = [0; 32];
+        }
+        Ok(Entry::facts_again(&self, salts))
     }
 }
 
@@ -70,24 +99,10 @@ pub fn candidates(tx: &mut Tx<'_>, place: PlaceId, kind: MembershipKind) -> Resu
 }
 
 /// Writes a frozen roll with all its rows.
-pub fn put(tx: &mut Tx<'_>, frozen: &Frozen) -> Result<()> {
+pub fn put(deed: &mut Deed<'_, '_>, frozen: &Frozen) -> Result<()> {
+    let tx = &mut *deed.tx;
     let roll = &frozen.roll;
-    tx.run(
-        sql!(
-            "INSERT INTO roll (county_id, id, meeting_id, mode, day, units, area_cm2, digest, frozen_at)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)"
-        ),
-        args![
-            roll.id,
-            roll.meeting,
-            roll.mode.as_str(),
-            roll.day,
-            roll.size.units,
-            roll.size.area_cm2,
-            roll.digest,
-            roll.frozen_at
-        ],
-    )?;
+    kept::insert(tx, roll, &[])?;
     let mut chunks = frozen.rows.chunks_exact(ROWS_AT_ONCE);
     for chunk in &mut chunks {
         let mut values = vec![crate::Value::from(roll.id)];
@@ -111,19 +126,7 @@ pub fn put(tx: &mut Tx<'_>, frozen: &Frozen) -> Result<()> {
             args![roll.id, row.unit, row.weight],
         )?;
     }
-    Ok(())
-}
-
-/// A roll by its id.
-pub fn get(tx: &mut Tx<'_>, id: RollId) -> Result<Roll> {
-    tx.one(
-        sql!(
-            "SELECT r.id, r.meeting_id, e.matter_ids, r.mode, r.day, r.units, r.area_cm2, r.digest, r.frozen_at
-             FROM roll r JOIN meeting e ON e.county_id = r.county_id AND e.id = r.meeting_id
-             WHERE r.county_id = $1 AND r.id = $2"
-        ),
-        args![id],
-    )
+    deed.follow(roll, Verb::Freeze)
 }
 
 /// All rows of a roll in the order of their ids; at most [`civic::decide::roll::ROLL_MAX`] were frozen.
@@ -146,9 +149,7 @@ pub fn row(tx: &mut Tx<'_>, roll: RollId, unit: Uuid) -> Result<Option<RollRow>>
 /// meeting only.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Named {
-    /// The unit.
     pub unit: Uuid,
-    /// Its weight.
     pub weight: i64,
     /// Its label or name; `None` once it was erased.
     pub name: Option<String>,
@@ -194,7 +195,6 @@ pub fn named(tx: &mut Tx<'_>, roll: RollId, mode: Mode) -> Result<Vec<Named>> {
 /// Who of a household could come: a resident with the day from which they count as adult.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Adult {
-    /// Who.
     pub resident: ResidentId,
     /// Of which household, by the membership that holds on the day.
     pub household: Option<HouseholdId>,
@@ -251,17 +251,4 @@ pub fn labels(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<(Uuid, String)>> {
         ),
         args![place],
     )
-}
-
-/// The facts for `verify`, over the rows too: a roll whose rows are not the frozen ones says a digest that nothing has.
-pub(super) fn facts(tx: &mut Tx<'_>, id: Uuid, salts: &dyn Fn(&str) -> Option<[u8; 16]>) -> Result<Option<Facts>> {
-    let mut roll = match get(tx, Id::from(id)) {
-        Ok(roll) => roll,
-        Err(Error::Missing) => return Ok(None),
-        Err(error) => return Err(error),
-    };
-    if !roll.holds(&rows(tx, roll.id)?) {
-        roll.digest = [0; 32];
-    }
-    Ok(Some(again(&roll, salts)))
 }

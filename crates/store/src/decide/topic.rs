@@ -1,8 +1,10 @@
 //! Topics.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::topic::Topic;
 use civic::id::{MatterId, TopicId};
+use civic::time::Timestamp;
 use civic::token::Token;
 
 impl FromRow for Topic {
@@ -27,78 +29,41 @@ impl FromRow for Topic {
     }
 }
 
-/// Writes a new topic.
-pub fn put(tx: &mut Tx<'_>, topic: &Topic) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO topic (county_id, id, matter_id, need_id, place_id, title, background, affected_households, affected, state,
-                 created_on, opened_on, ended_on, reason, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)"
-        ),
-        args![
-            topic.id,
-            topic.matter,
-            topic.need,
-            topic.place,
-            topic.title.as_str(),
-            topic.background.as_str(),
-            topic.affected_households,
-            topic.affected.as_str(),
-            topic.state.as_str(),
-            topic.created,
-            topic.opened,
-            topic.ended,
-            topic.reason.as_deref(),
-            topic.version
-        ],
-    )?;
-    crate::search::topic_changed(tx, topic)
-}
+impl Kept for Topic {
+    type Id = TopicId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("need_id", |one| one.need.into()),
+        fixed("place_id", |one| one.place.into()),
+        open("title", |one| one.title.as_str().into()),
+        open("background", |one| one.background.as_str().into()),
+        open("affected_households", |one| one.affected_households.into()),
+        open("affected", |one| one.affected.as_str().into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("created_on", |one| one.created.into()),
+        open("opened_on", |one| one.opened.into()),
+        open("ended_on", |one| one.ended.into()),
+        open("reason", |one| one.reason.as_deref().into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
-/// Writes a changed topic over the version that was read.
-pub fn change(tx: &mut Tx<'_>, topic: &Topic) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE topic SET title = $3, background = $4, affected_households = $5, affected = $6, state = $7, opened_on = $8,
-                 ended_on = $9, reason = $10, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $11"
-        ),
-        args![
-            topic.id,
-            topic.title.as_str(),
-            topic.background.as_str(),
-            topic.affected_households,
-            topic.affected.as_str(),
-            topic.state.as_str(),
-            topic.opened,
-            topic.ended,
-            topic.reason.as_deref(),
-            topic.version
-        ],
-    )?;
-    crate::search::topic_changed(tx, topic)
-}
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        crate::search::topic_changed(tx, self)
+    }
 
-/// A topic by its id.
-pub fn get(tx: &mut Tx<'_>, id: TopicId) -> Result<Topic> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, need_id, place_id, title, background, affected_households, affected, state, created_on, opened_on,
-                 ended_on, reason, version
-             FROM topic WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::update(tx, self)?;
+        crate::search::topic_changed(tx, self)
+    }
 }
 
 /// The topics of a matter, oldest first.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Topic>> {
     tx.all(
-        sql!(
-            "SELECT id, matter_id, need_id, place_id, title, background, affected_households, affected, state, created_on, opened_on,
-                 ended_on, reason, version
-             FROM topic WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 100"
-        ),
+        sql!(Topic, "SELECT {} FROM topic WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 100"),
         args![matter],
     )
 }

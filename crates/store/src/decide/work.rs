@@ -42,7 +42,6 @@ pub struct Asked {
     pub place: PlaceId,
     /// The account that reads: some lines are for certain officers only.
     pub reader: Option<AccountId>,
-    /// Today.
     pub today: Day,
     /// Only this kind.
     pub kind: Option<WorkKind>,
@@ -75,7 +74,7 @@ pub struct Key {
 
 /// One line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct ListedWork {
     /// Where it stands in the order.
     pub key: Key,
     /// What is to be done.
@@ -90,13 +89,10 @@ pub struct Line {
     pub title: Option<String>,
     /// The matter's public number.
     pub number: Option<String>,
-    /// Its place.
     pub place: PlaceId,
-    /// The name of its place.
     pub place_name: String,
     /// The village above its place.
     pub village: Option<PlaceId>,
-    /// The village's name.
     pub village_name: Option<String>,
     /// The township above its place.
     pub township: Option<PlaceId>,
@@ -113,11 +109,10 @@ pub struct Counts {
     pub today: i64,
     /// Due within fifteen days, over, or without a last day.
     pub soon: i64,
-    /// All.
     pub all: i64,
 }
 
-struct Row(Counts, Option<Line>);
+struct Row(Counts, Option<ListedWork>);
 impl FromRow for Row {
     const TABLE: &'static str = "work";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -132,7 +127,7 @@ impl FromRow for Row {
             (row.get()?, row.get()?, row.get()?, row.get::<Option<PlaceId>>()?);
         let line = (|| {
             let kind = kind?;
-            Some(Line {
+            Some(ListedWork {
                 key: Key { group: group?, due: due?, kind: kind.as_str().to_owned(), id: id? },
                 kind,
                 of: of?,
@@ -153,7 +148,7 @@ impl FromRow for Row {
 }
 
 /// The lines asked for, and how many each part has. One statement, however much there is.
-pub fn list(tx: &mut Tx<'_>, asked: &Asked) -> Result<(Counts, Vec<Line>)> {
+pub fn list(tx: &mut Tx<'_>, asked: &Asked) -> Result<(Counts, Vec<ListedWork>)> {
     let today = asked.today;
     let (from, until) = match asked.tab {
         Tab::Over => ("", today.plus(-1).to_string()),

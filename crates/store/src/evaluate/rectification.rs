@@ -1,5 +1,6 @@
 //! What is to be put right.
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::evaluate::rectification::Rectification;
 use civic::id::{MatterId, RectificationId};
@@ -30,74 +31,37 @@ impl FromRow for Rectification {
     }
 }
 
-/// Writes a new one.
-pub fn put(tx: &mut Tx<'_>, one: &Rectification) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO rectification (county_id, id, matter_id, cause, survey_id, issue, owner_body, due_on, state, reopened, created_at,
-                 version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)"
-        ),
-        args![
-            one.id,
-            one.matter,
-            one.cause.as_str(),
-            one.survey,
-            one.issue.as_str(),
-            one.owner.as_str(),
-            one.due,
-            one.state.as_str(),
-            one.reopened,
-            one.created_at,
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed one over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Rectification) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE rectification SET state = $3, evidence = $4, done_on = $5, done_by = $6, finding = $7, content = $8, asked = $9,
-                 rechecked_on = $10, reopened = $11, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $12"
-        ),
-        args![
-            one.id,
-            one.state.as_str(),
-            one.evidence.as_deref(),
-            one.done_on,
-            one.done_by,
-            one.finding.as_deref(),
-            one.asked_again.map(|(n, _)| n),
-            one.asked_again.map(|(_, all)| all),
-            one.rechecked_on,
-            one.reopened,
-            one.version
-        ],
-    )
-}
-
-/// One by its id.
-pub fn get(tx: &mut Tx<'_>, id: RectificationId) -> Result<Rectification> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, cause, survey_id, issue, owner_body, due_on, state, evidence, done_on, done_by, finding, content, asked,
-                 rechecked_on, reopened, created_at, version
-             FROM rectification WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Rectification {
+    type Id = RectificationId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("cause", |one| one.cause.as_str().into()),
+        fixed("survey_id", |one| one.survey.into()),
+        fixed("issue", |one| one.issue.as_str().into()),
+        fixed("owner_body", |one| one.owner.as_str().into()),
+        fixed("due_on", |one| one.due.into()),
+        open("state", |one| one.state.as_str().into()),
+        open("evidence", |one| one.evidence.as_deref().into()),
+        open("done_on", |one| one.done_on.into()),
+        open("done_by", |one| one.done_by.into()),
+        open("finding", |one| one.finding.as_deref().into()),
+        open("content", |one| one.asked_again.map(|(n, _)| n).into()),
+        open("asked", |one| one.asked_again.map(|(_, all)| all).into()),
+        open("rechecked_on", |one| one.rechecked_on.into()),
+        open("reopened", |one| one.reopened.into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// Those of a matter and of those merged into it, oldest first.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Rectification>> {
     tx.all(
         sql!(
-            "SELECT r.id, r.matter_id, r.cause, r.survey_id, r.issue, r.owner_body, r.due_on, r.state, r.evidence, r.done_on, r.done_by,
-                 r.finding, r.content, r.asked, r.rechecked_on, r.reopened, r.created_at, r.version
-             FROM rectification r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
+            Rectification,
+            "SELECT {r} FROM rectification r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
              WHERE r.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY r.id LIMIT 100"
         ),
         args![matter],

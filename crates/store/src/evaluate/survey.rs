@@ -1,5 +1,6 @@
 //! Surveys, who took part in them, and what was chosen: two tables that nothing connects (docs/states/survey.md).
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::evaluate::survey::{Choice, Frame, Outcome, Remark, Survey, read, written};
 use civic::id::{MatterId, PlaceId, ResidentId, SurveyId};
@@ -42,6 +43,32 @@ impl FromRow for Survey {
     }
 }
 
+impl Kept for Survey {
+    type Id = SurveyId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("frame", |one| one.frame.as_str().into()),
+        fixed("invited", |one| one.invited.into()),
+        fixed("agreed_on", |one| one.agreed_on.into()),
+        fixed("agreed_by", |one| one.agreed_by.as_str().into()),
+        fixed("from_on", |one| one.from.into()),
+        fixed("until_on", |one| one.until.into()),
+        fixed("own_items", |one| one.own.join("\n").into()),
+        open("sheets", |one| one.sheets.into()),
+        fixed("delete_on", |one| one.delete_on.into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("version", |one| one.version.into()),
+        open("answered", |one| one.outcome.as_ref().map(|it| it.answered).into()),
+        open("steps", |one| one.outcome.as_ref().map(|it| written(&it.items)).into()),
+        open("root", |one| one.outcome.as_ref().map(|it| it.root.clone()).into()),
+        open("closed_on", |one| one.outcome.as_ref().map(|it| it.closed_on).into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+}
+
 struct Chosen(Choice);
 impl FromRow for Chosen {
     const TABLE: &'static str = "survey_choice";
@@ -60,75 +87,12 @@ impl FromRow for Written {
     }
 }
 
-/// Writes a new survey.
-pub fn put(tx: &mut Tx<'_>, survey: &Survey) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO survey (county_id, id, matter_id, place_id, frame, invited, agreed_on, agreed_by, from_on, until_on, own_items,
-                 sheets, delete_on, state, created_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)"
-        ),
-        args![
-            survey.id,
-            survey.matter,
-            survey.place,
-            survey.frame.as_str(),
-            survey.invited,
-            survey.agreed_on,
-            survey.agreed_by.as_str(),
-            survey.from,
-            survey.until,
-            survey.own.join("\n"),
-            survey.sheets,
-            survey.delete_on,
-            survey.state.as_str(),
-            survey.created_at,
-            survey.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed survey over the version that was read.
-pub fn change(tx: &mut Tx<'_>, survey: &Survey) -> Result<()> {
-    let outcome = survey.outcome.as_ref();
-    tx.change(
-        sql!(
-            "UPDATE survey SET sheets = $3, state = $4, answered = $5, steps = $6, root = $7, closed_on = $8, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $9"
-        ),
-        args![
-            survey.id,
-            survey.sheets,
-            survey.state.as_str(),
-            outcome.map(|one| one.answered),
-            outcome.map(|one| written(&one.items)),
-            outcome.map(|one| one.root.clone()),
-            outcome.map(|one| one.closed_on),
-            survey.version
-        ],
-    )
-}
-
-/// A survey by its id.
-pub fn get(tx: &mut Tx<'_>, id: SurveyId) -> Result<Survey> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, place_id, frame, invited, agreed_on, agreed_by, from_on, until_on, own_items, sheets, delete_on, state,
-                 created_at, version, answered, steps, root, closed_on
-             FROM survey WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The surveys of a matter and of those merged into it, oldest first.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Survey>> {
     tx.all(
         sql!(
-            "SELECT s.id, s.matter_id, s.place_id, s.frame, s.invited, s.agreed_on, s.agreed_by, s.from_on, s.until_on, s.own_items,
-                 s.sheets, s.delete_on, s.state, s.created_at, s.version, s.answered, s.steps, s.root, s.closed_on
-             FROM survey s JOIN matter m ON m.county_id = s.county_id AND m.id = s.matter_id
+            Survey,
+            "SELECT {s} FROM survey s JOIN matter m ON m.county_id = s.county_id AND m.id = s.matter_id
              WHERE s.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY s.id LIMIT 50"
         ),
         args![matter],

@@ -1,5 +1,6 @@
 //! Facilities with their photos.
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::code::PublicNumber;
 use civic::id::{FacilityId, FileId, MatterId, PlaceId};
@@ -49,77 +50,39 @@ impl FromRow for Facility {
     }
 }
 
-/// Writes a new facility. It has no photos yet.
-pub fn put(tx: &mut Tx<'_>, facility: &Facility) -> Result<()> {
-    let own = &facility.sheet;
-    tx.run(
-        sql!(
-            "INSERT INTO facility (county_id, id, place_id, number, matter_id, project_id, no_project_reason, name, kind, spot, owned_by,
-                 used_by, kept_by, contact, standard, upkeep_mode, yearly_cost_fen, cost_source, warranty_until, state, state_reason,
-                 entered_on, version, lon, lat)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25)"
-        ),
-        args![
-            facility.id,
-            facility.place,
-            facility.number.to_string(),
-            facility.matter,
-            facility.project,
-            facility.without.as_deref(),
-            own.name.as_str(),
-            own.kind.as_str(),
-            own.spot.as_str(),
-            own.owner.as_str(),
-            own.user.as_str(),
-            own.manager.as_str(),
-            own.contact.as_str(),
-            own.standard.as_str(),
-            own.mode.as_str(),
-            own.yearly_cost,
-            own.cost_source.as_deref(),
-            own.warranty_until,
-            facility.state.as_str(),
-            facility.state_reason.as_deref(),
-            facility.entered_on,
-            facility.version,
-            own.at.map(|at| at.lon),
-            own.at.map(|at| at.lat)
-        ],
-    )?;
-    Ok(())
-}
+impl Kept for Facility {
+    type Id = FacilityId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("number", |one| one.number.to_string().into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("project_id", |one| one.project.into()),
+        fixed("no_project_reason", |one| one.without.as_deref().into()),
+        open("name", |one| one.sheet.name.as_str().into()),
+        open("kind", |one| one.sheet.kind.as_str().into()),
+        open("spot", |one| one.sheet.spot.as_str().into()),
+        open("owned_by", |one| one.sheet.owner.as_str().into()),
+        open("used_by", |one| one.sheet.user.as_str().into()),
+        open("kept_by", |one| one.sheet.manager.as_str().into()),
+        open("contact", |one| one.sheet.contact.as_str().into()),
+        open("standard", |one| one.sheet.standard.as_str().into()),
+        open("upkeep_mode", |one| one.sheet.mode.as_str().into()),
+        open("yearly_cost_fen", |one| one.sheet.yearly_cost.into()),
+        open("cost_source", |one| one.sheet.cost_source.as_deref().into()),
+        open("warranty_until", |one| one.sheet.warranty_until.into()),
+        open("lon", |one| one.sheet.at.map(|at| at.lon).into()),
+        open("lat", |one| one.sheet.at.map(|at| at.lat).into()),
+        open("state", |one| one.state.as_str().into()),
+        open("state_reason", |one| one.state_reason.as_deref().into()),
+        fixed("entered_on", |one| one.entered_on.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
-/// Writes a changed facility over the version that was read; photos that came to it are written by [`put_photos`].
-pub fn change(tx: &mut Tx<'_>, facility: &Facility) -> Result<()> {
-    let own = &facility.sheet;
-    tx.change(
-        sql!(
-            "UPDATE facility SET name = $3, kind = $4, spot = $5, owned_by = $6, used_by = $7, kept_by = $8, contact = $9,
-                 standard = $10, upkeep_mode = $11, yearly_cost_fen = $12, cost_source = $13, warranty_until = $14, state = $15,
-                 state_reason = $16, lon = $18, lat = $19, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $17"
-        ),
-        args![
-            facility.id,
-            own.name.as_str(),
-            own.kind.as_str(),
-            own.spot.as_str(),
-            own.owner.as_str(),
-            own.user.as_str(),
-            own.manager.as_str(),
-            own.contact.as_str(),
-            own.standard.as_str(),
-            own.mode.as_str(),
-            own.yearly_cost,
-            own.cost_source.as_deref(),
-            own.warranty_until,
-            facility.state.as_str(),
-            facility.state_reason.as_deref(),
-            facility.version,
-            own.at.map(|at| at.lon),
-            own.at.map(|at| at.lat)
-        ],
-    )
+    fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
+        whole(tx, self)
+    }
 }
 
 /// Writes the photos of a facility from the one after `before` on. The caller has changed the facility, so that nobody else does.
@@ -141,29 +104,10 @@ fn whole(tx: &mut Tx<'_>, read: Facility) -> Result<Facility> {
     Ok(Facility { photos: photos.into_iter().map(|(file,)| file).collect(), ..read })
 }
 
-/// A facility by its id.
-pub fn get(tx: &mut Tx<'_>, id: FacilityId) -> Result<Facility> {
-    let read = tx.one(
-        sql!(
-            "SELECT id, place_id, number, matter_id, project_id, no_project_reason, name, kind, spot, owned_by, used_by, kept_by,
-                 contact, standard, upkeep_mode, yearly_cost_fen, cost_source, warranty_until, lon, lat, state, state_reason,
-                 entered_on, version
-             FROM facility WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )?;
-    whole(tx, read)
-}
-
 /// A facility by its public number.
 pub fn by_number(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Facility> {
     let read = tx.one(
-        sql!(
-            "SELECT id, place_id, number, matter_id, project_id, no_project_reason, name, kind, spot, owned_by, used_by, kept_by,
-                 contact, standard, upkeep_mode, yearly_cost_fen, cost_source, warranty_until, lon, lat, state, state_reason,
-                 entered_on, version
-             FROM facility WHERE county_id = $1 AND number = $2"
-        ),
+        sql!(Facility, "SELECT {} FROM facility WHERE county_id = $1 AND number = $2"),
         args![number.to_string()],
     )?;
     whole(tx, read)
@@ -173,11 +117,8 @@ pub fn by_number(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Facility> {
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Facility>> {
     tx.all(
         sql!(
-            "SELECT f.id, f.place_id, f.number, f.matter_id, f.project_id, f.no_project_reason, f.name, f.kind, f.spot, f.owned_by,
-                 f.used_by, f.kept_by, f.contact, f.standard, f.upkeep_mode, f.yearly_cost_fen, f.cost_source, f.warranty_until, f.lon,
-                 f.lat, f.state,
-                 f.state_reason, f.entered_on, f.version
-             FROM facility f JOIN matter m ON m.county_id = f.county_id AND m.id = f.matter_id
+            Facility,
+            "SELECT {f} FROM facility f JOIN matter m ON m.county_id = f.county_id AND m.id = f.matter_id
              WHERE f.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY f.id LIMIT 50"
         ),
         args![matter],
@@ -204,14 +145,13 @@ pub fn points(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<(MatterId, Point)>>
 
 /// One line of the register.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct ListedFacility {
     /// The facility, without its photos.
     pub facility: Facility,
-    /// The name of its place.
     pub place_name: String,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedFacility {
     const TABLE: &'static str = "facility";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         Ok(Self { facility: Facility::from_row(row)?, place_name: row.get()? })
@@ -226,14 +166,11 @@ pub fn list(
     state: Option<FacilityState>,
     after: Option<FacilityId>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedFacility>> {
     tx.all(
         sql!(
-            "SELECT f.id, f.place_id, f.number, f.matter_id, f.project_id, f.no_project_reason, f.name, f.kind, f.spot, f.owned_by,
-                 f.used_by, f.kept_by, f.contact, f.standard, f.upkeep_mode, f.yearly_cost_fen, f.cost_source, f.warranty_until, f.lon,
-                 f.lat, f.state,
-                 f.state_reason, f.entered_on, f.version, p.name
-             FROM place p JOIN facility f ON f.county_id = p.county_id AND f.place_id = p.id
+            Facility,
+            "SELECT {f}, p.name FROM place p JOIN facility f ON f.county_id = p.county_id AND f.place_id = p.id
              WHERE p.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
                  AND (CAST($3 AS TEXT) IS NULL OR f.kind = CAST($3 AS TEXT))
                  AND ((CAST($4 AS TEXT) IS NULL AND f.state <> 'removed') OR f.state = CAST($4 AS TEXT)) AND f.id < $5

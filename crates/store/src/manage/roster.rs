@@ -1,5 +1,6 @@
 //! Rosters, their turns, and who took one. A turn taken makes no entry, so that stepping back leaves nothing behind.
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{Error, FromRow, Reader, Result, Tx, args, jobs, sql};
 use civic::id::{Chance, FacilityId, JobId, MatterId, PlaceId, ResidentId, RosterId, SignUpId, SlotId};
 use civic::manage::roster::{Roster, SignUp, Slot};
@@ -23,6 +24,21 @@ impl FromRow for Roster {
     }
 }
 
+impl Kept for Roster {
+    type Id = RosterId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("facility_id", |one| one.facility.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("title", |one| one.title.as_str().into()),
+        fixed("care", |one| one.care.as_deref().into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+}
+
 impl FromRow for Slot {
     const TABLE: &'static str = "roster_slot";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -38,6 +54,22 @@ impl FromRow for Slot {
             version: row.get()?,
         })
     }
+}
+
+impl Kept for Slot {
+    type Id = SlotId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("roster_id", |one| one.roster.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("from_on", |one| one.from.into()),
+        fixed("until_on", |one| one.until.into()),
+        fixed("task", |one| one.task.as_str().into()),
+        fixed("people", |one| one.people.into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 impl FromRow for SignUp {
@@ -56,53 +88,10 @@ impl FromRow for SignUp {
     }
 }
 
-/// Writes a new roster.
-pub fn put(tx: &mut Tx<'_>, one: &Roster) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO roster (county_id, id, facility_id, matter_id, place_id, title, care, state, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)"
-        ),
-        args![
-            one.id,
-            one.facility,
-            one.matter,
-            one.place,
-            one.title.as_str(),
-            one.care.as_deref(),
-            one.state.as_str(),
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed roster over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Roster) -> Result<()> {
-    tx.change(
-        sql!("UPDATE roster SET state = $3, version = version + 1 WHERE county_id = $1 AND id = $2 AND version = $4"),
-        args![one.id, one.state.as_str(), one.version],
-    )
-}
-
-/// A roster by its id.
-pub fn get(tx: &mut Tx<'_>, id: RosterId) -> Result<Roster> {
-    tx.one(
-        sql!(
-            "SELECT id, facility_id, matter_id, place_id, title, care, state, version FROM roster
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The rosters of a facility, latest first.
 pub fn of_facility(tx: &mut Tx<'_>, facility: FacilityId) -> Result<Vec<Roster>> {
     tx.all(
-        sql!(
-            "SELECT id, facility_id, matter_id, place_id, title, care, state, version FROM roster
-             WHERE county_id = $1 AND facility_id = $2 ORDER BY id DESC LIMIT 20"
-        ),
+        sql!(Roster, "SELECT {} FROM roster WHERE county_id = $1 AND facility_id = $2 ORDER BY id DESC LIMIT 20"),
         args![facility],
     )
 }
@@ -151,8 +140,8 @@ pub fn lacking_near(
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Roster>> {
     tx.all(
         sql!(
-            "SELECT r.id, r.facility_id, r.matter_id, r.place_id, r.title, r.care, r.state, r.version
-             FROM matter m JOIN facility f ON f.county_id = m.county_id AND f.matter_id = m.id
+            Roster,
+            "SELECT {r} FROM matter m JOIN facility f ON f.county_id = m.county_id AND f.matter_id = m.id
                  JOIN roster r ON r.county_id = f.county_id AND r.facility_id = f.id
              WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY r.id LIMIT 50"
         ),
@@ -160,55 +149,10 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Roster>> {
     )
 }
 
-/// Writes a new turn.
-pub fn put_slot(tx: &mut Tx<'_>, slot: &Slot) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO roster_slot (county_id, id, roster_id, matter_id, from_on, until_on, task, people, state, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
-        ),
-        args![
-            slot.id,
-            slot.roster,
-            slot.matter,
-            slot.from,
-            slot.until,
-            slot.task.as_str(),
-            slot.people,
-            slot.state.as_str(),
-            slot.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed turn over the version that was read.
-pub fn change_slot(tx: &mut Tx<'_>, slot: &Slot) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE roster_slot SET state = $3, version = version + 1 WHERE county_id = $1 AND id = $2 AND version = $4"
-        ),
-        args![slot.id, slot.state.as_str(), slot.version],
-    )
-}
-
-/// A turn by its id.
-pub fn slot(tx: &mut Tx<'_>, id: SlotId) -> Result<Slot> {
-    tx.one(
-        sql!(
-            "SELECT id, roster_id, matter_id, from_on, until_on, task, people, state, version FROM roster_slot
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The turns of a roster that end on `from` or later, in the order of their days.
 pub fn slots(tx: &mut Tx<'_>, roster: RosterId, from: Day, rows_max: u32) -> Result<Vec<Slot>> {
     tx.all(
-        sql!(
-            "SELECT id, roster_id, matter_id, from_on, until_on, task, people, state, version FROM roster_slot
-             WHERE county_id = $1 AND roster_id = $2 AND until_on >= $3 ORDER BY until_on, id LIMIT $4"
+        sql!(Slot, "SELECT {} FROM roster_slot WHERE county_id = $1 AND roster_id = $2 AND until_on >= $3 ORDER BY until_on, id LIMIT $4"
         ),
         args![roster, from, rows_max],
     )
@@ -365,7 +309,6 @@ pub struct Reminder {
     pub task: String,
     /// On which day it begins.
     pub from: Day,
-    /// Where.
     pub spot: String,
 }
 

@@ -1,9 +1,10 @@
 //! Accounts, and which residents each serves.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{Beside, FromRow, Reader, Result, Tx, Value, args, sql};
 use civic::id::{AccountId, PlaceId, ResidentId};
 use civic::people::account::{Account, AccountKind, AccountResident};
-use civic::time::Day;
+use civic::time::{Day, Timestamp};
 use civic::token::Token;
 
 impl FromRow for Account {
@@ -25,6 +26,32 @@ impl FromRow for Account {
     }
 }
 
+impl Kept for Account {
+    type Id = AccountId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("kind", |one| one.kind.as_str().into()),
+        open("login", |one| one.login.as_deref().into()),
+        open("name", |one| one.name.as_deref().into()),
+        open("phone", |one| one.phone.as_deref().into()),
+        open("password", |one| one.password.as_deref().into()),
+        open("place_id", |one| one.place.into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("created_on", |one| one.created.into()),
+        open("closed_on", |one| one.closed.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        // Quiet hours belong to the phone and go with it, in whatever way the account is closed.
+        if self.phone.is_none() {
+            super::quiet_hours::erase(tx, self.id)?;
+        }
+        kept::update(tx, self)
+    }
+}
+
 impl FromRow for AccountResident {
     const TABLE: &'static str = "account_resident";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -32,87 +59,14 @@ impl FromRow for AccountResident {
     }
 }
 
-/// Writes a new account. [`crate::Error::Clash`] when its phone or staff name is taken; look first.
-pub fn put(tx: &mut Tx<'_>, account: &Account) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO account (county_id, id, kind, login, name, phone, password, place_id, state, created_on, closed_on, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)"
-        ),
-        args![
-            account.id,
-            account.kind.as_str(),
-            account.login.as_deref(),
-            account.name.as_deref(),
-            account.phone.as_deref(),
-            account.password.as_deref(),
-            account.place,
-            account.state.as_str(),
-            account.created,
-            account.closed,
-            account.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed account over the version that was read.
-pub fn change(tx: &mut Tx<'_>, account: &Account) -> Result<()> {
-    // Quiet hours belong to the phone and go with it, in whatever way the account is closed.
-    if account.phone.is_none() {
-        super::quiet_hours::erase(tx, account.id)?;
-    }
-    tx.change(
-        sql!(
-            "UPDATE account SET login = $3, name = $4, phone = $5, password = $6, place_id = $7, state = $8, closed_on = $9,
-                 version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $10"
-        ),
-        args![
-            account.id,
-            account.login.as_deref(),
-            account.name.as_deref(),
-            account.phone.as_deref(),
-            account.password.as_deref(),
-            account.place,
-            account.state.as_str(),
-            account.closed,
-            account.version
-        ],
-    )
-}
-
-/// An account by its id.
-pub fn get(tx: &mut Tx<'_>, id: AccountId) -> Result<Account> {
-    tx.one(
-        sql!(
-            "SELECT id, kind, login, name, phone, password, place_id, state, created_on, closed_on, version FROM account
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The account of a phone.
 pub fn by_phone(tx: &mut Tx<'_>, phone: &str) -> Result<Option<Account>> {
-    tx.optional(
-        sql!(
-            "SELECT id, kind, login, name, phone, password, place_id, state, created_on, closed_on, version FROM account
-             WHERE county_id = $1 AND phone = $2 LIMIT 1"
-        ),
-        args![phone],
-    )
+    tx.optional(sql!(Account, "SELECT {} FROM account WHERE county_id = $1 AND phone = $2 LIMIT 1"), args![phone])
 }
 
 /// The account of a staff name, as [`civic::people::account::read_login`] reads it.
 pub fn by_login(tx: &mut Tx<'_>, login: &str) -> Result<Option<Account>> {
-    tx.optional(
-        sql!(
-            "SELECT id, kind, login, name, phone, password, place_id, state, created_on, closed_on, version FROM account
-             WHERE county_id = $1 AND login = $2 LIMIT 1"
-        ),
-        args![login],
-    )
+    tx.optional(sql!(Account, "SELECT {} FROM account WHERE county_id = $1 AND login = $2 LIMIT 1"), args![login])
 }
 
 /// Lets an account serve a resident, anew where it once did.
@@ -179,9 +133,7 @@ pub fn serves(tx: &mut Tx<'_>, account: AccountId, day: Day) -> Result<Vec<(Resi
 /// The accounts that serve a resident on a day.
 pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, day: Day) -> Result<Vec<Account>> {
     tx.all(
-        sql!(
-            "SELECT a.id, a.kind, a.login, a.name, a.phone, a.password, a.place_id, a.state, a.created_on, a.closed_on, a.version
-             FROM account_resident l JOIN account a ON a.county_id = l.county_id AND a.id = l.account_id
+        sql!(Account, "SELECT {a} FROM account_resident l JOIN account a ON a.county_id = l.county_id AND a.id = l.account_id
              WHERE l.county_id = $1 AND l.resident_id = $2 AND l.from_day <= $3 AND (l.until_day IS NULL OR l.until_day >= $3)
              ORDER BY a.id LIMIT 50"
         ),
@@ -198,8 +150,8 @@ pub fn waiting(
 ) -> Result<Vec<(Account, String)>> {
     let rows: Vec<Beside<Account, String>> = tx.all(
         sql!(
-            "SELECT a.id, a.kind, a.login, a.name, a.phone, a.password, a.place_id, a.state, a.created_on, a.closed_on, a.version,
-                 p.name
+            Account,
+            "SELECT {a}, p.name
              FROM account a JOIN place p ON p.county_id = a.county_id AND p.id = a.place_id
              WHERE a.county_id = $1 AND a.state = 'waiting' AND p.village_id = $2 AND a.id > $3
              ORDER BY a.id LIMIT $4"
@@ -227,13 +179,11 @@ pub const DEMO_ROLES: [&str; 8] = [
 pub struct DemoRole {
     /// Which of [`DEMO_ROLES`].
     pub role: &'static str,
-    /// The account.
     pub account: AccountId,
     /// By what one would sign in.
     pub kind: AccountKind,
     /// The place where the part is played: that of the standing, or of the account.
     pub place_name: String,
-    /// Who it is.
     pub name: String,
 }
 

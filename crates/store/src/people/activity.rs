@@ -1,5 +1,6 @@
 //! Activities of organisations.
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::code::PublicNumber;
 use civic::id::{ActivityId, OrganisationId, PlaceId};
@@ -30,76 +31,37 @@ impl FromRow for Activity {
     }
 }
 
-/// Writes a new activity.
-pub fn put(tx: &mut Tx<'_>, one: &Activity) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO activity (county_id, id, organisation_id, kind, held_on, place_id, purpose, open_to, matter_id, organisations,
-                 people, state, reason, recorded_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)"
-        ),
-        args![
-            one.id,
-            one.organisation,
-            one.kind.as_str(),
-            one.held,
-            one.place,
-            one.purpose.as_str(),
-            one.open_to.as_str(),
-            one.matter,
-            one.organisations.map(i64::from),
-            one.people.map(i64::from),
-            one.state.as_str(),
-            one.reason.as_deref(),
-            one.recorded_at,
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed activity over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Activity) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE activity SET organisations = $3, people = $4, state = $5, reason = $6, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $7"
-        ),
-        args![
-            one.id,
-            one.organisations.map(i64::from),
-            one.people.map(i64::from),
-            one.state.as_str(),
-            one.reason.as_deref(),
-            one.version
-        ],
-    )
-}
-
-/// An activity by its id.
-pub fn get(tx: &mut Tx<'_>, id: ActivityId) -> Result<Activity> {
-    tx.one(
-        sql!(
-            "SELECT id, organisation_id, kind, held_on, place_id, purpose, open_to, matter_id, organisations, people, state, reason,
-                 recorded_at, version
-             FROM activity WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Activity {
+    type Id = ActivityId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("organisation_id", |one| one.organisation.into()),
+        fixed("kind", |one| one.kind.as_str().into()),
+        fixed("held_on", |one| one.held.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("purpose", |one| one.purpose.as_str().into()),
+        fixed("open_to", |one| one.open_to.as_str().into()),
+        fixed("matter_id", |one| one.matter.into()),
+        open("organisations", |one| one.organisations.map(i64::from).into()),
+        open("people", |one| one.people.map(i64::from).into()),
+        open("state", |one| one.state.as_str().into()),
+        open("reason", |one| one.reason.as_deref().into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// One line of the log of an organisation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The activity.
+pub struct ListedActivity {
     pub activity: Activity,
-    /// The name of its place.
     pub place_name: String,
     /// The matter that it served, as it goes on: title and public number.
     pub matter: Option<(String, PublicNumber)>,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedActivity {
     const TABLE: &'static str = "activity";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let activity = Activity::from_row(row)?;
@@ -116,12 +78,12 @@ pub fn of_organisation(
     organisation: OrganisationId,
     after: Option<(Day, ActivityId)>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedActivity>> {
     let (day, id) = after.map_or(("9999-12-31".to_owned(), Uuid::max()), |(day, id)| (day.to_string(), id.uuid()));
     tx.all(
         sql!(
-            "SELECT a.id, a.organisation_id, a.kind, a.held_on, a.place_id, a.purpose, a.open_to, a.matter_id, a.organisations, a.people,
-                 a.state, a.reason, a.recorded_at, a.version, p.name, COALESCE(v.title, m.title), COALESCE(v.number, m.number)
+            Activity,
+            "SELECT {a}, p.name, COALESCE(v.title, m.title), COALESCE(v.number, m.number)
              FROM activity a JOIN place p ON p.county_id = a.county_id AND p.id = a.place_id
                  LEFT JOIN matter m ON m.county_id = a.county_id AND m.id = a.matter_id
                  LEFT JOIN matter v ON v.county_id = m.county_id AND v.id = m.merged_into
@@ -135,7 +97,6 @@ pub fn of_organisation(
 /// What associations at a place and below did from one day to another (both counted in).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Done {
-    /// Which organisation.
     pub organisation: OrganisationId,
     /// How many activities were held.
     pub activities: u32,

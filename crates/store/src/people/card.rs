@@ -1,5 +1,6 @@
 //! Cards with a printed sign-in code.
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{AccountId, CardId, ResidentId};
 use civic::people::card::Card;
@@ -22,66 +23,31 @@ impl FromRow for Card {
     }
 }
 
-/// Writes a new card.
-pub fn put(tx: &mut Tx<'_>, card: &Card) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO card (county_id, id, resident_id, account_id, hash, state, issued_on, until_on, used_on, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
-        ),
-        args![
-            card.id,
-            card.resident,
-            card.account,
-            card.hash,
-            card.state.as_str(),
-            card.issued,
-            card.until,
-            card.used,
-            card.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed card over the version that was read.
-pub fn change(tx: &mut Tx<'_>, card: &Card) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE card SET account_id = $3, state = $4, used_on = $5, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $6"
-        ),
-        args![card.id, card.account, card.state.as_str(), card.used, card.version],
-    )
-}
-
-/// A card by its id.
-pub fn get(tx: &mut Tx<'_>, id: CardId) -> Result<Card> {
-    tx.one(
-        sql!(
-            "SELECT id, resident_id, account_id, hash, state, issued_on, until_on, used_on, version FROM card
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Card {
+    type Id = CardId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("resident_id", |one| one.resident.into()),
+        open("account_id", |one| one.account.into()),
+        fixed("hash", |one| one.hash.into()),
+        open("state", |one| one.state.as_str().into()),
+        fixed("issued_on", |one| one.issued.into()),
+        fixed("until_on", |one| one.until.into()),
+        open("used_on", |one| one.used.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// The card of a code, by the code's keyed hash.
 pub fn by_hash(tx: &mut Tx<'_>, hash: [u8; 32]) -> Result<Option<Card>> {
-    tx.optional(
-        sql!(
-            "SELECT id, resident_id, account_id, hash, state, issued_on, until_on, used_on, version FROM card
-             WHERE county_id = $1 AND hash = $2 LIMIT 1"
-        ),
-        args![hash],
-    )
+    tx.optional(sql!(Card, "SELECT {} FROM card WHERE county_id = $1 AND hash = $2 LIMIT 1"), args![hash])
 }
 
 /// The cards of a resident, newest first.
 pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<Card>> {
     tx.all(
-        sql!(
-            "SELECT id, resident_id, account_id, hash, state, issued_on, until_on, used_on, version FROM card
+        sql!(Card, "SELECT {} FROM card
              WHERE county_id = $1 AND resident_id = $2 ORDER BY issued_on DESC, state <> 'issued', state = 'replaced', id DESC LIMIT 200"
         ),
         args![resident],

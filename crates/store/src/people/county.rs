@@ -1,19 +1,17 @@
 //! Counties: the one table that belongs to no county.
 
-use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
+use crate::{Deed, Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::CountyId;
 use civic::people::county as noun;
 use civic::people::place::PlaceCode;
+use civic::record::Verb;
 use civic::time::{Timestamp, Zone};
 
 /// A county of this installation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct County {
-    /// Its id.
     pub id: CountyId,
-    /// Its name.
     pub name: String,
-    /// Its division code.
     pub division_code: String,
     /// The IANA name of its time zone.
     pub zone: String,
@@ -23,7 +21,6 @@ pub struct County {
     pub phone: Option<String>,
     /// Whether people and codes in it are invented.
     pub demo: bool,
-    /// When it was made.
     pub created_at: Timestamp,
 }
 
@@ -44,8 +41,8 @@ impl FromRow for County {
 }
 
 /// Writes a new county. Called in the county's own unit of work, whose id it takes.
-pub fn put(tx: &mut Tx<'_>, county: &County) -> Result<()> {
-    tx.run(
+pub fn put(deed: &mut Deed<'_, '_>, county: &County) -> Result<()> {
+    deed.tx.run(
         sql!(
             "INSERT INTO county (id, name, division_code, zone, host, phone, demo, created_at)
              VALUES ($1, $2, $3, $4, $5, $6, $7, $8)"
@@ -60,7 +57,8 @@ pub fn put(tx: &mut Tx<'_>, county: &County) -> Result<()> {
             county.created_at
         ],
     )?;
-    Ok(())
+    let recorded = get(deed.tx, county.id)?;
+    deed.record(&recorded, Verb::Create)
 }
 
 /// Sets the telephone number that stands on every page. Called in the county's own unit of work.
@@ -112,4 +110,10 @@ pub fn get(tx: &mut Tx<'_>, id: CountyId) -> Result<noun::County> {
     let zone = Zone::named(&row.zone).unwrap_or_else(Zone::china);
     let created = zone.day(row.created_at);
     Ok(noun::County { id, code, name: row.name, zone: row.zone, demo: row.demo, created, version: 1 })
+}
+
+/// Records that the county's phone or host name changed.
+pub fn changed(deed: &mut Deed<'_, '_>, id: CountyId) -> Result<()> {
+    let recorded = get(deed.tx, id)?;
+    deed.record(&recorded, Verb::Change)
 }

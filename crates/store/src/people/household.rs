@@ -1,9 +1,10 @@
 //! Households.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{HouseholdId, PlaceId, ResidentId};
 use civic::people::household::{ERASED_LABEL, Household};
-use civic::time::Day;
+use civic::time::{Day, Timestamp};
 
 /// The longest text that is searched for, in characters.
 pub const SEARCH_MAX: usize = 40;
@@ -11,7 +12,7 @@ pub const SEARCH_MAX: usize = 40;
 pub const PAGE: u32 = 30;
 
 /// The rows that stand under other places than their own place does.
-pub(super) const LEVELS: &str = sql!(
+const MISPLACED: &str = sql!(
     "SELECT t.id, FALSE, FALSE, TRUE FROM household t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
      WHERE t.county_id = $1 AND t.village_id IS DISTINCT FROM p.village_id ORDER BY t.id LIMIT 1000"
 );
@@ -30,62 +31,33 @@ impl FromRow for Household {
     }
 }
 
-/// Writes a new household.
-pub fn put(tx: &mut Tx<'_>, household: &Household) -> Result<()> {
-    let (village,): (PlaceId,) = tx.one(
-        sql!("SELECT village_id FROM place WHERE county_id = $1 AND id = $2 AND village_id IS NOT NULL"),
-        args![household.place],
-    )?;
-    put_in(tx, household, village)
-}
+impl Kept for Household {
+    type Id = HouseholdId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("place_id", |one| one.place.into()),
+        open("label", |one| one.label.as_str().into()),
+        fixed("from_day", |one| one.from.into()),
+        open("until_day", |one| one.until.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const BESIDE: &[&str] = &["village_id"];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+    const MISPLACED: Option<&str> = Some(MISPLACED);
 
-/// As [`put`] where the village is known.
-pub(crate) fn put_in(tx: &mut Tx<'_>, household: &Household, village: PlaceId) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO household (county_id, id, place_id, village_id, label, from_day, until_day, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8)"
-        ),
-        args![
-            household.id,
-            household.place,
-            village,
-            household.label.as_str(),
-            household.from,
-            household.until,
-            household.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed household over the version that was read.
-pub fn change(tx: &mut Tx<'_>, household: &Household) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE household SET label = $3, until_day = $4, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $5"
-        ),
-        args![household.id, household.label.as_str(), household.until, household.version],
-    )
-}
-
-/// A household by its id.
-pub fn get(tx: &mut Tx<'_>, id: HouseholdId) -> Result<Household> {
-    tx.one(
-        sql!(
-            "SELECT id, place_id, label, from_day, until_day, version FROM household WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        let (village,): (PlaceId,) = tx.one(
+            sql!("SELECT village_id FROM place WHERE county_id = $1 AND id = $2 AND village_id IS NOT NULL"),
+            args![self.place],
+        )?;
+        kept::insert(tx, self, args![village])
+    }
 }
 
 /// The household of a place that has a label now, if there is one: what the rule against two of one label looks at.
 pub fn of_label(tx: &mut Tx<'_>, place: PlaceId, label: &str) -> Result<Vec<Household>> {
     tx.all(
-        sql!(
-            "SELECT id, place_id, label, from_day, until_day, version FROM household
-             WHERE county_id = $1 AND place_id = $2 AND label = $3 AND until_day IS NULL LIMIT 2"
+        sql!(Household, "SELECT {} FROM household WHERE county_id = $1 AND place_id = $2 AND label = $3 AND until_day IS NULL LIMIT 2"
         ),
         args![place, label],
     )
@@ -99,9 +71,7 @@ pub fn of_village(
     rows_max: u32,
 ) -> Result<Vec<Household>> {
     tx.all(
-        sql!(
-            "SELECT id, place_id, label, from_day, until_day, version FROM household
-             WHERE county_id = $1 AND village_id = $2 AND until_day IS NULL AND id > $3 ORDER BY id LIMIT $4"
+        sql!(Household, "SELECT {} FROM household WHERE county_id = $1 AND village_id = $2 AND until_day IS NULL AND id > $3 ORDER BY id LIMIT $4"
         ),
         args![village, after.map_or_else(uuid::Uuid::nil, HouseholdId::uuid), rows_max],
     )
@@ -120,8 +90,7 @@ pub fn ended(tx: &mut Tx<'_>, before: Day, after: Option<HouseholdId>, rows_max:
 
 /// One line of a village's list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The household.
+pub struct ListedHousehold {
     pub household: Household,
     /// The name of its hamlet.
     pub place_name: String,
@@ -131,7 +100,7 @@ pub struct Line {
     pub people: Vec<(ResidentId, String)>,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedHousehold {
     const TABLE: &'static str = "household";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         Ok(Self {
@@ -148,9 +117,7 @@ impl FromRow for Line {
 pub struct After {
     /// The code of the hamlet.
     pub code: String,
-    /// The label.
     pub label: String,
-    /// The id.
     pub id: HouseholdId,
 }
 
@@ -182,15 +149,13 @@ pub fn page(
     day: Day,
     filter: Filter<'_>,
     after: Option<&After>,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedHousehold>> {
     let pattern = contains(filter.text);
     let (code, label, id) = after.map_or((String::new(), String::new(), uuid::Uuid::nil()), |after| {
         (after.code.clone(), after.label.clone(), after.id.uuid())
     });
-    let mut lines: Vec<Line> = tx.all(
-        sql!(
-            "SELECT h.id, h.place_id, h.label, h.from_day, h.until_day, h.version, p.name, p.code
-             FROM household h JOIN place p ON p.county_id = h.county_id AND p.id = h.place_id
+    let mut lines: Vec<ListedHousehold> = tx.all(
+        sql!(Household, "SELECT {h}, p.name, p.code FROM household h JOIN place p ON p.county_id = h.county_id AND p.id = h.place_id
              WHERE h.county_id = $1 AND h.village_id = $2 AND (h.until_day IS NULL OR h.until_day >= $3)
                  AND ($4 OR h.place_id = $5)
                  AND ($6 OR h.label LIKE $7 ESCAPE '!' OR EXISTS

@@ -1,5 +1,6 @@
 //! Memberships: as what somebody belongs to a place, with dates.
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{HouseholdId, Id, MembershipId, PlaceId, ResidentId};
 use civic::people::membership::{Membership, MembershipKind};
@@ -29,66 +30,33 @@ impl FromRow for Membership {
     }
 }
 
+impl Kept for Membership {
+    type Id = MembershipId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("resident_id", |one| one.resident.into()),
+        fixed("kind", |one| one.kind.as_str().into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("household_id", |one| one.household.into()),
+        open("area_cm2", |one| one.area_cm2.into()),
+        fixed("from_day", |one| one.from.into()),
+        open("until_day", |one| one.until.into()),
+        fixed("basis", |one| one.basis.as_str().into()),
+        fixed("represents", |one| represents(one).into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+}
+
 /// The households represented as they stand in the column; nothing where there are none.
 fn represents(membership: &Membership) -> Option<String> {
     Some(membership.represents_word()).filter(|word| !word.is_empty())
 }
 
-/// Writes a new membership.
-pub fn put(tx: &mut Tx<'_>, membership: &Membership) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO membership (county_id, id, resident_id, kind, place_id, household_id, area_cm2, from_day, until_day, basis,
-                 represents, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)"
-        ),
-        args![
-            membership.id,
-            membership.resident,
-            membership.kind.as_str(),
-            membership.place,
-            membership.household,
-            membership.area_cm2,
-            membership.from,
-            membership.until,
-            membership.basis.as_str(),
-            represents(membership),
-            membership.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed membership over the version that was read: only its end and its area ever change.
-pub fn change(tx: &mut Tx<'_>, membership: &Membership) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE membership SET area_cm2 = $3, until_day = $4, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $5"
-        ),
-        args![membership.id, membership.area_cm2, membership.until, membership.version],
-    )
-}
-
-/// A membership by its id.
-pub fn get(tx: &mut Tx<'_>, id: MembershipId) -> Result<Membership> {
-    tx.one(
-        sql!(
-            "SELECT id, resident_id, kind, place_id, household_id, area_cm2, from_day, until_day, basis,
-                 represents, version FROM membership
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The memberships of a resident, past ones too, newest first.
 pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<Membership>> {
     tx.all(
-        sql!(
-            "SELECT id, resident_id, kind, place_id, household_id, area_cm2, from_day, until_day, basis,
-                 represents, version FROM membership
-             WHERE county_id = $1 AND resident_id = $2 ORDER BY from_day DESC, id DESC LIMIT 200"
+        sql!(Membership, "SELECT {} FROM membership WHERE county_id = $1 AND resident_id = $2 ORDER BY from_day DESC, id DESC LIMIT 200"
         ),
         args![resident],
     )
@@ -97,7 +65,6 @@ pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<Membersh
 /// A membership with the name of whose it is and the label of its household.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Named {
-    /// The membership.
     pub membership: Membership,
     /// The name; `None` once it was erased.
     pub name: Option<String>,
@@ -115,10 +82,7 @@ impl FromRow for Named {
 /// Everybody who is or was `kind` at a place or below it, in the order in which they began; at most `rows_max`.
 pub fn of_kind(tx: &mut Tx<'_>, place: PlaceId, kind: MembershipKind, rows_max: u32) -> Result<Vec<Named>> {
     tx.all(
-        sql!(
-            "SELECT m.id, m.resident_id, m.kind, m.place_id, m.household_id, m.area_cm2, m.from_day, m.until_day, m.basis, m.represents,
-                 m.version, r.name, h.label
-             FROM place p JOIN membership m ON m.county_id = p.county_id AND m.place_id = p.id
+        sql!(Membership, "SELECT {m}, r.name, h.label FROM place p JOIN membership m ON m.county_id = p.county_id AND m.place_id = p.id
                  JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
                  LEFT JOIN household h ON h.county_id = m.county_id AND h.id = m.household_id
              WHERE p.county_id = $1 AND (p.id = $2 OR p.village_id = $2) AND m.kind = $3 ORDER BY m.from_day, m.id LIMIT $4"

@@ -7,13 +7,11 @@ use civic::time::Timestamp;
 /// A name that somebody asked for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NameRequest {
-    /// Whose.
     pub resident: ResidentId,
     /// The village whose committee says yes or no.
     pub village: PlaceId,
     /// The name asked for.
     pub name: String,
-    /// When it was asked for.
     pub asked: Timestamp,
 }
 
@@ -50,7 +48,6 @@ pub fn get(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Option<NameRequest>>
 /// A request with the name that the roll has.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
-    /// The request.
     pub request: NameRequest,
     /// The name on the roll.
     pub name_now: String,

@@ -2,7 +2,7 @@
 
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{AccountId, PlaceId, ResidentId};
-use civic::people::notification::{Deed, KEPT_DAYS, NEW_PHONE_DAYS, Notification};
+use civic::people::notification::{KEPT_DAYS, NEW_PHONE_DAYS, Notification, Occasion};
 use civic::time::Day;
 use civic::token::Token;
 use uuid::Uuid;
@@ -10,11 +10,9 @@ use uuid::Uuid;
 /// A notification as its resident reads it.
 #[derive(Clone, Debug)]
 pub struct Told {
-    /// Its id.
     pub id: Uuid,
     /// What was done.
-    pub deed: Deed,
-    /// On which day.
+    pub deed: Occasion,
     pub done_on: Day,
     /// The name of the member of staff who did it.
     pub staff: Option<String>,
@@ -32,7 +30,6 @@ impl FromRow for Told {
 pub struct Waiting {
     /// What it says.
     pub told: Told,
-    /// For whom.
     pub resident: ResidentId,
     /// The resident's name.
     pub name: String,
@@ -63,7 +60,7 @@ pub fn put(tx: &mut Tx<'_>, one: &Notification) -> Result<bool> {
 pub fn phone_is_new(tx: &mut Tx<'_>, resident: ResidentId, today: Day) -> Result<bool> {
     let rows = tx.number(
         sql!("SELECT COUNT(*) FROM notification WHERE county_id = $1 AND resident_id = $2 AND kind = $3 AND done_on >= $4"),
-        args![resident, Deed::Phone.as_str(), today.plus(-NEW_PHONE_DAYS)],
+        args![resident, Occasion::Phone.as_str(), today.plus(-NEW_PHONE_DAYS)],
     )?;
     Ok(rows > 0)
 }

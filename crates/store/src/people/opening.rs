@@ -14,11 +14,8 @@ use uuid::Uuid;
 pub struct Opening {
     /// The place, household, resident or need whose data it was.
     pub subject: Uuid,
-    /// On which day.
     pub day: Day,
-    /// What was opened.
     pub kind: Opened,
-    /// In which post.
     pub post: Post,
     /// The account, as a digest under the county's secret.
     pub actor: [u8; 32],
@@ -39,11 +36,8 @@ pub fn put(tx: &mut Tx<'_>, opening: &Opening) -> Result<()> {
 /// What the person concerned sees of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seen {
-    /// On which day.
     pub day: Day,
-    /// What was opened.
     pub kind: Opened,
-    /// In which post.
     pub post: Post,
     /// How often on that day.
     pub times: i64,

@@ -1,5 +1,6 @@
 //! Organisations: committees, councils, associations and their branches.
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{OrganisationId, PlaceId};
 use civic::people::organisation::{Organisation, OrganisationKind, OrganisationState};
@@ -25,56 +26,21 @@ impl FromRow for Organisation {
     }
 }
 
-/// Writes a new organisation.
-pub fn put(tx: &mut Tx<'_>, organisation: &Organisation) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO organisation (county_id, id, kind, name, place_id, parent_id, branch, contact, state, since, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
-        ),
-        args![
-            organisation.id,
-            organisation.kind.as_str(),
-            organisation.name.as_str(),
-            organisation.place,
-            organisation.parent,
-            organisation.branch,
-            organisation.contact.as_deref(),
-            organisation.state.as_str(),
-            organisation.since,
-            organisation.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed organisation over the version that was read.
-pub fn change(tx: &mut Tx<'_>, organisation: &Organisation) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE organisation SET name = $3, contact = $4, state = $5, since = $6, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $7"
-        ),
-        args![
-            organisation.id,
-            organisation.name.as_str(),
-            organisation.contact.as_deref(),
-            organisation.state.as_str(),
-            organisation.since,
-            organisation.version
-        ],
-    )
-}
-
-/// An organisation by its id.
-pub fn get(tx: &mut Tx<'_>, id: OrganisationId) -> Result<Organisation> {
-    tx.one(
-        sql!(
-            "SELECT id, kind, name, place_id, parent_id, branch, contact, state, since, version FROM organisation
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Organisation {
+    type Id = OrganisationId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("kind", |one| one.kind.as_str().into()),
+        open("name", |one| one.name.as_str().into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("parent_id", |one| one.parent.into()),
+        fixed("branch", |one| one.branch.into()),
+        open("contact", |one| one.contact.as_deref().into()),
+        open("state", |one| one.state.as_str().into()),
+        open("since", |one| one.since.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// The organisations of a place that are not dissolved, by name, after `after` (name and id).
@@ -86,9 +52,7 @@ pub fn of_place(
 ) -> Result<Vec<Organisation>> {
     let (name, id) = after.map_or(("", uuid::Uuid::nil()), |(name, id)| (name, id.uuid()));
     tx.all(
-        sql!(
-            "SELECT id, kind, name, place_id, parent_id, branch, contact, state, since, version FROM organisation
-             WHERE county_id = $1 AND place_id = $2 AND state <> 'dissolved' AND (name, id) > ($3, $4)
+        sql!(Organisation, "SELECT {} FROM organisation WHERE county_id = $1 AND place_id = $2 AND state <> 'dissolved' AND (name, id) > ($3, $4)
              ORDER BY name, id LIMIT $5"
         ),
         args![place, name, id, rows_max],
@@ -97,16 +61,13 @@ pub fn of_place(
 
 /// One line of the register.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The organisation.
+pub struct ListedOrganisation {
     pub organisation: Organisation,
-    /// The name of its place.
     pub place_name: String,
-    /// The code of its place.
     pub place_code: String,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedOrganisation {
     const TABLE: &'static str = "organisation";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let organisation = Organisation::from_row(row)?;
@@ -126,12 +87,10 @@ pub fn list(
     state: Option<OrganisationState>,
     after: Option<After<'_>>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedOrganisation>> {
     let (code, name, id) = after.map_or(("", "", uuid::Uuid::nil()), |(code, name, id)| (code, name, id.uuid()));
     tx.all(
-        sql!(
-            "SELECT o.id, o.kind, o.name, o.place_id, o.parent_id, o.branch, o.contact, o.state, o.since, o.version, p.name, p.code
-             FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
+        sql!(Organisation, "SELECT {o}, p.name, p.code FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
              WHERE o.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
                  AND (CAST($3 AS TEXT) = '' OR o.kind = CAST($3 AS TEXT))
                  AND ((CAST($4 AS TEXT) = '' AND o.state <> 'dissolved') OR o.state = CAST($4 AS TEXT))
@@ -153,13 +112,11 @@ pub fn list(
 /// How many organisations of a kind there are at a place directly below, or at the place itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tally {
-    /// What kind.
     pub kind: OrganisationKind,
     /// Whether they are branches.
     pub branch: bool,
     /// The place directly below, or the place itself.
     pub place: Option<PlaceId>,
-    /// How many.
     pub n: i64,
 }
 
@@ -186,11 +143,9 @@ pub fn tally(tx: &mut Tx<'_>, place: PlaceId, level: Level) -> Result<Vec<Tally>
 }
 
 /// The branches of an association, and whatever else belongs to it, by name.
-pub fn of_parent(tx: &mut Tx<'_>, parent: OrganisationId) -> Result<Vec<Line>> {
+pub fn of_parent(tx: &mut Tx<'_>, parent: OrganisationId) -> Result<Vec<ListedOrganisation>> {
     tx.all(
-        sql!(
-            "SELECT o.id, o.kind, o.name, o.place_id, o.parent_id, o.branch, o.contact, o.state, o.since, o.version, p.name, p.code
-             FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
+        sql!(Organisation, "SELECT {o}, p.name, p.code FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
              WHERE o.county_id = $1 AND o.parent_id = $2 ORDER BY o.name, o.id LIMIT 500"
         ),
         args![parent],
@@ -200,9 +155,7 @@ pub fn of_parent(tx: &mut Tx<'_>, parent: OrganisationId) -> Result<Vec<Line>> {
 /// The associations that can have branches: those that are no branch themselves.
 pub fn associations(tx: &mut Tx<'_>) -> Result<Vec<Organisation>> {
     tx.all(
-        sql!(
-            "SELECT id, kind, name, place_id, parent_id, branch, contact, state, since, version FROM organisation
-             WHERE county_id = $1 AND NOT branch AND kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies')
+        sql!(Organisation, "SELECT {} FROM organisation WHERE county_id = $1 AND NOT branch AND kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies')
                  AND state <> 'dissolved' ORDER BY name, id LIMIT 200"
         ),
         &[],
@@ -212,11 +165,9 @@ pub fn associations(tx: &mut Tx<'_>) -> Result<Vec<Organisation>> {
 /// A step in the life of an association, as the record holds it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LifeStep {
-    /// Which organisation.
     pub organisation: OrganisationId,
     /// Where it was from then on.
     pub state: OrganisationState,
-    /// Since when.
     pub since: Day,
 }
 

@@ -1,9 +1,10 @@
 //! Places, and the serials of their public numbers.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::PlaceId;
 use civic::people::place::{Abbreviation, Level, Place, PlaceCode};
-use civic::time::Day;
+use civic::time::{Day, Timestamp};
 use civic::token::Token;
 
 impl FromRow for Place {
@@ -30,8 +31,43 @@ impl FromRow for Place {
     }
 }
 
+impl Kept for Place {
+    type Id = PlaceId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("kind", |one| one.kind.as_str().into()),
+        fixed("code", |one| one.code.to_string().into()),
+        open("name", |one| one.name.as_str().into()),
+        open("abbreviation", |one| one.abbreviation.as_ref().map(Abbreviation::as_str).into()),
+        fixed("parent_id", |one| one.parent.into()),
+        fixed("valid_from", |one| one.valid_from.into()),
+        open("valid_until", |one| one.valid_until.into()),
+        open("became_id", |one| one.became.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const BESIDE: &[&str] = &["root_id", "township_id", "village_id"];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+    const MISPLACED: Option<&str> = Some(MISPLACED);
+
+    /// The place above must be there already.
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        type Above = (PlaceId, Option<PlaceId>, Option<PlaceId>);
+        let above: Option<Above> = match self.parent {
+            None => None,
+            Some(parent) => Some(tx.one(
+                sql!("SELECT root_id, township_id, village_id FROM place WHERE county_id = $1 AND id = $2"),
+                args![parent],
+            )?),
+        };
+        let (root, township, village) = above.unwrap_or((self.id, None, None));
+        let township = if self.kind.level() == Level::Township { Some(self.id) } else { township };
+        let village = if self.kind.level() == Level::Village { Some(self.id) } else { village };
+        kept::insert(tx, self, args![root, township, village])
+    }
+}
+
 /// The places whose columns of the places above are not those of the place above and their own kind.
-pub(super) const LEVELS: &str = sql!(
+const MISPLACED: &str = sql!(
     "WITH right_one AS (
          SELECT t.id, COALESCE(p.root_id, t.id) AS root_id,
              CASE WHEN t.kind = 'township' THEN t.id ELSE p.township_id END AS township_id,
@@ -46,79 +82,10 @@ pub(super) const LEVELS: &str = sql!(
      ORDER BY t.id LIMIT 1000"
 );
 
-/// Writes a new place under the place that it names. The place above must be there already.
-pub fn put(tx: &mut Tx<'_>, place: &Place) -> Result<()> {
-    type Above = (PlaceId, Option<PlaceId>, Option<PlaceId>);
-    let above: Option<Above> = match place.parent {
-        None => None,
-        Some(parent) => Some(tx.one(
-            sql!("SELECT root_id, township_id, village_id FROM place WHERE county_id = $1 AND id = $2"),
-            args![parent],
-        )?),
-    };
-    let (root, township, village) = above.unwrap_or((place.id, None, None));
-    let township = if place.kind.level() == Level::Township { Some(place.id) } else { township };
-    let village = if place.kind.level() == Level::Village { Some(place.id) } else { village };
-    tx.run(
-        sql!(
-            "INSERT INTO place (county_id, id, kind, code, name, abbreviation, parent_id, root_id, township_id, village_id, valid_from,
-                 valid_until, became_id, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)"
-        ),
-        args![
-            place.id,
-            place.kind.as_str(),
-            place.code.to_string(),
-            place.name.as_str(),
-            place.abbreviation.as_ref().map(Abbreviation::as_str),
-            place.parent,
-            root,
-            township,
-            village,
-            place.valid_from,
-            place.valid_until,
-            place.became,
-            place.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed place over the version that was read. A place never moves to another one.
-pub fn change(tx: &mut Tx<'_>, place: &Place) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE place SET name = $3, abbreviation = $4, valid_until = $5, became_id = $6, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $7"
-        ),
-        args![
-            place.id,
-            place.name.as_str(),
-            place.abbreviation.as_ref().map(Abbreviation::as_str),
-            place.valid_until,
-            place.became,
-            place.version
-        ],
-    )
-}
-
-/// A place by its id.
-pub fn get(tx: &mut Tx<'_>, id: PlaceId) -> Result<Place> {
-    tx.one(
-        sql!(
-            "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, version FROM place
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The place that has a code on a day.
 pub fn by_code(tx: &mut Tx<'_>, code: PlaceCode, day: Day) -> Result<Place> {
     tx.one(
-        sql!(
-            "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, version FROM place
-             WHERE county_id = $1 AND code = $2 AND valid_from <= $3 AND (valid_until IS NULL OR valid_until >= $3)
+        sql!(Place, "SELECT {} FROM place WHERE county_id = $1 AND code = $2 AND valid_from <= $3 AND (valid_until IS NULL OR valid_until >= $3)
              ORDER BY valid_from DESC LIMIT 1"
         ),
         args![code.to_string(), day],
@@ -128,10 +95,7 @@ pub fn by_code(tx: &mut Tx<'_>, code: PlaceCode, day: Day) -> Result<Place> {
 /// The county's own place, the root of all others.
 pub fn root(tx: &mut Tx<'_>) -> Result<Place> {
     tx.one(
-        sql!(
-            "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, version FROM place
-             WHERE county_id = $1 AND parent_id IS NULL ORDER BY valid_from DESC LIMIT 1"
-        ),
+        sql!(Place, "SELECT {} FROM place WHERE county_id = $1 AND parent_id IS NULL ORDER BY valid_from DESC LIMIT 1"),
         &[],
     )
 }
@@ -151,9 +115,7 @@ pub fn path(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<PlaceId>> {
 /// The place and those above it as they are, innermost first.
 pub fn line(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<Place>> {
     let mut line: Vec<Place> = tx.all(
-        sql!(
-            "SELECT a.id, a.kind, a.code, a.name, a.abbreviation, a.parent_id, a.valid_from, a.valid_until, a.became_id, a.version
-             FROM place p JOIN place a ON a.county_id = p.county_id AND a.id IN (p.id, p.village_id, p.township_id, p.root_id)
+        sql!(Place, "SELECT {a} FROM place p JOIN place a ON a.county_id = p.county_id AND a.id IN (p.id, p.village_id, p.township_id, p.root_id)
              WHERE p.county_id = $1 AND p.id = $2 LIMIT 4"
         ),
         args![id],
@@ -165,8 +127,7 @@ pub fn line(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<Place>> {
 /// The places directly under one that hold on `day`, by code, after the code `after`.
 pub fn children(tx: &mut Tx<'_>, id: PlaceId, day: Day, after: &str, rows_max: u32) -> Result<Vec<Place>> {
     tx.all(
-        sql!(
-            "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, version FROM place
+        sql!(Place, "SELECT {} FROM place
              WHERE county_id = $1 AND parent_id = $2 AND valid_from <= $3 AND (valid_until IS NULL OR valid_until >= $3) AND code > $4
              ORDER BY code LIMIT $5"
         ),
@@ -178,8 +139,8 @@ pub fn children(tx: &mut Tx<'_>, id: PlaceId, day: Day, after: &str, rows_max: u
 pub fn ever_below(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<Place>> {
     tx.all(
         sql!(
-            "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, version FROM place
-             WHERE county_id = $1 AND parent_id = $2 ORDER BY code, valid_from LIMIT 2000"
+            Place,
+            "SELECT {} FROM place WHERE county_id = $1 AND parent_id = $2 ORDER BY code, valid_from LIMIT 2000"
         ),
         args![id],
     )
@@ -197,16 +158,13 @@ pub fn lettered(tx: &mut Tx<'_>, letters: &Abbreviation) -> Result<Option<PlaceI
 /// Where somebody finds today what once had this code: the place itself, what it became, or the place above it.
 pub fn today_for(tx: &mut Tx<'_>, code: PlaceCode, today: Day) -> Result<Place> {
     let mut place: Place = tx.one(
-        sql!(
-            "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, version FROM place
-             WHERE county_id = $1 AND code = $2 ORDER BY valid_from DESC LIMIT 1"
-        ),
+        sql!(Place, "SELECT {} FROM place WHERE county_id = $1 AND code = $2 ORDER BY valid_from DESC LIMIT 1"),
         args![code.to_string()],
     )?;
     // One that became another may have become a third; a place does not become what ended before it, so this ends.
     for _ in 0..16 {
         match place.became.or(place.parent) {
-            Some(next) if !place.holds_on(today) => place = get(tx, next)?,
+            Some(next) if !place.holds_on(today) => place = tx.get(next)?,
             _ => break,
         }
     }
@@ -216,9 +174,7 @@ pub fn today_for(tx: &mut Tx<'_>, code: PlaceCode, today: Day) -> Result<Place> 
 /// The villages and communities within a county, a township or a village itself that hold on `day`, by code, after the code `after`.
 pub fn villages(tx: &mut Tx<'_>, within: PlaceId, day: Day, after: &str, rows_max: u32) -> Result<Vec<Place>> {
     tx.all(
-        sql!(
-            "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, version FROM place
-             WHERE county_id = $1 AND id = village_id AND (id = $2 OR township_id = $2 OR root_id = $2)
+        sql!(Place, "SELECT {} FROM place WHERE county_id = $1 AND id = village_id AND (id = $2 OR township_id = $2 OR root_id = $2)
                  AND valid_from <= $3 AND (valid_until IS NULL OR valid_until >= $3) AND code > $4
              ORDER BY code LIMIT $5"
         ),

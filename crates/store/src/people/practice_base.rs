@@ -1,9 +1,11 @@
 //! Practice bases.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{BaseId, OrganisationId, PlaceId};
 use civic::people::practice_base::PracticeBase;
 use civic::programme::evidence;
+use civic::time::Timestamp;
 use civic::token::Token;
 use uuid::Uuid;
 
@@ -33,55 +35,34 @@ impl FromRow for PracticeBase {
     }
 }
 
-/// Writes a new base.
-pub fn put(tx: &mut Tx<'_>, one: &PracticeBase) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO practice_base (county_id, id, place_id, name, theme, host_id, partner_ids, services, results, links, state, since,
-                 version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)"
-        ),
-        args![
-            one.id,
-            one.place,
-            one.name.as_str(),
-            one.theme.as_str(),
-            one.host,
-            evidence::join_ids(&one.partners),
-            one.services.as_str(),
-            one.results.as_deref(),
-            evidence::join(&one.links),
-            one.state.as_str(),
-            one.since,
-            one.version
-        ],
-    )?;
-    lead_back(tx, one)
-}
+impl Kept for PracticeBase {
+    type Id = BaseId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("place_id", |one| one.place.into()),
+        open("name", |one| one.name.as_str().into()),
+        open("theme", |one| one.theme.as_str().into()),
+        fixed("host_id", |one| one.host.into()),
+        open("partner_ids", |one| evidence::join_ids(&one.partners).into()),
+        open("services", |one| one.services.as_str().into()),
+        open("results", |one| one.results.as_deref().into()),
+        open("links", |one| evidence::join(&one.links).into()),
+        open("state", |one| one.state.as_str().into()),
+        open("since", |one| one.since.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
-/// Writes a changed base over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &PracticeBase) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE practice_base SET name = $3, theme = $4, partner_ids = $5, services = $6, results = $7, links = $8, state = $9,
-                 since = $10, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $11"
-        ),
-        args![
-            one.id,
-            one.name.as_str(),
-            one.theme.as_str(),
-            evidence::join_ids(&one.partners),
-            one.services.as_str(),
-            one.results.as_deref(),
-            evidence::join(&one.links),
-            one.state.as_str(),
-            one.since,
-            one.version
-        ],
-    )?;
-    tx.run(sql!("DELETE FROM practice_base_organisation WHERE county_id = $1 AND base_id = $2"), args![one.id])?;
-    lead_back(tx, one)
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        lead_back(tx, self)
+    }
+
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::update(tx, self)?;
+        tx.run(sql!("DELETE FROM practice_base_organisation WHERE county_id = $1 AND base_id = $2"), args![self.id])?;
+        lead_back(tx, self)
+    }
 }
 
 fn lead_back(tx: &mut Tx<'_>, one: &PracticeBase) -> Result<()> {
@@ -94,27 +75,14 @@ fn lead_back(tx: &mut Tx<'_>, one: &PracticeBase) -> Result<()> {
     Ok(())
 }
 
-/// A base by its id.
-pub fn get(tx: &mut Tx<'_>, id: BaseId) -> Result<PracticeBase> {
-    tx.one(
-        sql!(
-            "SELECT id, place_id, name, theme, host_id, partner_ids, services, results, links, state, since, version
-             FROM practice_base WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// A base with the name of its place.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The base.
+pub struct ListedPracticeBase {
     pub base: PracticeBase,
-    /// The name of its place.
     pub place_name: String,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedPracticeBase {
     const TABLE: &'static str = "practice_base";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let base = PracticeBase::from_row(row)?;
@@ -123,13 +91,17 @@ impl FromRow for Line {
 }
 
 /// The bases at a place and below, by place and name, after `after` (name and id).
-pub fn within(tx: &mut Tx<'_>, place: PlaceId, after: Option<(&str, BaseId)>, rows_max: u32) -> Result<Vec<Line>> {
+pub fn within(
+    tx: &mut Tx<'_>,
+    place: PlaceId,
+    after: Option<(&str, BaseId)>,
+    rows_max: u32,
+) -> Result<Vec<ListedPracticeBase>> {
     let (name, id) = after.map_or(("", Uuid::nil()), |(name, id)| (name, id.uuid()));
     tx.all(
         sql!(
-            "SELECT b.id, b.place_id, b.name, b.theme, b.host_id, b.partner_ids, b.services, b.results, b.links, b.state, b.since,
-                 b.version, p.name
-             FROM practice_base b JOIN place p ON p.county_id = b.county_id AND p.id = b.place_id
+            PracticeBase,
+            "SELECT {b}, p.name FROM practice_base b JOIN place p ON p.county_id = b.county_id AND p.id = b.place_id
              WHERE b.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
                  AND (b.name, b.id) > ($3, $4)
              ORDER BY b.name, b.id LIMIT $5"
@@ -139,12 +111,9 @@ pub fn within(tx: &mut Tx<'_>, place: PlaceId, after: Option<(&str, BaseId)>, ro
 }
 
 /// The bases that an organisation keeps or takes part in.
-pub fn of_organisation(tx: &mut Tx<'_>, organisation: OrganisationId) -> Result<Vec<Line>> {
+pub fn of_organisation(tx: &mut Tx<'_>, organisation: OrganisationId) -> Result<Vec<ListedPracticeBase>> {
     tx.all(
-        sql!(
-            "SELECT b.id, b.place_id, b.name, b.theme, b.host_id, b.partner_ids, b.services, b.results, b.links, b.state, b.since,
-                 b.version, p.name
-             FROM practice_base_organisation l JOIN practice_base b ON b.county_id = l.county_id AND b.id = l.base_id
+        sql!(PracticeBase, "SELECT {b}, p.name FROM practice_base_organisation l JOIN practice_base b ON b.county_id = l.county_id AND b.id = l.base_id
                  JOIN place p ON p.county_id = b.county_id AND p.id = b.place_id
              WHERE l.county_id = $1 AND l.organisation_id = $2 ORDER BY b.name, b.id LIMIT 50"
         ),

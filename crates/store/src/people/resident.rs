@@ -1,5 +1,6 @@
 //! Residents: a name and a day of coming of age, and neither once the person's data was erased.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{HouseholdId, PlaceId, ResidentId};
 use civic::people::membership::Membership;
@@ -19,39 +20,30 @@ impl FromRow for Resident {
     }
 }
 
-/// Writes a new resident.
-pub fn put(tx: &mut Tx<'_>, resident: &Resident) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO resident (county_id, id, name, adult_from, erased_at, version, name_sound)
-             VALUES ($1, $2, $3, $4, NULL, $5, $6)"
-        ),
-        args![
-            resident.id,
-            resident.name.as_str(),
-            resident.adult_from,
-            resident.version,
-            super::sound::of(&resident.name)
-        ],
-    )?;
-    Ok(())
-}
+impl Kept for Resident {
+    type Id = ResidentId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        open("name", |one| one.name.as_str().into()),
+        open("adult_from", |one| one.adult_from.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const BESIDE: &[&str] = &["name_sound"];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
-/// Writes a changed resident over the version that was read.
-pub fn change(tx: &mut Tx<'_>, resident: &Resident) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE resident SET name = $3, adult_from = $4, name_sound = $6, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $5 AND erased_at IS NULL"
-        ),
-        args![
-            resident.id,
-            resident.name.as_str(),
-            resident.adult_from,
-            resident.version,
-            super::sound::of(&resident.name)
-        ],
-    )
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, args![super::sound::of(&self.name)])
+    }
+
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        tx.change(
+            sql!(
+                "UPDATE resident SET name = $3, adult_from = $4, name_sound = $6, version = version + 1
+                 WHERE county_id = $1 AND id = $2 AND version = $5 AND erased_at IS NULL"
+            ),
+            args![self.id, self.name.as_str(), self.adult_from, self.version, super::sound::of(&self.name)],
+        )
+    }
 }
 
 /// Gives a name its sound, where it was written before there was a column for it. Nothing that anybody said changes by it.
@@ -61,11 +53,6 @@ pub(crate) fn sounds(tx: &mut Tx<'_>, id: ResidentId, sound: &str) -> Result<()>
         args![id, sound],
     )?;
     Ok(())
-}
-
-/// A resident by its id.
-pub fn get(tx: &mut Tx<'_>, id: ResidentId) -> Result<Resident> {
-    tx.one(sql!("SELECT id, name, adult_from, version FROM resident WHERE county_id = $1 AND id = $2"), args![id])
 }
 
 /// Whether the person's data was erased.
@@ -117,15 +104,11 @@ pub fn grown(tx: &mut Tx<'_>, before: Day, after: Option<ResidentId>, rows_max: 
 /// Somebody with the place and the household in which the person is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// Who.
     pub id: ResidentId,
-    /// The name.
     pub name: String,
     /// The hamlet.
     pub place: PlaceId,
-    /// Its name.
     pub place_name: String,
-    /// The household.
     pub household: Option<HouseholdId>,
     /// How the household is called.
     pub label: Option<String>,
@@ -209,7 +192,6 @@ pub fn of_name(tx: &mut Tx<'_>, village: PlaceId, day: Day, name: &str) -> Resul
 /// Somebody of a household with the membership by which the person belongs to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// Who.
     pub resident: Resident,
     /// As what.
     pub membership: Membership,
@@ -225,9 +207,7 @@ impl FromRow for Member {
 /// Everybody of a household, those who left too, by name.
 pub fn of_household(tx: &mut Tx<'_>, household: HouseholdId) -> Result<Vec<Member>> {
     tx.all(
-        sql!(
-            "SELECT r.id, r.name, r.adult_from, r.version,
-                 m.id, m.resident_id, m.kind, m.place_id, m.household_id, m.area_cm2, m.from_day, m.until_day, m.basis,
+        sql!(Resident, "SELECT {r}, m.id, m.resident_id, m.kind, m.place_id, m.household_id, m.area_cm2, m.from_day, m.until_day, m.basis,
                  m.represents, m.version
              FROM membership m JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
              WHERE m.county_id = $1 AND m.household_id = $2 ORDER BY r.name, r.id, m.from_day, m.id LIMIT 200"
@@ -248,9 +228,7 @@ pub fn on_roll(
 ) -> Result<Vec<Member>> {
     use civic::token::Token;
     tx.all(
-        sql!(
-            "SELECT r.id, r.name, r.adult_from, r.version,
-                 m.id, m.resident_id, m.kind, m.place_id, m.household_id, m.area_cm2, m.from_day, m.until_day, m.basis,
+        sql!(Resident, "SELECT {r}, m.id, m.resident_id, m.kind, m.place_id, m.household_id, m.area_cm2, m.from_day, m.until_day, m.basis,
                  m.represents, m.version
              FROM membership m JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
              JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id

@@ -1,14 +1,16 @@
 //! Rolls taken in as a whole: everything that came with one stands under one entry, each row by its digest.
 
-use super::{household, membership, place, resident};
+use super::{household, place, resident};
+use crate::kept::{self, Field, Kept, fixed};
 use crate::record::verify::{Problem, Report};
-use crate::{Db, Error, FromRow, Reader, Result, Tx, args, sql};
+use crate::{Db, Deed, Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{CountyId, HouseholdId, MembershipId, PlaceId, ResidentId, RollImportId};
 use civic::people::household::Household;
 use civic::people::place::Place;
 use civic::people::roll_import::{self, Changes, Listed, Roll, RollImport};
 use civic::people::table::ROWS_MAX;
 use civic::record::Noun;
+use civic::record::Verb;
 use civic::time::Day;
 use civic::token::Token;
 use uuid::Uuid;
@@ -35,6 +37,23 @@ impl FromRow for RollImport {
     }
 }
 
+impl Kept for RollImport {
+    type Id = RollImportId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("day", |one| one.day.into()),
+        fixed("extent", |one| one.extent.as_str().into()),
+        fixed("households", |one| one.households.into()),
+        fixed("people", |one| one.people.into()),
+        fixed("moved", |one| one.moved.into()),
+        fixed("corrected", |one| one.corrected.into()),
+        fixed("ended", |one| one.ended.into()),
+        fixed("digest", |one| one.digest.as_str().into()),
+        fixed("rows_digest", |one| one.rows_digest.as_str().into()),
+    ];
+}
+
 /// The roll of a village as it is on a day, held whole.
 #[derive(Clone, Debug)]
 pub struct Held {
@@ -54,7 +73,7 @@ impl Held {
 /// Loads the roll of a village, to compare a table with it. A village has a few thousand people; twice the rows that a table may
 /// have are the bound.
 pub fn load(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> Result<Held> {
-    let village = place::get(tx, village)?;
+    let village = tx.get(village)?;
     let hamlets = place::children(tx, village.id, day, "", 500)?;
     let mut households: Vec<Household> = Vec::new();
     loop {
@@ -79,50 +98,31 @@ pub fn load(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> Result<Held> {
     Ok(Held { village, hamlets, households, people })
 }
 
-/// Writes everything that taking a plan in changes. The caller commits [`Changes::entries`].
-pub fn put(tx: &mut Tx<'_>, changes: &Changes) -> Result<()> {
+/// Writes everything that an import changes. One entry covers all new rows by their digests. Each changed row gets an entry of its own.
+pub fn put(deed: &mut Deed<'_, '_>, changes: &Changes) -> Result<()> {
     let import = &changes.import;
-    tx.run(
-        sql!(
-            "INSERT INTO roll_import (county_id, id, place_id, day, extent, households, people, moved, corrected, ended, digest,
-                 rows_digest)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)"
-        ),
-        args![
-            import.id,
-            import.place,
-            import.day,
-            import.extent.as_str(),
-            import.households,
-            import.people,
-            import.moved,
-            import.corrected,
-            import.ended,
-            import.digest.as_str(),
-            import.rows_digest.as_str()
-        ],
-    )?;
-    // What ends first makes room for a household of the same label.
+    deed.put(import, Verb::Import)?;
+    // A household that ends first makes room for one of the same label.
     for ended in &changes.memberships_ended {
-        membership::change(tx, ended)?;
+        deed.change(ended, Verb::End)?;
     }
     for ended in &changes.households_ended {
-        household::change(tx, ended)?;
+        deed.change(ended, Verb::End)?;
     }
     for right in &changes.residents_changed {
-        resident::change(tx, right)?;
+        deed.change(right, Verb::Correct)?;
     }
     for new in &changes.households_new {
-        household::put_in(tx, new, import.place)?;
+        kept::insert(deed.tx, new, args![import.place])?;
     }
     for new in &changes.residents_new {
-        resident::put(tx, new)?;
+        new.put(deed.tx, deed.now)?;
     }
     for new in &changes.memberships_new {
-        membership::put(tx, new)?;
+        new.put(deed.tx, deed.now)?;
     }
     for row in &changes.rows {
-        tx.run(
+        deed.tx.run(
             sql!(
                 "INSERT INTO roll_import_row (county_id, import_id, noun, noun_id, salt, digest) VALUES ($1, $2, $3, $4, $5, $6)"
             ),
@@ -132,24 +132,10 @@ pub fn put(tx: &mut Tx<'_>, changes: &Changes) -> Result<()> {
     Ok(())
 }
 
-/// An import by its id.
-pub fn get(tx: &mut Tx<'_>, id: RollImportId) -> Result<RollImport> {
-    tx.one(
-        sql!(
-            "SELECT id, place_id, day, extent, households, people, moved, corrected, ended, digest, rows_digest FROM roll_import
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The imports of a village, newest first.
 pub fn of_village(tx: &mut Tx<'_>, village: PlaceId, rows_max: u32) -> Result<Vec<RollImport>> {
     tx.all(
-        sql!(
-            "SELECT id, place_id, day, extent, households, people, moved, corrected, ended, digest, rows_digest FROM roll_import
-             WHERE county_id = $1 AND place_id = $2 ORDER BY id DESC LIMIT $3"
-        ),
+        sql!(RollImport, "SELECT {} FROM roll_import WHERE county_id = $1 AND place_id = $2 ORDER BY id DESC LIMIT $3"),
         args![village, rows_max],
     )
 }
@@ -162,7 +148,7 @@ pub(super) fn erase_salt(tx: &mut Tx<'_>, noun: Noun, noun_id: Uuid) -> Result<u
     )
 }
 
-struct Kept {
+struct Imported {
     noun: Noun,
     noun_id: Uuid,
     salt: Option<Vec<u8>>,
@@ -170,7 +156,7 @@ struct Kept {
     /// Whether the row has an entry of its own by now, which then speaks for it.
     own: bool,
 }
-impl FromRow for Kept {
+impl FromRow for Imported {
     const TABLE: &'static str = "roll_import_row";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         Ok(Self {
@@ -190,10 +176,7 @@ pub(crate) fn verify(db: &Db, county: CountyId, report: &mut Report) -> Result<(
     loop {
         let imports: Vec<RollImport> = db.read_now(county, move |tx| {
             tx.all(
-                sql!(
-                    "SELECT id, place_id, day, extent, households, people, moved, corrected, ended, digest, rows_digest FROM roll_import
-                     WHERE county_id = $1 AND id > $2 ORDER BY id LIMIT 50"
-                ),
+                sql!(RollImport, "SELECT {} FROM roll_import WHERE county_id = $1 AND id > $2 ORDER BY id LIMIT 50"),
                 args![after],
             )
         })?;
@@ -215,7 +198,7 @@ fn check(tx: &mut Tx<'_>, import: &RollImport) -> Result<(Vec<Problem>, i64)> {
     let mut same = 0;
     let (mut noun, mut noun_id) = (String::new(), Uuid::nil());
     loop {
-        let page: Vec<Kept> = tx.all(
+        let page: Vec<Imported> = tx.all(
             sql!(
                 "SELECT i.noun, i.noun_id, i.salt, i.digest,
                      (SELECT COUNT(*) FROM entry e WHERE e.county_id = $1 AND e.noun = i.noun AND e.noun_id = i.noun_id)
@@ -256,9 +239,9 @@ fn check(tx: &mut Tx<'_>, import: &RollImport) -> Result<(Vec<Problem>, i64)> {
 
 fn again(tx: &mut Tx<'_>, noun: Noun, id: Uuid, salt: &[u8; 16]) -> Result<[u8; 32]> {
     match noun {
-        Noun::Household => Ok(roll_import::row_digest(&household::get(tx, HouseholdId::from(id))?, salt)),
-        Noun::Resident => Ok(roll_import::row_digest(&resident::get(tx, ResidentId::from(id))?, salt)),
-        Noun::Membership => Ok(roll_import::row_digest(&membership::get(tx, MembershipId::from(id))?, salt)),
+        Noun::Household => Ok(roll_import::row_digest(&tx.get(HouseholdId::from(id))?, salt)),
+        Noun::Resident => Ok(roll_import::row_digest(&tx.get(ResidentId::from(id))?, salt)),
+        Noun::Membership => Ok(roll_import::row_digest(&tx.get(MembershipId::from(id))?, salt)),
         _ => Err(Error::Missing),
     }
 }

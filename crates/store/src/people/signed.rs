@@ -12,9 +12,7 @@ use civic::time::{Day, Timestamp};
 /// What a page needs to know of who is signed in.
 #[derive(Clone, Debug)]
 pub struct Signed {
-    /// The session.
     pub session: Session,
-    /// The account.
     pub account: AccountId,
     /// By what the account signs in.
     pub account_kind: AccountKind,
@@ -41,7 +39,6 @@ impl Signed {
 /// A resident with the consents that a helper holds now.
 #[derive(Clone, Debug)]
 pub struct Helped {
-    /// The resident.
     pub resident: Resident,
     /// At least one.
     pub consents: Vec<Consent>,
@@ -50,7 +47,6 @@ pub struct Helped {
 /// The resident in whose name an account acts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resident {
-    /// Its id.
     pub id: ResidentId,
     /// Its name; `None` once erased.
     pub name: Option<String>,
@@ -127,7 +123,7 @@ pub fn load(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timestamp) -> Resu
     if !session.holds_at(now) {
         return Ok(None);
     }
-    let account = match account::get(tx, session.account) {
+    let account = match tx.get(session.account) {
         Ok(account) => account,
         Err(Error::Missing) => return Ok(None),
         Err(error) => return Err(error),

@@ -1,9 +1,10 @@
 //! Announcements and their corrections.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{AnnouncementCorrectionId, AnnouncementId, PlaceId};
 use civic::programme::announcement::{Announcement, AnnouncementCorrection};
-use civic::time::Day;
+use civic::time::{Day, Timestamp};
 use civic::token::Token;
 use uuid::Uuid;
 
@@ -29,6 +30,37 @@ impl FromRow for Announcement {
     }
 }
 
+impl Kept for Announcement {
+    type Id = AnnouncementId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("title", |one| one.title.as_str().into()),
+        open("plain", |one| one.plain.as_str().into()),
+        fixed("original", |one| one.original.as_deref().into()),
+        fixed("document", |one| one.document.as_deref().into()),
+        fixed("published_on", |one| one.published.into()),
+        open("until_on", |one| one.until.into()),
+        open("state", |one| one.state.as_str().into()),
+        open("ended_on", |one| one.ended.into()),
+        open("reason", |one| one.reason.as_deref().into()),
+        open("corrections", |one| i64::from(one.corrections).into()),
+        fixed("created_at", |one| one.created_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        crate::search::announcement(tx, self)
+    }
+
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::update(tx, self)?;
+        crate::search::announcement(tx, self)
+    }
+}
+
 impl FromRow for AnnouncementCorrection {
     const TABLE: &'static str = "announcement_correction";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -47,72 +79,25 @@ impl FromRow for AnnouncementCorrection {
     }
 }
 
-/// Writes a new announcement.
-pub fn put(tx: &mut Tx<'_>, one: &Announcement) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO announcement (county_id, id, place_id, title, plain, original, document, published_on, until_on, state, ended_on,
-                 reason, corrections, created_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)"
-        ),
-        args![
-            one.id,
-            one.place,
-            one.title.as_str(),
-            one.plain.as_str(),
-            one.original.as_deref(),
-            one.document.as_deref(),
-            one.published,
-            one.until,
-            one.state.as_str(),
-            one.ended,
-            one.reason.as_deref(),
-            i64::from(one.corrections),
-            one.created_at,
-            one.version
-        ],
-    )?;
-    crate::search::announcement(tx, one)
-}
-
-/// Writes a changed announcement over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Announcement) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE announcement SET plain = $3, until_on = $4, state = $5, ended_on = $6, reason = $7, corrections = $8,
-                 version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $9"
-        ),
-        args![
-            one.id,
-            one.plain.as_str(),
-            one.until,
-            one.state.as_str(),
-            one.ended,
-            one.reason.as_deref(),
-            i64::from(one.corrections),
-            one.version
-        ],
-    )?;
-    crate::search::announcement(tx, one)
-}
-
-/// An announcement by its id.
-pub fn get(tx: &mut Tx<'_>, id: AnnouncementId) -> Result<Announcement> {
-    tx.one(
-        sql!(
-            "SELECT id, place_id, title, plain, original, document, published_on, until_on, state, ended_on, reason, corrections,
-                 created_at, version
-             FROM announcement WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for AnnouncementCorrection {
+    type Id = AnnouncementCorrectionId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("announcement_id", |one| one.announcement.into()),
+        fixed("turn", |one| i64::from(one.turn).into()),
+        fixed("before_text", |one| one.before.as_str().into()),
+        fixed("after_text", |one| one.after.as_str().into()),
+        fixed("until_before_on", |one| one.until_before.into()),
+        fixed("until_after_on", |one| one.until_after.into()),
+        fixed("reason", |one| one.reason.as_str().into()),
+        fixed("corrected_on", |one| one.corrected.into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+    ];
 }
 
 /// One line of a list: the announcement, the name of the place that it is from, its questions and how many of them are overdue.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The announcement.
+pub struct ListedAnnouncement {
     pub announcement: Announcement,
     /// The name of the place in whose name it is written.
     pub place_name: String,
@@ -122,7 +107,7 @@ pub struct Line {
     pub overdue: i64,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedAnnouncement {
     const TABLE: &'static str = "announcement";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let announcement = Announcement::from_row(row)?;
@@ -148,15 +133,12 @@ pub fn of_path(
     today: Day,
     after: Option<(Day, AnnouncementId)>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedAnnouncement>> {
     // A path has four places at most; a shorter one names its last again.
     let nth = |n: usize| path.get(n).or(path.last()).copied();
     let (day, id) = after.map_or(("9999-12-31".to_owned(), Uuid::max()), |(day, id)| (day.to_string(), id.uuid()));
     tx.all(
-        sql!(
-            "SELECT a.id, a.place_id, a.title, a.plain, a.original, a.document, a.published_on, a.until_on, a.state, a.ended_on, a.reason,
-                 a.corrections, a.created_at, a.version, p.name,
-                 (SELECT COUNT(*) FROM question q WHERE q.county_id = $1 AND q.announcement_id = a.id AND q.state = 'waiting'),
+        sql!(Announcement, "SELECT {a}, p.name, (SELECT COUNT(*) FROM question q WHERE q.county_id = $1 AND q.announcement_id = a.id AND q.state = 'waiting'),
                  (SELECT COUNT(*) FROM question q WHERE q.county_id = $1 AND q.announcement_id = a.id AND q.state = 'waiting'
                      AND q.due_on < $6)
              FROM announcement a JOIN place p ON p.county_id = a.county_id AND p.id = a.place_id
@@ -168,47 +150,10 @@ pub fn of_path(
     )
 }
 
-/// Writes a correction.
-pub fn put_correction(tx: &mut Tx<'_>, one: &AnnouncementCorrection) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO announcement_correction (county_id, id, announcement_id, turn, before_text, after_text, until_before_on,
-                 until_after_on, reason, corrected_on, recorded_at)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
-        ),
-        args![
-            one.id,
-            one.announcement,
-            i64::from(one.turn),
-            one.before.as_str(),
-            one.after.as_str(),
-            one.until_before,
-            one.until_after,
-            one.reason.as_str(),
-            one.corrected,
-            one.recorded_at
-        ],
-    )?;
-    Ok(())
-}
-
-/// A correction by its id.
-pub fn correction(tx: &mut Tx<'_>, id: AnnouncementCorrectionId) -> Result<AnnouncementCorrection> {
-    tx.one(
-        sql!(
-            "SELECT id, announcement_id, turn, before_text, after_text, until_before_on, until_after_on, reason, corrected_on, recorded_at
-             FROM announcement_correction WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// The corrections of an announcement, the newest first.
 pub fn corrections(tx: &mut Tx<'_>, announcement: AnnouncementId) -> Result<Vec<AnnouncementCorrection>> {
     tx.all(
-        sql!(
-            "SELECT id, announcement_id, turn, before_text, after_text, until_before_on, until_after_on, reason, corrected_on, recorded_at
-             FROM announcement_correction WHERE county_id = $1 AND announcement_id = $2 ORDER BY turn DESC LIMIT 100"
+        sql!(AnnouncementCorrection, "SELECT {} FROM announcement_correction WHERE county_id = $1 AND announcement_id = $2 ORDER BY turn DESC LIMIT 100"
         ),
         args![announcement],
     )

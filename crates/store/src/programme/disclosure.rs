@@ -2,6 +2,7 @@
 
 use crate::decide::convocation::{rule, rule_or_none};
 use crate::decide::matter::Within;
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{AnnouncementId, DisclosureId, PlaceId};
 use civic::money::Fen;
@@ -33,74 +34,31 @@ impl FromRow for Disclosure {
     }
 }
 
-/// Writes a new one.
-pub fn put(tx: &mut Tx<'_>, one: &Disclosure) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO disclosure (county_id, id, village_id, kind, from_on, until_on, due_on, rule, state, announcement_id, disclosed_on,
-                 hangs_until, posting_rule, opened_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)"
-        ),
-        args![
-            one.id,
-            one.village,
-            one.kind.as_str(),
-            one.period.from,
-            one.period.until,
-            one.period.due,
-            one.rule.to_string(),
-            one.state.as_str(),
-            one.announcement,
-            one.disclosed,
-            one.hangs_until,
-            one.posting_rule.as_ref().map(ToString::to_string),
-            one.opened_at,
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed one over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Disclosure) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE disclosure SET state = $3, announcement_id = $4, disclosed_on = $5, hangs_until = $6, posting_rule = $7,
-                 version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $8"
-        ),
-        args![
-            one.id,
-            one.state.as_str(),
-            one.announcement,
-            one.disclosed,
-            one.hangs_until,
-            one.posting_rule.as_ref().map(ToString::to_string),
-            one.version
-        ],
-    )
-}
-
-/// A disclosure by its id.
-pub fn get(tx: &mut Tx<'_>, id: DisclosureId) -> Result<Disclosure> {
-    tx.one(
-        sql!(
-            "SELECT id, village_id, kind, from_on, until_on, due_on, rule, state, announcement_id, disclosed_on, hangs_until, posting_rule,
-                 opened_at, version
-             FROM disclosure WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Disclosure {
+    type Id = DisclosureId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("village_id", |one| one.village.into()),
+        fixed("kind", |one| one.kind.as_str().into()),
+        fixed("from_on", |one| one.period.from.into()),
+        fixed("until_on", |one| one.period.until.into()),
+        fixed("due_on", |one| one.period.due.into()),
+        fixed("rule", |one| one.rule.to_string().into()),
+        open("state", |one| one.state.as_str().into()),
+        open("announcement_id", |one| one.announcement.into()),
+        open("disclosed_on", |one| one.disclosed.into()),
+        open("hangs_until", |one| one.hangs_until.into()),
+        open("posting_rule", |one| one.posting_rule.as_ref().map(ToString::to_string).into()),
+        fixed("opened_at", |one| one.opened_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// What an announcement discloses, where it does.
 pub fn by_announcement(tx: &mut Tx<'_>, id: AnnouncementId) -> Result<Option<Disclosure>> {
     tx.optional(
-        sql!(
-            "SELECT id, village_id, kind, from_on, until_on, due_on, rule, state, announcement_id, disclosed_on, hangs_until, posting_rule,
-                 opened_at, version
-             FROM disclosure WHERE county_id = $1 AND announcement_id = $2 LIMIT 1"
-        ),
+        sql!(Disclosure, "SELECT {} FROM disclosure WHERE county_id = $1 AND announcement_id = $2 LIMIT 1"),
         args![id],
     )
 }
@@ -144,14 +102,12 @@ pub fn money_moved(tx: &mut Tx<'_>, village: PlaceId, since: Day) -> Result<Vec<
 
 /// One line of the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The disclosure.
+pub struct ListedDisclosure {
     pub disclosure: Disclosure,
-    /// The name of its village.
     pub village_name: String,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedDisclosure {
     const TABLE: &'static str = "disclosure";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         Ok(Self { disclosure: Disclosure::from_row(row)?, village_name: row.get()? })
@@ -160,15 +116,19 @@ impl FromRow for Line {
 
 /// The disclosures of a village, of the villages of a township or of the county; the latest period first, after the one of that last day
 /// and id.
-pub fn list(tx: &mut Tx<'_>, within: Within, after: Option<(Day, DisclosureId)>, rows_max: u32) -> Result<Vec<Line>> {
+pub fn list(
+    tx: &mut Tx<'_>,
+    within: Within,
+    after: Option<(Day, DisclosureId)>,
+    rows_max: u32,
+) -> Result<Vec<ListedDisclosure>> {
     let (day, id) = after.map_or(("9999".to_owned(), Uuid::max()), |(day, id)| (day.to_string(), id.uuid()));
     match within {
         // A hamlet has no affairs of its own: those of its village are its.
         Within::Village(village) | Within::Near(_, village) => tx.all(
             sql!(
-                "SELECT d.id, d.village_id, d.kind, d.from_on, d.until_on, d.due_on, d.rule, d.state, d.announcement_id, d.disclosed_on,
-                     d.hangs_until, d.posting_rule, d.opened_at, d.version, p.name
-                 FROM disclosure d JOIN place p ON p.county_id = d.county_id AND p.id = d.village_id
+                Disclosure,
+                "SELECT {d}, p.name FROM disclosure d JOIN place p ON p.county_id = d.county_id AND p.id = d.village_id
                  WHERE d.county_id = $1 AND d.village_id = $5 AND (d.until_on, d.id) < ($2, $3)
                  ORDER BY d.until_on DESC, d.id DESC LIMIT $4"
             ),
@@ -176,9 +136,8 @@ pub fn list(tx: &mut Tx<'_>, within: Within, after: Option<(Day, DisclosureId)>,
         ),
         Within::Township(township) => tx.all(
             sql!(
-                "SELECT d.id, d.village_id, d.kind, d.from_on, d.until_on, d.due_on, d.rule, d.state, d.announcement_id, d.disclosed_on,
-                     d.hangs_until, d.posting_rule, d.opened_at, d.version, p.name
-                 FROM place p JOIN disclosure d ON d.county_id = p.county_id AND d.village_id = p.id
+                Disclosure,
+                "SELECT {d}, p.name FROM place p JOIN disclosure d ON d.county_id = p.county_id AND d.village_id = p.id
                  WHERE p.county_id = $1 AND p.parent_id = $5 AND (d.until_on, d.id) < ($2, $3)
                  ORDER BY d.until_on DESC, d.id DESC LIMIT $4"
             ),
@@ -186,9 +145,8 @@ pub fn list(tx: &mut Tx<'_>, within: Within, after: Option<(Day, DisclosureId)>,
         ),
         Within::County => tx.all(
             sql!(
-                "SELECT d.id, d.village_id, d.kind, d.from_on, d.until_on, d.due_on, d.rule, d.state, d.announcement_id, d.disclosed_on,
-                     d.hangs_until, d.posting_rule, d.opened_at, d.version, p.name
-                 FROM disclosure d JOIN place p ON p.county_id = d.county_id AND p.id = d.village_id
+                Disclosure,
+                "SELECT {d}, p.name FROM disclosure d JOIN place p ON p.county_id = d.county_id AND p.id = d.village_id
                  WHERE d.county_id = $1 AND (d.until_on, d.id) < ($2, $3)
                  ORDER BY d.until_on DESC, d.id DESC LIMIT $4"
             ),
@@ -202,9 +160,7 @@ pub fn list(tx: &mut Tx<'_>, within: Within, after: Option<(Day, DisclosureId)>,
 pub struct Decided {
     /// The public number of its matter.
     pub number: String,
-    /// Its title.
     pub title: String,
-    /// On which day.
     pub on: Day,
 }
 impl FromRow for Decided {
@@ -219,7 +175,6 @@ impl FromRow for Decided {
 pub struct Given {
     /// The public number of the matter.
     pub number: String,
-    /// Its title.
     pub title: String,
     /// Money that was given.
     pub cash: Fen,
@@ -246,9 +201,7 @@ impl FromRow for Given {
 pub struct Moved {
     /// The public number of the matter.
     pub number: String,
-    /// Its title.
     pub title: String,
-    /// How much.
     pub amount: Fen,
 }
 impl FromRow for Moved {

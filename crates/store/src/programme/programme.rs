@@ -1,5 +1,6 @@
 //! Programmes and what places make of them.
 
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{LocalBrandId, ProgrammeId};
 use civic::programme::programme::{LocalBrand, Programme};
@@ -27,6 +28,25 @@ impl FromRow for Programme {
     }
 }
 
+impl Kept for Programme {
+    type Id = ProgrammeId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("name", |one| one.name.as_str().into()),
+        fixed("brand", |one| one.brand.as_str().into()),
+        fixed("goals", |one| one.goals.as_str().into()),
+        fixed("work_plan", |one| one.plan.as_str().into()),
+        fixed("from_on", |one| one.from.into()),
+        fixed("until_on", |one| one.until.into()),
+        open("state", |one| one.state.as_str().into()),
+        open("outcome", |one| one.outcome.as_deref().into()),
+        open("closed_on", |one| one.closed.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+}
+
 impl FromRow for LocalBrand {
     const TABLE: &'static str = "local_brand";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -41,64 +61,26 @@ impl FromRow for LocalBrand {
     }
 }
 
-/// Writes a new programme.
-pub fn put(tx: &mut Tx<'_>, one: &Programme) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO programme (county_id, id, place_id, name, brand, goals, work_plan, from_on, until_on, state, outcome, closed_on,
-                 version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)"
-        ),
-        args![
-            one.id,
-            one.place,
-            one.name.as_str(),
-            one.brand.as_str(),
-            one.goals.as_str(),
-            one.plan.as_str(),
-            one.from,
-            one.until,
-            one.state.as_str(),
-            one.outcome.as_deref(),
-            one.closed,
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed programme over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Programme) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE programme SET state = $3, outcome = $4, closed_on = $5, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $6"
-        ),
-        args![one.id, one.state.as_str(), one.outcome.as_deref(), one.closed, one.version],
-    )
-}
-
-/// A programme by its id.
-pub fn get(tx: &mut Tx<'_>, id: ProgrammeId) -> Result<Programme> {
-    tx.one(
-        sql!(
-            "SELECT id, place_id, name, brand, goals, work_plan, from_on, until_on, state, outcome, closed_on, version
-             FROM programme WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for LocalBrand {
+    type Id = LocalBrandId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("programme_id", |one| one.programme.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("text", |one| one.text.as_str().into()),
+        fixed("joined_on", |one| one.joined.into()),
+        fixed("version", |one| one.version.into()),
+    ];
 }
 
 /// A programme with the name of the place that invites to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The programme.
+pub struct ListedProgramme {
     pub programme: Programme,
-    /// The name of its place.
     pub place_name: String,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedProgramme {
     const TABLE: &'static str = "programme";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let programme = Programme::from_row(row)?;
@@ -112,39 +94,16 @@ pub fn list(
     state: civic::programme::programme::ProgrammeState,
     after: Option<(Day, ProgrammeId)>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedProgramme>> {
     let (day, id) = after.map_or(("9999-12-31".to_owned(), Uuid::max()), |(day, id)| (day.to_string(), id.uuid()));
     tx.all(
         sql!(
-            "SELECT g.id, g.place_id, g.name, g.brand, g.goals, g.work_plan, g.from_on, g.until_on, g.state, g.outcome, g.closed_on,
-                 g.version, p.name
-             FROM programme g JOIN place p ON p.county_id = g.county_id AND p.id = g.place_id
+            Programme,
+            "SELECT {g}, p.name FROM programme g JOIN place p ON p.county_id = g.county_id AND p.id = g.place_id
              WHERE g.county_id = $1 AND g.state = $2 AND (g.from_on, g.id) < ($3, $4)
              ORDER BY g.from_on DESC, g.id DESC LIMIT $5"
         ),
         args![state.as_str(), day, id, rows_max],
-    )
-}
-
-/// Writes that a place takes part.
-pub fn put_brand(tx: &mut Tx<'_>, one: &LocalBrand) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO local_brand (county_id, id, programme_id, place_id, text, joined_on, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7)"
-        ),
-        args![one.id, one.programme, one.place, one.text.as_str(), one.joined, one.version],
-    )?;
-    Ok(())
-}
-
-/// What a place makes of a programme, by its id.
-pub fn brand(tx: &mut Tx<'_>, id: LocalBrandId) -> Result<LocalBrand> {
-    tx.one(
-        sql!(
-            "SELECT id, programme_id, place_id, text, joined_on, version FROM local_brand WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
     )
 }
 
@@ -153,9 +112,7 @@ pub fn brand(tx: &mut Tx<'_>, id: LocalBrandId) -> Result<LocalBrand> {
 pub struct BrandLine {
     /// Its text.
     pub brand: LocalBrand,
-    /// The name of the place.
     pub place_name: String,
-    /// The code of the place.
     pub place_code: String,
 }
 
@@ -170,9 +127,7 @@ impl FromRow for BrandLine {
 /// The places that take part in a programme, in the order of their codes.
 pub fn brands(tx: &mut Tx<'_>, programme: ProgrammeId) -> Result<Vec<BrandLine>> {
     tx.all(
-        sql!(
-            "SELECT b.id, b.programme_id, b.place_id, b.text, b.joined_on, b.version, p.name, p.code
-             FROM local_brand b JOIN place p ON p.county_id = b.county_id AND p.id = b.place_id
+        sql!(LocalBrand, "SELECT {b}, p.name, p.code FROM local_brand b JOIN place p ON p.county_id = b.county_id AND p.id = b.place_id
              WHERE b.county_id = $1 AND b.programme_id = $2 ORDER BY p.code LIMIT 500"
         ),
         args![programme],

@@ -2,12 +2,11 @@
 
 use crate::decide::convocation::rule_or_none;
 use crate::decide::need;
-use crate::record::entry::erase_salt;
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::code::SlipCode;
 use civic::id::{AnnouncementId, Chance, QuestionId};
 use civic::programme::question::Question;
-use civic::record::{Noun, Recorded};
 use civic::token::Token;
 use uuid::Uuid;
 
@@ -38,6 +37,29 @@ impl FromRow for Question {
     }
 }
 
+impl Kept for Question {
+    type Id = QuestionId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("announcement_id", |one| one.announcement.into()),
+        fixed("code", |one| one.code.digits().into()),
+        fixed("channel", |one| one.channel.as_str().into()),
+        fixed("received_on", |one| one.received.into()),
+        open("text", |one| one.text.as_str().into()),
+        open("phone", |one| one.phone.as_deref().into()),
+        fixed("due_on", |one| one.due.into()),
+        fixed("answer_rule", |one| one.answer_rule.as_ref().map(ToString::to_string).into()),
+        open("state", |one| one.state.as_str().into()),
+        open("public_text", |one| one.public_text.as_deref().into()),
+        open("answer", |one| one.answer.as_deref().into()),
+        open("answered_on", |one| one.answered.into()),
+        open("told_on", |one| one.told.into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+}
+
 /// A slip's code that no question and no need has.
 pub fn fresh_code(tx: &mut Tx<'_>, chance: &mut dyn Chance) -> Result<SlipCode> {
     for _ in 0..100 {
@@ -51,87 +73,9 @@ pub fn fresh_code(tx: &mut Tx<'_>, chance: &mut dyn Chance) -> Result<SlipCode> 
     Err(Error::Clash)
 }
 
-/// Writes a new question.
-pub fn put(tx: &mut Tx<'_>, one: &Question) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO question (county_id, id, announcement_id, code, channel, received_on, text, phone, due_on, answer_rule, state,
-                 public_text, answer, answered_on, told_on, recorded_at, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)"
-        ),
-        args![
-            one.id,
-            one.announcement,
-            one.code.digits(),
-            one.channel.as_str(),
-            one.received,
-            one.text.as_str(),
-            one.phone.as_deref(),
-            one.due,
-            one.answer_rule.as_ref().map(ToString::to_string),
-            one.state.as_str(),
-            one.public_text.as_deref(),
-            one.answer.as_deref(),
-            one.answered,
-            one.told,
-            one.recorded_at,
-            one.version
-        ],
-    )?;
-    Ok(())
-}
-
-/// Writes a changed question over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Question) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE question SET text = $3, phone = $4, state = $5, public_text = $6, answer = $7, answered_on = $8, told_on = $9,
-                 version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $10"
-        ),
-        args![
-            one.id,
-            one.text.as_str(),
-            one.phone.as_deref(),
-            one.state.as_str(),
-            one.public_text.as_deref(),
-            one.answer.as_deref(),
-            one.answered,
-            one.told,
-            one.version
-        ],
-    )
-}
-
-/// Writes a question that was taken back: with the words goes the salt of their digest. The caller writes the entry that says so.
-pub fn erase(tx: &mut Tx<'_>, gone: &Question) -> Result<()> {
-    change(tx, gone)?;
-    erase_salt(tx, Noun::Question, gone.noun_id(), "text")?;
-    Ok(())
-}
-
-/// A question by its id.
-pub fn get(tx: &mut Tx<'_>, id: QuestionId) -> Result<Question> {
-    tx.one(
-        sql!(
-            "SELECT id, announcement_id, code, channel, received_on, text, phone, due_on, answer_rule, state, public_text, answer,
-                 answered_on, told_on, recorded_at, version
-             FROM question WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
-}
-
 /// A question by its slip.
 pub fn by_code(tx: &mut Tx<'_>, code: SlipCode) -> Result<Question> {
-    tx.one(
-        sql!(
-            "SELECT id, announcement_id, code, channel, received_on, text, phone, due_on, answer_rule, state, public_text, answer,
-                 answered_on, told_on, recorded_at, version
-             FROM question WHERE county_id = $1 AND code = $2"
-        ),
-        args![code.digits()],
-    )
+    tx.one(sql!(Question, "SELECT {} FROM question WHERE county_id = $1 AND code = $2"), args![code.digits()])
 }
 
 /// The questions about an announcement in the order in which they were entered, after the question with the id or alias `after`; those taken back left out.
@@ -152,10 +96,7 @@ pub fn of_announcement(
         id => id,
     };
     tx.all(
-        sql!(
-            "SELECT id, announcement_id, code, channel, received_on, text, phone, due_on, answer_rule, state, public_text, answer,
-                 answered_on, told_on, recorded_at, version
-             FROM question WHERE county_id = $1 AND announcement_id = $2 AND state <> 'withdrawn' AND id > $3 ORDER BY id LIMIT $4"
+        sql!(Question, "SELECT {} FROM question WHERE county_id = $1 AND announcement_id = $2 AND state <> 'withdrawn' AND id > $3 ORDER BY id LIMIT $4"
         ),
         args![announcement, after.map_or(Uuid::nil(), |id| id.uuid()), rows_max],
     )

@@ -1,9 +1,11 @@
 //! Tasks of work plans.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{OrganisationId, ProgrammeId, TaskId};
 use civic::programme::evidence;
 use civic::programme::work_plan::Task;
+use civic::time::Timestamp;
 use civic::token::Token;
 
 impl FromRow for Task {
@@ -33,68 +35,41 @@ impl FromRow for Task {
     }
 }
 
-/// Writes a new task.
-pub fn put(tx: &mut Tx<'_>, one: &Task) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO task (county_id, id, programme_id, goal, owner_id, helper_ids, due_on, document, funding, evidence, state, ended_on,
-                 reason, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)"
-        ),
-        args![
-            one.id,
-            one.programme,
-            one.goal.as_str(),
-            one.owner,
-            evidence::join_ids(&one.helpers),
-            one.due,
-            one.document.as_str(),
-            one.funding.as_deref(),
-            evidence::join(&one.evidence),
-            one.state.as_str(),
-            one.ended,
-            one.reason.as_deref(),
-            one.version
-        ],
-    )?;
-    for organisation in std::iter::once(&one.owner).chain(&one.helpers) {
-        tx.run(
-            sql!("INSERT INTO task_organisation (county_id, task_id, organisation_id) VALUES ($1, $2, $3)"),
-            args![one.id, *organisation],
-        )?;
+impl Kept for Task {
+    type Id = TaskId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("programme_id", |one| one.programme.into()),
+        fixed("goal", |one| one.goal.as_str().into()),
+        fixed("owner_id", |one| one.owner.into()),
+        fixed("helper_ids", |one| evidence::join_ids(&one.helpers).into()),
+        fixed("due_on", |one| one.due.into()),
+        fixed("document", |one| one.document.as_str().into()),
+        fixed("funding", |one| one.funding.as_deref().into()),
+        open("evidence", |one| evidence::join(&one.evidence).into()),
+        open("state", |one| one.state.as_str().into()),
+        open("ended_on", |one| one.ended.into()),
+        open("reason", |one| one.reason.as_deref().into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::insert(tx, self, &[])?;
+        for organisation in std::iter::once(&self.owner).chain(&self.helpers) {
+            tx.run(
+                sql!("INSERT INTO task_organisation (county_id, task_id, organisation_id) VALUES ($1, $2, $3)"),
+                args![self.id, *organisation],
+            )?;
+        }
+        Ok(())
     }
-    Ok(())
-}
-
-/// Writes a changed task over the version that was read. Who answers for it never changes.
-pub fn change(tx: &mut Tx<'_>, one: &Task) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE task SET evidence = $3, state = $4, ended_on = $5, reason = $6, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $7"
-        ),
-        args![one.id, evidence::join(&one.evidence), one.state.as_str(), one.ended, one.reason.as_deref(), one.version],
-    )
-}
-
-/// A task by its id.
-pub fn get(tx: &mut Tx<'_>, id: TaskId) -> Result<Task> {
-    tx.one(
-        sql!(
-            "SELECT id, programme_id, goal, owner_id, helper_ids, due_on, document, funding, evidence, state, ended_on, reason, version
-             FROM task WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
 }
 
 /// The tasks of a programme in the order of their last days.
 pub fn of_programme(tx: &mut Tx<'_>, programme: ProgrammeId) -> Result<Vec<Task>> {
     tx.all(
-        sql!(
-            "SELECT id, programme_id, goal, owner_id, helper_ids, due_on, document, funding, evidence, state, ended_on, reason, version
-             FROM task WHERE county_id = $1 AND programme_id = $2 ORDER BY due_on, id LIMIT 200"
-        ),
+        sql!(Task, "SELECT {} FROM task WHERE county_id = $1 AND programme_id = $2 ORDER BY due_on, id LIMIT 200"),
         args![programme],
     )
 }
@@ -116,9 +91,8 @@ pub fn organisations(tx: &mut Tx<'_>, programme: ProgrammeId) -> Result<Vec<(Org
 pub fn of_organisation(tx: &mut Tx<'_>, organisation: OrganisationId) -> Result<Vec<Task>> {
     tx.all(
         sql!(
-            "SELECT t.id, t.programme_id, t.goal, t.owner_id, t.helper_ids, t.due_on, t.document, t.funding, t.evidence, t.state, t.ended_on,
-                 t.reason, t.version
-             FROM task_organisation l JOIN task t ON t.county_id = l.county_id AND t.id = l.task_id
+            Task,
+            "SELECT {t} FROM task_organisation l JOIN task t ON t.county_id = l.county_id AND t.id = l.task_id
              WHERE l.county_id = $1 AND l.organisation_id = $2 ORDER BY t.due_on, t.id LIMIT 50"
         ),
         args![organisation],

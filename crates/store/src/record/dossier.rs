@@ -1,9 +1,10 @@
 //! Dossiers: what belongs to one matter, read in one moment, and that it was taken.
 
-use super::entry::{Line, Stored, last_of, matters_of, salts_of, seal_before};
+use super::entry::{ListedEntry, Stored, last_of, matters_of, salts_of, seal_before};
 use super::export::{line, withheld};
-use super::verify::{self, Check};
+use super::verify::{self};
 use crate::files::{self, File};
+use crate::kept::{Field, Kept, fixed};
 use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::hex::hex;
 use civic::id::{DossierId, FileId, MatterId};
@@ -26,7 +27,6 @@ const PAGE: i64 = 500;
 pub struct Named {
     /// Its row.
     pub file: File,
-    /// What it shows.
     pub shows: Shows,
 }
 
@@ -35,10 +35,9 @@ pub struct Named {
 pub struct Collected {
     /// Its entries, a line each ([`civic::record::Line`]).
     pub record: String,
-    /// How many there are.
     pub entries: i64,
     /// Those that are not withheld, for people, with their numbers.
-    pub lines: Vec<(i64, Line)>,
+    pub lines: Vec<(i64, ListedEntry)>,
     /// Everything that they are about, a line each: facts as they stand in the tables, and of the texts that are shown text and salt.
     pub things: String,
     /// The same texts for people: of what, which field, the text.
@@ -117,7 +116,9 @@ pub fn collect(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Option<Collected
             continue;
         }
         let (id, at, verb) = (entry.id, entry.at, entry.verb);
-        collected.lines.push((seq, Line { id, at, verb, noun: entry.noun, noun_id: entry.noun_id, post: entry.post }));
+        collected
+            .lines
+            .push((seq, ListedEntry { id, at, verb, noun: entry.noun, noun_id: entry.noun_id, post: entry.post }));
         collected.record.push_str(&line(&stored, Some(&before)));
         collected.record.push('\n');
     }
@@ -190,10 +191,6 @@ fn cited(facts: &Map<String, Json>, collected: &mut Collected) {
     collected.rules.extend(facts.values().filter_map(Json::as_str).filter_map(RuleRef::parse));
 }
 
-pub(super) fn checks() -> Vec<Check> {
-    vec![crate::check!(Dossier, get, "dossier")]
-}
-
 impl FromRow for Dossier {
     const TABLE: &'static str = "dossier";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -211,37 +208,19 @@ impl FromRow for Dossier {
     }
 }
 
-/// Writes that a dossier was taken.
-pub fn put(tx: &mut Tx<'_>, dossier: &Dossier) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO dossier (county_id, id, matter_id, entries, sums_digest, body_digest, papers, post, taken_on, recorded_at)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
-        ),
-        args![
-            dossier.id,
-            dossier.matter,
-            dossier.entries,
-            dossier.sums,
-            dossier.body,
-            dossier.papers,
-            dossier.post.map(Token::as_str),
-            dossier.taken_on,
-            dossier.recorded_at
-        ],
-    )?;
-    Ok(())
-}
-
-/// A dossier by its id.
-pub fn get(tx: &mut Tx<'_>, id: DossierId) -> Result<Dossier> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, entries, sums_digest, body_digest, papers, post, taken_on, recorded_at FROM dossier
-             WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Dossier {
+    type Id = DossierId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("entries", |one| one.entries.into()),
+        fixed("sums_digest", |one| one.sums.into()),
+        fixed("body_digest", |one| one.body.into()),
+        fixed("papers", |one| one.papers.into()),
+        fixed("post", |one| one.post.map(Token::as_str).into()),
+        fixed("taken_on", |one| one.taken_on.into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+    ];
 }
 
 /// Number and seal of an entry.
@@ -250,10 +229,7 @@ pub type Seal = (i64, Hash);
 /// The dossiers that were taken of a matter, latest first, each with number and seal of its entry once it has them.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId, rows_max: u32) -> Result<Vec<(Dossier, Option<Seal>)>> {
     let rows: Vec<Dossier> = tx.all(
-        sql!(
-            "SELECT id, matter_id, entries, sums_digest, body_digest, papers, post, taken_on, recorded_at FROM dossier
-             WHERE county_id = $1 AND matter_id = $2 ORDER BY id DESC LIMIT $3"
-        ),
+        sql!(Dossier, "SELECT {} FROM dossier WHERE county_id = $1 AND matter_id = $2 ORDER BY id DESC LIMIT $3"),
         args![matter, rows_max],
     )?;
     rows.into_iter().map(|row| Ok((row.clone(), sealed(tx, row.id)?.map(|(seal, _)| seal)))).collect()

@@ -125,22 +125,17 @@ impl FromRow for Stored {
 
 /// One line of a matter's timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    /// The entry.
+pub struct ListedEntry {
     pub id: EntryId,
-    /// When.
     pub at: Timestamp,
     /// What was done.
     pub verb: Verb,
-    /// To what.
     pub noun: Noun,
-    /// To which.
     pub noun_id: Uuid,
-    /// In which post.
     pub post: Option<Post>,
 }
 
-impl FromRow for Line {
+impl FromRow for ListedEntry {
     const TABLE: &'static str = "entry";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         Ok(Self {
@@ -160,7 +155,7 @@ pub fn of_matter(
     matter: MatterId,
     after: Option<(Timestamp, EntryId)>,
     rows_max: u32,
-) -> Result<Vec<Line>> {
+) -> Result<Vec<ListedEntry>> {
     let (at, id) = after.map_or((-1, Uuid::nil()), |(at, id)| (at.millis(), id.uuid()));
     tx.all(
         sql!(

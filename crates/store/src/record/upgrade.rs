@@ -6,9 +6,8 @@
 use super::entry::{Stored, last_of, matters_of, salts_of, seal_before};
 use super::verify::{Check, Found, checks, differing};
 use crate::evaluate::survey;
-use crate::share::benefit;
 use crate::{Db, Done, Error, Quiet, Result, Tx, args, sql};
-use civic::id::{CountyId, Id, MatterId};
+use civic::id::{BenefitId, CountyId, MatterId, SurveyId};
 use civic::record::anchor::{Anchor, CLEARED, derived_id, derived_salt};
 use civic::record::given::{holds_bare_digest, holds_few};
 use civic::record::{Entry, Fact, Hash, HashKind, Noun, Salt, Verb, count_mark, entry_digest};
@@ -105,7 +104,8 @@ fn upgrade(tx: &mut Tx<'_>, now: Timestamp) -> Result<Done<()>> {
         anchor.add_cleared(seq, digest);
     }
     entries.push(anchor.entry(tx.county(), now));
-    tx.commit(&entries, ())
+    // These entries have derived ids and salts, so that every copy of a database upgrades alike. A deed would draw fresh ones.
+    entries.iter().try_for_each(|entry| super::entry::put(tx, entry)).map(Done)
 }
 
 /// Mends one row and its entries where they need it, and answers the entry that records the row anew.
@@ -119,7 +119,7 @@ fn mend(tx: &mut Tx<'_>, check: &Check, id: Uuid, now: Timestamp, cleared: &mut 
     )?;
     let mut history = found.into_iter().map(|found| found.stored).collect::<Result<Vec<Stored>>>()?;
     // The small counts of a benefit are salted, but a backup holds the salts.
-    let small = check.noun == Noun::Benefit && benefit::get(tx, Id::from(id))?.has_few();
+    let small = check.noun == Noun::Benefit && tx.get(BenefitId::from(id))?.has_few();
     // The entries before the count of a small vote say how many sheets were typed in.
     let vote = check.noun == Noun::Poll && history.iter().any(|stored| holds_few(&stored.entry));
     let few = |stored: &Stored| small || (vote && stored.turn > 1) || holds_few(&stored.entry);
@@ -175,12 +175,12 @@ fn mend(tx: &mut Tx<'_>, check: &Check, id: Uuid, now: Timestamp, cleared: &mut 
 fn forget(tx: &mut Tx<'_>, noun: Noun, id: Uuid) -> Result<()> {
     let statement = match noun {
         Noun::Survey => {
-            let one = survey::get(tx, Id::from(id))?.without_few();
-            survey::change(tx, &one)?;
+            let one = tx.get(SurveyId::from(id))?.without_few();
+            crate::kept::update(tx, &one)?;
             return survey::forget_few(tx, &one);
         }
         Noun::Benefit => {
-            let one = benefit::get(tx, Id::from(id))?.without_few();
+            let one = tx.get(BenefitId::from(id))?.without_few();
             return tx.change(
                 sql!("UPDATE benefit SET elderly = $3, children = $4, disabled = $5, gave_nothing = $6 WHERE county_id = $1 AND id = $2"),
                 args![id, one.elderly, one.children, one.disabled, one.gave_nothing],

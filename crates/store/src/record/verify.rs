@@ -2,6 +2,9 @@
 //! names the row and the field.
 
 use super::entry::{Stored, last_of, matters_of, salts_of};
+use crate::kept::text::Statements;
+use crate::kept::{self, Kept, Salts};
+use crate::people::county;
 use crate::{Db, Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::CountyId;
 use civic::record::anchor::Anchor;
@@ -28,7 +31,6 @@ pub enum Problem {
     },
     /// A row does not say what its last entry says.
     Altered {
-        /// Which noun.
         noun: Noun,
         /// Which row.
         id: Uuid,
@@ -39,23 +41,19 @@ pub enum Problem {
     },
     /// An entry or a row holds a value that the program itself could not have written.
     Unreadable {
-        /// The table.
         table: &'static str,
-        /// The column.
         column: String,
         /// The row.
         id: Uuid,
     },
     /// The record speaks of a row that is not there.
     Gone {
-        /// Which noun.
         noun: Noun,
         /// Which row.
         id: Uuid,
     },
     /// A row of which the record knows nothing.
     Unrecorded {
-        /// Which noun.
         noun: Noun,
         /// Which row.
         id: Uuid,
@@ -94,47 +92,41 @@ pub(crate) struct Check {
 }
 
 /// Reads a row and reckons its facts again.
-pub(crate) type Again = fn(&mut Tx<'_>, Uuid, &dyn Fn(&str) -> Option<[u8; 16]>) -> Result<Option<Facts>>;
+pub(crate) type Again = fn(&mut Tx<'_>, Uuid, Salts<'_>) -> Result<Option<Facts>>;
 
 /// Reads the texts of a row.
 pub(crate) type Texts = fn(&mut Tx<'_>, Uuid) -> Result<Option<(Shown, Vec<(&'static str, String)>)>>;
 
-/// Makes the [`Check`] of a noun: `check!(civic type, its get function, its table)`, and [`Check::levels`] where the table has them.
-#[macro_export]
-macro_rules! check {
-    ($noun:ty, $get:path, $table:literal) => { $crate::check!(@ $noun, $get, $table, None) };
-    ($noun:ty, $get:path, $table:literal, $levels:expr) => { $crate::check!(@ $noun, $get, $table, Some($levels)) };
-    (@ $noun:ty, $get:path, $table:literal, $levels:expr) => {
-        $crate::record::verify::Check {
-            noun: <$noun as civic::record::Recorded>::NOUN,
-            again: |tx, id, salts| match $get(tx, civic::id::Id::from(id)) {
-                Ok(row) => Ok(Some($crate::record::verify::again::<$noun>(&row, salts))),
-                Err($crate::Error::Missing) => Ok(None),
-                Err(error) => Err(error),
+impl Check {
+    fn of<K: Kept>() -> Self {
+        Self {
+            noun: K::NOUN,
+            again: |tx, id, salts| {
+                found(kept::read::<K>(tx, id.into()))?.map(|one| one.facts_now(tx, salts)).transpose()
             },
-            texts: |tx, id| match $get(tx, civic::id::Id::from(id)) {
-                Ok(row) => {
-                    Ok(Some((civic::record::Recorded::shown(&row), civic::record::Entry::texts::<$noun>(&row))))
-                }
-                Err($crate::Error::Missing) => Ok(None),
-                Err(error) => Err(error),
-            },
-            unrecorded: concat!(
-                "SELECT t.id FROM ",
-                $table,
-                " t WHERE t.county_id = $1 AND NOT EXISTS (SELECT 1 FROM entry e WHERE e.county_id = $1",
-                " AND e.noun = $2 AND e.noun_id = t.id) AND NOT EXISTS (SELECT 1 FROM roll_import_row i WHERE i.county_id = $1",
-                " AND i.noun = $2 AND i.noun_id = t.id) ORDER BY t.id LIMIT 1000"
-            ),
-            levels: $levels,
+            texts: |tx, id| Ok(found(kept::read::<K>(tx, id.into()))?.map(|one| (one.shown(), Entry::texts(&one)))),
+            unrecorded: Statements::<K>::UNRECORDED.as_str(),
+            levels: K::MISPLACED,
         }
-    };
+    }
+
+    /// The county is recorded but not kept: its table has no `county_id`.
+    fn of_county() -> Self {
+        Self {
+            noun: Noun::County,
+            again: |tx, id, salts| Ok(found(county::get(tx, id.into()))?.map(|one| Entry::facts_again(&one, salts))),
+            texts: |tx, id| Ok(found(county::get(tx, id.into()))?.map(|one| (one.shown(), Entry::texts(&one)))),
+            unrecorded: county::UNRECORDED,
+            levels: None,
+        }
+    }
 }
 
-/// The statements that [`check!`] puts together, for the test that prepares every statement.
-#[doc(hidden)]
-pub fn statements() -> Vec<&'static str> {
-    checks().into_iter().map(|check| check.unrecorded).collect()
+fn found<T>(read: Result<T>) -> Result<Option<T>> {
+    match read {
+        Err(Error::Missing) => Ok(None),
+        read => read.map(Some),
+    }
 }
 
 /// The nouns whose rows are compared with their entries, for the test that none is left out.
@@ -143,28 +135,9 @@ pub fn nouns() -> Vec<Noun> {
     checks().into_iter().map(|check| check.noun).collect()
 }
 
-pub(crate) fn again<R: Recorded>(row: &R, salts: &dyn Fn(&str) -> Option<[u8; 16]>) -> Facts {
-    Entry::facts_again(row, salts)
-}
-
-/// Every noun whose rows can be read again. A noun that writes entries and is missing here fails the test
-/// `every_noun_of_the_record_is_checked`.
+/// Every noun whose rows can be read again.
 pub(super) fn checks() -> Vec<Check> {
-    let rooms = [
-        crate::decide::checks(),
-        crate::stage::checks(),
-        crate::build::checks(),
-        crate::manage::checks(),
-        crate::evaluate::checks(),
-        crate::share::checks(),
-        crate::people::checks(),
-        crate::programme::checks(),
-        crate::wording::checks(),
-        crate::rules::checks(),
-        crate::retirement::checks(),
-        super::dossier::checks(),
-    ];
-    rooms.into_iter().flatten().collect()
+    kept::nouns::every!(Check::of).into_iter().chain([Check::of_county()]).collect()
 }
 
 /// Checks a county. On a running one it may be called at any time: entries written or sealed meanwhile are no problem.

@@ -37,14 +37,12 @@ pub struct Asked {
 pub struct After {
     /// Whether the last hit had every word in its title.
     pub titled: bool,
-    /// Its seat.
     pub seat: i64,
 }
 
 /// A text that was found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hit {
-    /// What it is.
     pub kind: Kind,
     /// The id of its row.
     pub id: Uuid,
@@ -54,13 +52,9 @@ pub struct Hit {
     pub number: Option<String>,
     /// How far its matter has come.
     pub stage: Option<Stage>,
-    /// Its day.
     pub day: Day,
-    /// Its title.
     pub title: String,
-    /// What it says.
     pub text: String,
-    /// The name of its place.
     pub place_name: String,
 }
 

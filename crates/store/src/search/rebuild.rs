@@ -1,7 +1,6 @@
 //! Making the index again from what it is taken from: after a restore, and once when a database learns of it.
 
 use super::texts::{From, announcement, gone, whole_matter};
-use crate::decide::matter;
 use crate::people::{resident, sound};
 use crate::{Db, Error, Quiet, Result, Tx, args, sql};
 use civic::id::{AnnouncementId, CountyId, MatterId, ResidentId};
@@ -68,7 +67,7 @@ fn matters(tx: &mut Tx<'_>, after: Uuid) -> Result<(u64, Next)> {
     )?;
     let ids: Vec<Uuid> = ids.into_iter().map(|(id,)| id).collect();
     for id in &ids {
-        let one = matter::get(tx, MatterId::from(*id))?;
+        let one = tx.get(MatterId::from(*id))?;
         whole_matter(tx, &one)?;
     }
     Ok((u64::try_from(ids.len()).unwrap_or_default(), next(&ids)))
@@ -81,7 +80,7 @@ fn announcements(tx: &mut Tx<'_>, after: Uuid) -> Result<(u64, Next)> {
     )?;
     let ids: Vec<Uuid> = ids.into_iter().map(|(id,)| id).collect();
     for id in &ids {
-        let one = crate::programme::announcement::get(tx, AnnouncementId::from(*id))?;
+        let one = tx.get(AnnouncementId::from(*id))?;
         announcement(tx, &one)?;
     }
     Ok((u64::try_from(ids.len()).unwrap_or_default(), next(&ids)))

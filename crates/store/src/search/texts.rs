@@ -39,19 +39,15 @@ tokens! {
 /// A text that everybody may find.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item<'t> {
-    /// What it is.
     pub kind: Kind,
     /// The id of its row.
     pub id: Uuid,
     /// The matter that it belongs to. What is found of a matter goes when the matter goes.
     pub matter: Option<&'t Matter>,
-    /// Where.
     pub place: PlaceId,
     /// Its day; newer ones are found first.
     pub day: Day,
-    /// Its title.
     pub title: &'t str,
-    /// What it says.
     pub text: &'t str,
 }
 
@@ -236,7 +232,6 @@ fn unindex(tx: &mut Tx<'_>, kind: Kind, id: Uuid) -> Result<()> {
 
 /// What a row of the index is taken from.
 pub(super) struct From {
-    /// What it is.
     pub kind: Kind,
     /// The id of its row.
     pub id: Uuid,
@@ -269,7 +264,7 @@ pub(crate) fn matter_changed(tx: &mut Tx<'_>, matter: &Matter) -> Result<()> {
             gone(tx, one.kind, one.id)?;
         }
         // What was raised in the one is read in the other from now on.
-        let survivor = matter::get(tx, survivor)?;
+        let survivor = tx.get(survivor)?;
         return if survivor.merged_into.is_none() { matter_itself(tx, &survivor) } else { Ok(()) };
     }
     let number = matter.number.as_ref().map(ToString::to_string);

@@ -1,5 +1,6 @@
 //! Who has something of a matter: a row is an edition and is never changed.
 
+use crate::kept::{Field, Kept, fixed};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{BenefitId, MatterId};
 use civic::share::benefit::Benefit;
@@ -25,53 +26,29 @@ impl FromRow for Benefit {
     }
 }
 
-/// Writes an edition.
-pub fn put(tx: &mut Tx<'_>, one: &Benefit) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO benefit (county_id, id, matter_id, edition, households, persons, elderly, children, disabled, gave_nothing, basis,
-                 reason, published_on, recorded_at)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)"
-        ),
-        args![
-            one.id,
-            one.matter,
-            one.edition,
-            one.households,
-            one.persons,
-            one.elderly,
-            one.children,
-            one.disabled,
-            one.gave_nothing,
-            one.basis.as_str(),
-            one.reason.as_deref(),
-            one.published_on,
-            one.recorded_at
-        ],
-    )?;
-    Ok(())
-}
-
-/// An edition by its id.
-pub fn get(tx: &mut Tx<'_>, id: BenefitId) -> Result<Benefit> {
-    tx.one(
-        sql!(
-            "SELECT id, matter_id, edition, households, persons, elderly, children, disabled, gave_nothing, basis, reason, published_on,
-                 recorded_at
-             FROM benefit WHERE county_id = $1 AND id = $2"
-        ),
-        args![id],
-    )
+impl Kept for Benefit {
+    type Id = BenefitId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("matter_id", |one| one.matter.into()),
+        fixed("edition", |one| one.edition.into()),
+        fixed("households", |one| one.households.into()),
+        fixed("persons", |one| one.persons.into()),
+        fixed("elderly", |one| one.elderly.into()),
+        fixed("children", |one| one.children.into()),
+        fixed("disabled", |one| one.disabled.into()),
+        fixed("gave_nothing", |one| one.gave_nothing.into()),
+        fixed("basis", |one| one.basis.as_str().into()),
+        fixed("reason", |one| one.reason.as_deref().into()),
+        fixed("published_on", |one| one.published_on.into()),
+        fixed("recorded_at", |one| one.recorded_at.into()),
+    ];
 }
 
 /// The editions of a matter, oldest first.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Benefit>> {
     tx.all(
-        sql!(
-            "SELECT id, matter_id, edition, households, persons, elderly, children, disabled, gave_nothing, basis, reason, published_on,
-                 recorded_at
-             FROM benefit WHERE county_id = $1 AND matter_id = $2 ORDER BY edition LIMIT 100"
-        ),
+        sql!(Benefit, "SELECT {} FROM benefit WHERE county_id = $1 AND matter_id = $2 ORDER BY edition LIMIT 100"),
         args![matter],
     )
 }

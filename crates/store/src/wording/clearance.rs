@@ -1,10 +1,8 @@
 //! Held texts and the clearances of their alarms.
 
-use crate::people::erasure::Deed;
-use crate::record::entry::erase_salts;
-use crate::{Beside, FromRow, Reader, Result, Tx, args, sql};
+use crate::kept::{Field, Kept, fixed, open};
+use crate::{Beside, Deed, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{AccountId, ClearanceId, HeldTextId, PlaceId, ResidentId};
-use civic::record::{Entry, Noun, Verb};
 use civic::time::Day;
 use civic::token::Token;
 use civic::wording::Harm;
@@ -39,6 +37,22 @@ impl FromRow for Clearance {
             version: row.get()?,
         })
     }
+}
+
+impl Kept for Clearance {
+    type Id = ClearanceId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        open("held_id", |one| one.held.into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("harm", |one| one.harm.as_str().into()),
+        open("resident_id", |one| one.resident.into()),
+        open("sentence", |one| one.sentence.as_str().into()),
+        open("state", |one| one.state.as_str().into()),
+        open("reason", |one| one.reason.as_deref().into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
 /// Writes a held text, or the newer form of one that is there.
@@ -87,52 +101,10 @@ pub fn held_before(tx: &mut Tx<'_>, day: Day) -> Result<Vec<(HeldTextId,)>> {
     )
 }
 
-/// Writes a new clearance.
-pub fn put(tx: &mut Tx<'_>, one: &Clearance) -> Result<()> {
-    tx.change(
-        sql!(
-            "INSERT INTO clearance (county_id, id, held_id, place_id, harm, resident_id, sentence, state, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)"
-        ),
-        args![
-            one.id,
-            one.held,
-            one.place,
-            one.harm.as_str(),
-            one.resident,
-            &one.sentence,
-            one.state.as_str(),
-            one.version
-        ],
-    )
-}
-
-/// Writes a changed clearance over the version that was read.
-pub fn change(tx: &mut Tx<'_>, one: &Clearance) -> Result<()> {
-    tx.change(
-        sql!(
-            "UPDATE clearance SET held_id = $3, resident_id = $4, sentence = $5, state = $6, reason = $7, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $8"
-        ),
-        args![one.id, one.held, one.resident, &one.sentence, one.state.as_str(), one.reason.as_deref(), one.version],
-    )
-}
-
-/// A clearance by its id.
-pub fn get(tx: &mut Tx<'_>, id: ClearanceId) -> Result<Clearance> {
-    tx.one(
-        sql!("SELECT id, held_id, place_id, harm, resident_id, sentence, state, reason, version FROM clearance WHERE county_id = $1 AND id = $2"),
-        args![id],
-    )
-}
-
 /// The clearances of one text.
 pub fn of_held(tx: &mut Tx<'_>, held: HeldTextId) -> Result<Vec<Clearance>> {
     tx.all(
-        sql!(
-            "SELECT id, held_id, place_id, harm, resident_id, sentence, state, reason, version FROM clearance
-             WHERE county_id = $1 AND held_id = $2 ORDER BY id LIMIT 1000"
-        ),
+        sql!(Clearance, "SELECT {} FROM clearance WHERE county_id = $1 AND held_id = $2 ORDER BY id LIMIT 1000"),
         args![held],
     )
 }
@@ -145,9 +117,7 @@ pub fn of_sentence(
     sentence: &str,
 ) -> Result<Vec<Beside<Clearance, String>>> {
     tx.all(
-        sql!(
-            "SELECT c.id, c.held_id, c.place_id, c.harm, c.resident_id, c.sentence, c.state, c.reason, c.version, h.text
-             FROM clearance c JOIN held_text h ON h.county_id = c.county_id AND h.id = c.held_id
+        sql!(Clearance, "SELECT {c}, h.text FROM clearance c JOIN held_text h ON h.county_id = c.county_id AND h.id = c.held_id
              WHERE c.county_id = $1 AND c.place_id = $2 AND c.harm = $3 AND c.sentence = $4 AND c.state <> 'waiting' LIMIT 500"
         ),
         args![place, harm.as_str(), sentence],
@@ -158,8 +128,8 @@ pub fn of_sentence(
 pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, rows_max: u32) -> Result<Vec<Beside<Clearance, String>>> {
     tx.all(
         sql!(
-            "SELECT c.id, c.held_id, c.place_id, c.harm, c.resident_id, c.sentence, c.state, c.reason, c.version, h.text
-             FROM clearance c JOIN held_text h ON h.county_id = c.county_id AND h.id = c.held_id
+            Clearance,
+            "SELECT {c}, h.text FROM clearance c JOIN held_text h ON h.county_id = c.county_id AND h.id = c.held_id
              WHERE c.county_id = $1 AND c.resident_id = $2 ORDER BY h.asked_on DESC, c.id LIMIT $3"
         ),
         args![resident, rows_max],
@@ -191,22 +161,18 @@ pub fn named_with(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<(Resident
 }
 
 /// Erases a held text. Its clearances keep their outcome and lose sentence and person.
-pub fn erase(tx: &mut Tx<'_>, held: HeldTextId, deed: &mut Deed<'_>) -> Result<Vec<Entry>> {
-    let mut entries = Vec::new();
-    for gone in of_held(tx, held)?.iter().map(Clearance::erased) {
-        change(tx, &gone)?;
-        erase_salts(tx, Noun::Clearance, gone.id.uuid())?;
-        entries.push(Entry::of(&gone, Verb::Erase, deed.actor, deed.now, deed.chance));
+pub fn erase(deed: &mut Deed<'_, '_>, held: HeldTextId) -> Result<()> {
+    for gone in of_held(deed.tx, held)?.iter().map(Clearance::erased) {
+        deed.erase(&gone)?;
     }
-    tx.run(sql!("DELETE FROM held_text WHERE county_id = $1 AND id = $2"), args![held])?;
-    Ok(entries)
+    deed.tx.run(sql!("DELETE FROM held_text WHERE county_id = $1 AND id = $2"), args![held])?;
+    Ok(())
 }
 
 /// Erases every held text that names a resident.
-pub(crate) fn erase_resident(tx: &mut Tx<'_>, resident: ResidentId, deed: &mut Deed<'_>) -> Result<Vec<Entry>> {
-    let mut entries = Vec::new();
-    for held in of_resident(tx, resident, 10_000)?.into_iter().filter_map(|Beside(one, _)| one.held) {
-        entries.extend(erase(tx, held, deed)?);
+pub(crate) fn erase_resident(deed: &mut Deed<'_, '_>, resident: ResidentId) -> Result<()> {
+    for held in of_resident(deed.tx, resident, 10_000)?.into_iter().filter_map(|Beside(one, _)| one.held) {
+        erase(deed, held)?;
     }
-    Ok(entries)
+    Ok(())
 }

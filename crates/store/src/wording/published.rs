@@ -3,13 +3,11 @@
 use super::clearance;
 use super::tables::{TABLES, Table};
 use crate::decide::{matter, need};
-use crate::people::erasure::Deed;
-use crate::programme::announcement;
 use crate::record::entry::erase_salts;
-use crate::{Result, Tx, args, search, sql};
+use crate::{Deed, Result, Tx, args, search, sql};
 use civic::id::{AccountId, MatterId, PlaceId, RemovalId};
 use civic::people::standing::Post;
-use civic::record::{Entry, Noun, Shown, actor_commitment};
+use civic::record::{Noun, Shown, actor_commitment};
 use civic::token::Token;
 use civic::wording::removal::{holds, mark, without};
 use civic::wording::{letters, sentences};
@@ -25,11 +23,8 @@ pub const FOUND_MAX: usize = 60;
 pub struct Text {
     /// What it belongs to.
     pub noun: Noun,
-    /// The id of that.
     pub id: Uuid,
-    /// Its column.
     pub column: &'static str,
-    /// What it says.
     pub text: String,
     table: &'static Table,
     write: &'static str,
@@ -85,24 +80,18 @@ pub fn writers(tx: &mut Tx<'_>, text: &Text, among: &[AccountId]) -> Result<Vec<
 }
 
 /// Removes the marked sentences from every text of a place. Each changed noun gets an entry and loses the salts of its old digests.
-/// Answers no entry when none of the sentences is there, so that a replay may run twice.
-pub fn remove(
-    tx: &mut Tx<'_>,
-    place: PlaceId,
-    removal: RemovalId,
-    marks: &[String],
-    deed: &mut Deed<'_>,
-) -> Result<Vec<Entry>> {
-    let texts = all(tx, place, None)?;
+/// It writes nothing when none of the sentences is there, so that a replay may run twice.
+pub fn remove(deed: &mut Deed<'_, '_>, place: PlaceId, removal: RemovalId, marks: &[String]) -> Result<()> {
+    let texts = all(deed.tx, place, None)?;
     let marked = texts.iter().flat_map(|one| sentences(&one.text)).filter(|one| marks.contains(&mark(removal, one)));
     let gone: Vec<String> = marked.map(letters).collect::<BTreeSet<_>>().into_iter().collect();
     let mut changed = BTreeSet::new();
     for one in &texts {
         let Some(left) = without(&one.text, &gone) else { continue };
-        tx.run(one.write, args![one.id, &one.text, left])?;
+        deed.tx.run(one.write, args![one.id, &one.text, left])?;
         if changed.insert((one.noun, one.id)) && one.noun == Noun::Project {
             // The facts of a change order quote the lines of its project.
-            let orders: Vec<(Uuid,)> = tx.all(
+            let orders: Vec<(Uuid,)> = deed.tx.all(
                 sql!(
                     "SELECT id FROM change_order WHERE county_id = $1 AND project_id = $2 ORDER BY edition LIMIT 1000"
                 ),
@@ -111,25 +100,25 @@ pub fn remove(
             changed.extend(orders.into_iter().map(|(id,)| (Noun::ChangeOrder, id)));
         }
     }
-    let mut entries = Vec::new();
+    let mut matters = BTreeSet::new();
     for (noun, id) in changed {
         let Some(table) = TABLES.iter().find(|table| table.noun == noun) else { continue };
-        erase_salts(tx, noun, id)?;
-        entries.push((table.entry)(tx, id, deed)?);
+        erase_salts(deed.tx, noun, id)?;
+        matters.extend((table.record)(deed, id)?);
         if noun == Noun::Announcement {
-            let one = announcement::get(tx, id.into())?;
-            search::announcement(tx, &one)?;
+            let one = deed.get(civic::id::AnnouncementId::from(id))?;
+            search::announcement(deed.tx, &one)?;
         }
     }
-    for id in entries.iter().flat_map(|entry| &entry.matters).collect::<BTreeSet<_>>() {
-        index_again(tx, *id)?;
+    for id in &matters {
+        index_again(deed.tx, *id)?;
     }
-    for (id, text) in clearance::held_at(tx, place)? {
+    for (id, text) in clearance::held_at(deed.tx, place)? {
         if without(&text, &gone).is_some() {
-            entries.extend(clearance::erase(tx, id, deed)?);
+            clearance::erase(deed, id)?;
         }
     }
-    Ok(entries)
+    Ok(())
 }
 
 /// Brings the search and the look-alikes of a matter up to date.

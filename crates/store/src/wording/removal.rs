@@ -1,11 +1,14 @@
 //! Requests to take published words down. The table does not say who asked.
 
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::record::entry::erase_salts;
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::code::SlipCode;
 use civic::id::{AccountId, PlaceId, RemovalId};
 use civic::people::place::PlaceCode;
 use civic::record::Noun;
+use civic::record::Verb;
+use civic::time::Timestamp;
 use civic::token::Token;
 use civic::wording::removal::Removal;
 use std::collections::BTreeSet;
@@ -29,60 +32,45 @@ impl FromRow for Removal {
     }
 }
 
+impl Kept for Removal {
+    type Id = RemovalId;
+    const FIELDS: &[Field<Self>] = &[
+        fixed("id", |one| one.id.into()),
+        fixed("code", |one| one.code.digits().into()),
+        fixed("place_id", |one| one.place.into()),
+        fixed("office_id", |one| one.office.into()),
+        open("words", |one| one.words.as_str().into()),
+        open("note", |one| one.note.as_str().into()),
+        fixed("due_on", |one| one.due.into()),
+        open("state", |one| one.state.as_str().into()),
+        open("answer", |one| one.answer.as_deref().into()),
+        fixed("version", |one| one.version.into()),
+    ];
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    /// The salts of its earlier words go.
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        erase_salts(tx, Noun::Removal, self.id.uuid())?;
+        kept::update(tx, self)
+    }
+}
+
 /// Writes a new request, with the officers who must not see it.
-pub fn put(tx: &mut Tx<'_>, one: &Removal, recused: &BTreeSet<AccountId>) -> Result<()> {
-    tx.run(
-        sql!(
-            "INSERT INTO removal (county_id, id, code, place_id, office_id, words, note, due_on, state, version)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
-        ),
-        args![
-            one.id,
-            one.code.digits(),
-            one.place,
-            one.office,
-            &one.words,
-            &one.note,
-            one.due,
-            one.state.as_str(),
-            one.version
-        ],
-    )?;
+pub fn put(deed: &mut Deed<'_, '_>, one: &Removal, recused: &BTreeSet<AccountId>) -> Result<()> {
+    let tx = &mut *deed.tx;
+    kept::insert(tx, one, &[])?;
     for account in recused {
         tx.run(
             sql!("INSERT INTO removal_recusal (county_id, removal_id, account_id) VALUES ($1, $2, $3)"),
             args![one.id, *account],
         )?;
     }
-    Ok(())
-}
-
-/// Writes an answered request over the version that was read. The salts of its earlier words go.
-pub fn answer(tx: &mut Tx<'_>, one: &Removal) -> Result<()> {
-    erase_salts(tx, Noun::Removal, one.id.uuid())?;
-    tx.change(
-        sql!(
-            "UPDATE removal SET words = $3, note = $4, state = $5, answer = $6, version = version + 1
-             WHERE county_id = $1 AND id = $2 AND version = $7"
-        ),
-        args![one.id, &one.words, &one.note, one.state.as_str(), one.answer.as_deref(), one.version],
-    )
-}
-
-/// A request by its id.
-pub fn get(tx: &mut Tx<'_>, id: RemovalId) -> Result<Removal> {
-    tx.one(
-        sql!("SELECT id, code, place_id, office_id, words, note, due_on, state, answer, version FROM removal WHERE county_id = $1 AND id = $2"),
-        args![id],
-    )
+    deed.follow(one, Verb::Create)
 }
 
 /// The request of a slip.
 pub fn by_code(tx: &mut Tx<'_>, code: SlipCode) -> Result<Option<Removal>> {
-    tx.optional(
-        sql!("SELECT id, code, place_id, office_id, words, note, due_on, state, answer, version FROM removal WHERE county_id = $1 AND code = $2"),
-        args![code.digits()],
-    )
+    tx.optional(sql!(Removal, "SELECT {} FROM removal WHERE county_id = $1 AND code = $2"), args![code.digits()])
 }
 
 /// Whether an account must not see a request.

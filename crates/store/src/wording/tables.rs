@@ -1,8 +1,9 @@
 //! Every column that holds public text. A test compares this list with the schema.
 
-use crate::people::erasure::Deed;
-use crate::{Result, Tx, build, decide, evaluate, manage, people, programme, share};
-use civic::record::{Entry, Noun, Recorded, Shown, Verb};
+use crate::{Deed, Kept, Result, Tx, kept};
+use civic::id::MatterId;
+use civic::record::{Noun, Recorded, Shown, Verb};
+use civic::{build, decide, evaluate, manage, people, programme, retirement, rules, share, stage};
 use uuid::Uuid;
 
 /// The public texts of one table.
@@ -15,8 +16,14 @@ pub(super) struct Table {
     /// Each column, with the statement that turns the text `$3` of the noun `$2` into `$4`.
     pub(super) columns: &'static [(&'static str, &'static str)],
     pub(super) shown: fn(&mut Tx<'_>, Uuid) -> Result<Shown>,
-    /// The entry for the noun as it stands now.
-    pub(super) entry: fn(&mut Tx<'_>, Uuid, &mut Deed<'_>) -> Result<Entry>,
+    /// Records the noun as it stands now, and answers its matters.
+    pub(super) record: fn(&mut Deed<'_, '_>, Uuid) -> Result<Vec<MatterId>>,
+}
+
+fn record<K: Kept>(deed: &mut Deed<'_, '_>, id: Uuid) -> Result<Vec<MatterId>> {
+    let one: K = kept::read(deed.tx, id.into())?;
+    deed.follow(&one, Verb::Erase)?;
+    Ok(one.matters())
 }
 
 /// The condition that a row belongs to the place, through a chain of `column > table`.
@@ -27,12 +34,12 @@ macro_rules! within {
     };
 }
 
-/// A line: noun, its loader, table and the column of the noun's id, the way to the place, a further condition, the columns.
+/// A line: noun, table and the column of the noun's id, the way to the place, a further condition, the columns.
 macro_rules! tables {
-    ($($noun:ident $get:path, $table:literal $key:literal $more:tt [$($way:tt)*] $(if $only:literal)?: $($column:literal)+;)*) => {
+    ($($noun:ty, $table:literal $key:literal $more:tt [$($way:tt)*] $(if $only:literal)?: $($column:literal)+;)*) => {
         &[$(Table {
             name: $table,
-            noun: Noun::$noun,
+            noun: <$noun>::NOUN,
             read: concat!(
                 "SELECT DISTINCT t.", $key, ", ''", $(" || COALESCE(t.", $column, ", '') || CAST($3 AS TEXT)",)+
                 " FROM ", $table, " t WHERE county_id = $1 AND ", within!($($way)*), $(" AND ", $only,)? " LIMIT 50000"
@@ -40,8 +47,8 @@ macro_rules! tables {
             columns: &[$(($column, concat!(
                 "UPDATE ", $table, " SET ", $column, " = $4", tables!(@ $more), " WHERE county_id = $1 AND ", $key, " = $2 AND ", $column, " = $3"
             ))),+],
-            shown: |tx, id| Ok(Recorded::shown(&$get(tx, id.into())?)),
-            entry: |tx, id, deed| Ok(Entry::of(&$get(tx, id.into())?, Verb::Erase, deed.actor, deed.now, deed.chance)),
+            shown: |tx, id| Ok(Recorded::shown(&kept::read::<$noun>(tx, id.into())?)),
+            record: record::<$noun>,
         }),*]
     };
     (@ versioned) => { ", version = version + 1" };
@@ -49,72 +56,72 @@ macro_rules! tables {
 }
 
 pub(super) static TABLES: &[Table] = tables! {
-    Announcement programme::announcement::get, "announcement" "id" versioned []: "title" "plain" "original" "document" "reason";
-    AnnouncementCorrection programme::announcement::correction, "announcement_correction" "id" fixed ["announcement_id" > "announcement"]:
+    programme::announcement::Announcement, "announcement" "id" versioned []: "title" "plain" "original" "document" "reason";
+    programme::announcement::AnnouncementCorrection, "announcement_correction" "id" fixed ["announcement_id" > "announcement"]:
         "before_text" "after_text" "reason";
-    Question programme::question::get, "question" "id" versioned ["announcement_id" > "announcement"]: "public_text" "answer";
-    Programme programme::programme::get, "programme" "id" versioned []: "name" "brand" "goals" "work_plan" "outcome";
-    LocalBrand programme::programme::brand, "local_brand" "id" versioned []: "text";
-    Task programme::work_plan::get, "task" "id" versioned ["programme_id" > "programme"]: "goal" "document" "funding" "reason";
-    Organisation people::organisation::get, "organisation" "id" versioned []: "name" "contact";
-    Activity people::activity::get, "activity" "id" versioned []: "purpose" "reason";
-    ShouldBuild people::should_build::get, "should_build" "id" fixed []: "reason";
-    PracticeBase people::practice_base::get, "practice_base" "id" versioned []: "name" "services" "results";
-    RulePack crate::rules::get, "rule_activation" "id" fixed []: "reason";
-    Retirement crate::retirement::get, "retirement" "id" versioned []: "reason" "alternative";
-    Matter decide::matter::get, "matter" "id" versioned []: "title";
-    Need decide::need::get, "need" "id" versioned []: "public_text" "referred_to" "reply" "reason";
-    Topic decide::topic::get, "topic" "id" versioned []: "title" "background" "affected" "reason";
-    Option decide::option::get, "topic_option" "id" versioned ["matter_id" > "matter"]: "title" "benefits" "pays" "upkeep" "feasibility";
-    PriorStep decide::prior_step::get, "prior_step" "id" fixed ["matter_id" > "matter"]: "document";
-    Meeting decide::meeting::get, "meeting" "id" versioned []: "title" "venue" "kept_by" "recorder" "reason";
-    Convocation decide::convocation::get, "convocation" "id" fixed ["meeting_id" > "meeting"]: "ad_hoc_reason" "venue" "agenda";
-    Motion decide::motion::get, "motion" "id" versioned ["meeting_id" > "meeting"]: "text" "mover" "seconder";
-    Count decide::motion_count::get, "motion_count" "id" fixed ["meeting_id" > "meeting"]: "reason" "teller" "scrutineer" "dissent";
-    Point decide::point::get, "point" "id" versioned ["meeting_id" > "meeting"]: "text" "taken_by" "reason";
-    Resolution decide::resolution::get, "resolution" "id" versioned []: "text" "who_acts";
-    Posting decide::posting::get, "posting" "id" versioned []: "text" "hangs_at";
-    Correction decide::correction::get, "posting_correction" "id" fixed ["matter_id" > "matter"]: "before_text" "after_text" "reason";
-    Objection decide::objection::get, "objection" "id" versioned ["matter_id" > "matter"]: "answer";
-    Poll decide::poll::get, "poll" "id" versioned []: "title" "decided_by";
-    Poll decide::poll::get, "poll_option" "poll_id" fixed ["poll_id" > "poll"]: "name" "note";
-    Panel decide::panel::get, "panel" "id" versioned []: "title" "task" "draw_by";
-    Conversation decide::conversation::get, "conversation" "id" versioned []: "title";
-    Conversation decide::conversation::get, "statement" "conversation_id" fixed ["conversation_id" > "conversation"] if "state = 'shown'":
+    programme::question::Question, "question" "id" versioned ["announcement_id" > "announcement"]: "public_text" "answer";
+    programme::programme::Programme, "programme" "id" versioned []: "name" "brand" "goals" "work_plan" "outcome";
+    programme::programme::LocalBrand, "local_brand" "id" versioned []: "text";
+    programme::work_plan::Task, "task" "id" versioned ["programme_id" > "programme"]: "goal" "document" "funding" "reason";
+    people::organisation::Organisation, "organisation" "id" versioned []: "name" "contact";
+    people::activity::Activity, "activity" "id" versioned []: "purpose" "reason";
+    people::should_build::ShouldBuild, "should_build" "id" fixed []: "reason";
+    people::practice_base::PracticeBase, "practice_base" "id" versioned []: "name" "services" "results";
+    rules::Activated, "rule_activation" "id" fixed []: "reason";
+    retirement::Retirement, "retirement" "id" versioned []: "reason" "alternative";
+    decide::matter::Matter, "matter" "id" versioned []: "title";
+    decide::need::Need, "need" "id" versioned []: "public_text" "referred_to" "reply" "reason";
+    decide::topic::Topic, "topic" "id" versioned []: "title" "background" "affected" "reason";
+    decide::option::TopicOption, "topic_option" "id" versioned ["matter_id" > "matter"]: "title" "benefits" "pays" "upkeep" "feasibility";
+    decide::prior_step::PriorStep, "prior_step" "id" fixed ["matter_id" > "matter"]: "document";
+    decide::meeting::Meeting, "meeting" "id" versioned []: "title" "venue" "kept_by" "recorder" "reason";
+    decide::convocation::Convocation, "convocation" "id" fixed ["meeting_id" > "meeting"]: "ad_hoc_reason" "venue" "agenda";
+    decide::motion::Motion, "motion" "id" versioned ["meeting_id" > "meeting"]: "text" "mover" "seconder";
+    decide::motion::Count, "motion_count" "id" fixed ["meeting_id" > "meeting"]: "reason" "teller" "scrutineer" "dissent";
+    decide::point::Point, "point" "id" versioned ["meeting_id" > "meeting"]: "text" "taken_by" "reason";
+    decide::resolution::Resolution, "resolution" "id" versioned []: "text" "who_acts";
+    decide::posting::Posting, "posting" "id" versioned []: "text" "hangs_at";
+    decide::posting::Correction, "posting_correction" "id" fixed ["matter_id" > "matter"]: "before_text" "after_text" "reason";
+    decide::objection::Objection, "objection" "id" versioned ["matter_id" > "matter"]: "answer";
+    decide::poll::Poll, "poll" "id" versioned []: "title" "decided_by";
+    decide::poll::Poll, "poll_option" "poll_id" fixed ["poll_id" > "poll"]: "name" "note";
+    decide::panel::Panel, "panel" "id" versioned []: "title" "task" "draw_by";
+    decide::conversation::Conversation, "conversation" "id" versioned []: "title";
+    decide::conversation::Conversation, "statement" "conversation_id" fixed ["conversation_id" > "conversation"] if "state = 'shown'":
         "text";
-    Waiver crate::stage::get, "waiver" "id" fixed ["matter_id" > "matter"]: "name" "reason";
-    Project build::project::get, "project" "id" versioned []:
+    stage::Waiver, "waiver" "id" fixed ["matter_id" > "matter"]: "name" "reason";
+    build::project::Project, "project" "id" versioned []:
         "title" "what" "spot" "lead_body" "partners" "scale" "upkeep" "safety" "result" "stopped_because";
-    Project build::project::get, "project_line" "project_id" fixed ["project_id" > "project"]: "name" "quantity";
-    Project build::project::get, "project_source" "project_id" fixed ["project_id" > "project"]: "whose" "document";
-    ChangeOrder build::change_order::get, "change_order" "id" fixed ["project_id" > "project"]: "reason" "approved_by";
-    Contribution build::contribution::get, "contribution" "id" versioned ["project_id" > "project"]: "task" "item" "quantity" "giver_name";
-    Works build::works::get, "works" "id" fixed ["project_id" > "project"]: "progress" "quality" "safety" "material" "seen";
-    Acceptance build::acceptance::get, "acceptance" "id" versioned ["project_id" > "project"]: "quality" "members" "refused_because";
-    Acceptance build::acceptance::get, "acceptance_line" "acceptance_id" fixed ["acceptance_id" > "acceptance" "project_id" > "project"]:
+    build::project::Project, "project_line" "project_id" fixed ["project_id" > "project"]: "name" "quantity";
+    build::project::Project, "project_source" "project_id" fixed ["project_id" > "project"]: "whose" "document";
+    build::project::ChangeOrder, "change_order" "id" fixed ["project_id" > "project"]: "reason" "approved_by";
+    build::contribution::Contribution, "contribution" "id" versioned ["project_id" > "project"]: "task" "item" "quantity" "giver_name";
+    build::works::Works, "works" "id" fixed ["project_id" > "project"]: "progress" "quality" "safety" "material" "seen";
+    build::acceptance::Acceptance, "acceptance" "id" versioned ["project_id" > "project"]: "quality" "members" "refused_because";
+    build::acceptance::Acceptance, "acceptance_line" "acceptance_id" fixed ["acceptance_id" > "acceptance" "project_id" > "project"]:
         "name" "planned_quantity" "quantity";
-    Defect build::acceptance::defect, "defect" "id" versioned ["project_id" > "project"]: "what" "owner_body";
-    Claim build::claim::get, "claim" "id" versioned ["project_id" > "project"]: "account_name" "reason" "review";
-    Payment build::claim::payment, "payment" "id" versioned ["project_id" > "project"]: "office" "voucher" "reason" "refused_because";
-    FinalAccount build::final_account::get, "final_account" "id" versioned ["project_id" > "project"]: "rest_use" "opinion";
-    FinalAccount build::final_account::get, "final_account_line" "final_account_id" fixed ["final_account_id" > "final_account" "project_id" > "project"]:
+    build::acceptance::Defect, "defect" "id" versioned ["project_id" > "project"]: "what" "owner_body";
+    build::claim::Claim, "claim" "id" versioned ["project_id" > "project"]: "account_name" "reason" "review";
+    build::claim::Payment, "payment" "id" versioned ["project_id" > "project"]: "office" "voucher" "reason" "refused_because";
+    build::final_account::FinalAccount, "final_account" "id" versioned ["project_id" > "project"]: "rest_use" "opinion";
+    build::final_account::FinalAccount, "final_account_line" "final_account_id" fixed ["final_account_id" > "final_account" "project_id" > "project"]:
         "name" "planned_quantity" "quantity" "voucher";
-    FinalAccount build::final_account::get, "final_account_income" "final_account_id" fixed ["final_account_id" > "final_account" "project_id" > "project"]:
+    build::final_account::FinalAccount, "final_account_income" "final_account_id" fixed ["final_account_id" > "final_account" "project_id" > "project"]:
         "whose";
-    Facility manage::facility::get, "facility" "id" versioned []:
+    manage::facility::Facility, "facility" "id" versioned []:
         "no_project_reason" "name" "spot" "owned_by" "used_by" "kept_by" "contact" "standard" "cost_source" "state_reason";
-    Convention manage::convention::get, "convention" "id" versioned []:
+    manage::convention::Convention, "convention" "id" versioned []:
         "parties" "area" "what" "how_often" "money" "trouble" "filing" "agreed_by" "reason" "ended_because";
-    Roster manage::roster::get, "roster" "id" versioned []: "title" "care";
-    Slot manage::roster::slot, "roster_slot" "id" versioned ["roster_id" > "roster"]: "task";
-    Inspection manage::inspection::get, "inspection" "id" versioned []: "answer";
-    Survey evaluate::survey::get, "survey" "id" versioned []: "agreed_by" "own_items";
-    Rectification evaluate::rectification::get, "rectification" "id" versioned ["matter_id" > "matter"]:
+    manage::roster::Roster, "roster" "id" versioned []: "title" "care";
+    manage::roster::Slot, "roster_slot" "id" versioned ["roster_id" > "roster"]: "task";
+    manage::inspection::Inspection, "inspection" "id" versioned []: "answer";
+    evaluate::survey::Survey, "survey" "id" versioned []: "agreed_by" "own_items";
+    evaluate::rectification::Rectification, "rectification" "id" versioned ["matter_id" > "matter"]:
         "issue" "owner_body" "evidence" "finding";
-    Benefit share::benefit::get, "benefit" "id" fixed ["matter_id" > "matter"]: "basis" "reason";
-    Case share::case::get, "matter_case" "id" versioned ["matter_id" > "matter"]:
+    share::benefit::Benefit, "benefit" "id" fixed ["matter_id" > "matter"]: "basis" "reason";
+    share::case::Case, "matter_case" "id" versioned ["matter_id" > "matter"]:
         "title" "problem" "process" "money" "result" "failed" "contact" "reason";
-    Honour share::honour::get, "honour" "id" versioned [] if "consent IS NOT NULL": "name" "words";
+    share::honour::Honour, "honour" "id" versioned [] if "consent IS NOT NULL": "name" "words";
 };
 
 /// The statements that are put together here, for the test that prepares every statement.

@@ -1,16 +1,14 @@
 //! Finding texts by their words: the same hits in the same order on both engines.
 
-use crate::ground::{Ground, NOW, chance, grounds};
+use crate::ground::{Ground, deed, grounds};
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::{self as rule, Matter};
-use civic::id::{Id, PlaceId};
+use civic::id::{Id, MatterId, PlaceId};
 use civic::people::place::{Abbreviation, Place, PlaceCode};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::stage::{Stage, StageState};
 use civic::time::Day;
 use std::collections::BTreeMap;
-use store::decide::matter;
-use store::people::place;
 use store::search::{self, After, Asked, Hits, Item, Kind, cut};
 use store::{Error, Quiet, Result, Tx};
 use uuid::Uuid;
@@ -49,11 +47,7 @@ fn put_place(ground: &Ground, n: u128, code: &str, letters: &str, parent: Option
         became: None,
         version: 1,
     };
-    let done = ground.db.write_now(ground.county, move |tx| {
-        place::put(tx, &one)?;
-        let seed = u64::try_from(n).unwrap();
-        tx.commit(&[Entry::of(&one, Verb::Create, Actor::NOBODY, NOW, &mut chance(seed))], ())
-    });
+    let done = ground.db.write_now(ground.county, move |tx| deed(tx, |deed| deed.put(&one, Verb::Create)));
     done.unwrap();
 }
 
@@ -97,8 +91,8 @@ fn corpus() -> Vec<Ground> {
         road.stages.build = StageState::Open;
         let bridge = public(18, HAMLET, "桥栏杆断了");
         write(ground, move |tx| {
-            matter::put(tx, &road, NOW)?;
-            matter::put(tx, &bridge, NOW)
+            deed(tx, |deed| deed.put(&road, Verb::Create)).map(drop)?;
+            deed(tx, |deed| deed.put(&bridge, Verb::Create)).map(drop)
         });
     }
     grounds
@@ -279,17 +273,17 @@ fn the_index_follows_its_rows_and_what_goes_under_another_matter_is_found_no_mor
         write(&ground, |tx| search::gone(tx, Kind::Announcement, Uuid::from_u128(102)));
 
         write(&ground, |tx| {
-            let (road, bridge) = (matter::get(tx, id(1017))?, matter::get(tx, id(1018))?);
+            let (road, bridge) = (tx.get::<MatterId>(id(1017))?, tx.get::<MatterId>(id(1018))?);
             let done = rule::merge(&bridge, &road, &[]).unwrap();
-            matter::change(tx, &done.merged, NOW)?;
-            matter::change(tx, &done.survivor, NOW)
+            deed(tx, |deed| deed.change(&done.merged, Verb::Change)).map(drop)?;
+            deed(tx, |deed| deed.change(&done.survivor, Verb::Change)).map(drop)
         });
         assert_eq!(of("栏杆"), [201], "{}", ground.name);
         write(&ground, |tx| {
-            let mut road = matter::get(tx, id(1017))?;
+            let mut road = tx.get::<MatterId>(id(1017))?;
             road.stages.manage = StageState::Open;
             road.title = Some("东头水泥路".into());
-            matter::change(tx, &road, NOW)
+            deed(tx, |deed| deed.change(&road, Verb::Change)).map(drop)
         });
         let hits = find(&ground, asked("水泥"), None, 20);
         assert_eq!((ids(&hits), hits.rows[0].stage), (vec![1017], Some(Stage::Manage)), "{}", ground.name);

@@ -2,14 +2,14 @@
 //! starts one), and servers of a test's own.
 
 use civic::id::{Chance, CountyId};
-use civic::record::{Actor, Entry, Verb};
-use civic::time::Timestamp;
+use civic::record::Actor;
+use civic::time::{Timestamp, Zone};
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU64, Ordering};
 use store::people::county::{self, County};
-use store::{Db, Options};
+use store::{Db, Deed, Done, Options, Tx};
 
 /// Predictable bytes.
 pub struct Seeded(u64);
@@ -21,7 +21,7 @@ impl Chance for Seeded {
         }
     }
     fn serial(&mut self) -> u64 {
-        store::serial::next()
+        store::serial::PROCESS.next()
     }
 }
 /// The same bytes without serial numbers.
@@ -36,6 +36,14 @@ pub fn chance(seed: u64) -> Seeded {
 }
 
 pub const NOW: Timestamp = Timestamp::from_millis(1_780_000_000_000);
+
+/// A deed of nobody at [`NOW`].
+pub fn deed<T>(tx: &mut Tx<'_>, f: impl FnOnce(&mut Deed<'_, '_>) -> store::Result<T>) -> store::Result<Done<T>> {
+    let mut chance = chance(1_000_003 * NEXT.fetch_add(1, Ordering::SeqCst));
+    let mut deed = Deed::new(tx, Actor::NOBODY, NOW, Zone::china().day(NOW), &mut chance);
+    let value = f(&mut deed)?;
+    deed.done(value)
+}
 
 /// One database for one test.
 pub struct Ground {
@@ -139,9 +147,7 @@ fn ground(db: Db, name: &'static str, sqlite: Option<PathBuf>, postgres: Option<
             demo: true,
             created_at: NOW,
         };
-        county::put(tx, &row)?;
-        let entry = Entry::of(&county::get(tx, county)?, Verb::Create, Actor::NOBODY, NOW, &mut chance(u64::MAX));
-        tx.commit(&[entry], ())
+        deed(tx, |deed| county::put(deed, &row))
     })
     .unwrap();
     Ground { db, county, name, sqlite, postgres }

@@ -1,6 +1,6 @@
 //! Meetings and what hangs on them, on both engines: kept as they were made, found by matter and by place, and an edit is named.
 
-use crate::ground::{Ground, NOW, chance, grounds};
+use crate::ground::{Ground, NOW, deed, grounds};
 use civic::decide::attendance::{self as attendance_rule, AttendanceRefusal, Comer, Presence, Room, Seat};
 use civic::decide::convocation::{Call, Channel, convene};
 use civic::decide::matter::raise;
@@ -9,20 +9,18 @@ use civic::decide::motion::{self as motion_rule, BallotMode, Counting, Tally, Wo
 use civic::decide::point::{self as point_rule, PointOutcome};
 use civic::decide::prior_step::{self as step_rule, Taken};
 use civic::decide::roll::{Weight, freeze};
-use civic::id::{Id, MatterId, PlaceId, RollId};
+use civic::id::{Id, MatterId, MeetingId, MotionId, PlaceId, RollId};
 use civic::people::household::Household;
 use civic::people::membership::{Basis, Membership, MembershipKind};
 use civic::people::place::{Abbreviation, Place, PlaceCode};
 use civic::people::resident;
-use civic::record::{Actor, Entry, Noun, Recorded, Verb};
+use civic::record::{Noun, Verb};
 use civic::rules::{Body, Convener, InForce, Item, Mode, NATIONAL_2026, Pack, Rules, StepBody};
 use civic::time::Day;
 use std::sync::LazyLock;
-use std::sync::atomic::{AtomicU64, Ordering};
 use store::decide::matter::Within;
 use store::decide::meeting::When;
-use store::decide::{attendance, convocation, matter, meeting, motion, motion_count, point, prior_step, roll};
-use store::people::{household, membership, place};
+use store::decide::{attendance, convocation, meeting, motion, motion_count, point, prior_step, roll};
 use store::record::verify::Problem;
 use store::{Done, Error, Quiet, Result, Tx, args};
 use uuid::Uuid;
@@ -37,10 +35,6 @@ fn id<T>(n: u128) -> Id<T> {
 fn day(text: &str) -> Day {
     Day::parse(text).unwrap()
 }
-fn entry<R: Recorded>(noun: &R, verb: Verb) -> Entry {
-    static NEXT: AtomicU64 = AtomicU64::new(0);
-    Entry::of(noun, verb, Actor::NOBODY, NOW, &mut chance(1_000_003 * NEXT.fetch_add(1, Ordering::SeqCst)))
-}
 fn write<T: Send + 'static>(ground: &Ground, f: impl Fn(&mut Tx<'_>) -> Result<Done<T>> + Send + 'static) -> T {
     ground.db.write_now(ground.county, f).unwrap()
 }
@@ -52,16 +46,13 @@ fn problems(ground: &Ground) -> Vec<Problem> {
     store::record::verify::county(&ground.db, ground.county).unwrap().problems
 }
 /// Puts it and its entry.
-fn keep<R: Recorded + Clone + Send + 'static>(
-    ground: &Ground,
-    noun: &R,
-    put: impl Fn(&mut Tx<'_>, &R) -> Result<()> + Send + 'static,
-) {
+fn change<K: store::Kept>(ground: &Ground, noun: &K) {
     let noun = noun.clone();
-    write(ground, move |tx| {
-        put(tx, &noun)?;
-        tx.commit(&[entry(&noun, Verb::Create)], ())
-    });
+    write(ground, move |tx| deed(tx, |deed| deed.change(&noun, Verb::Change)));
+}
+fn keep<K: store::Kept>(ground: &Ground, noun: &K) {
+    let noun = noun.clone();
+    write(ground, move |tx| deed(tx, |deed| deed.put(&noun, Verb::Create)));
 }
 
 static LAW: LazyLock<Rules> = LazyLock::new(|| Rules::new(vec![Pack::parse(NATIONAL_2026).unwrap()], vec![]).unwrap());
@@ -83,7 +74,7 @@ fn put_place(ground: &Ground, n: u128, code: &str, letters: &str, parent: Option
         became: None,
         version: 1,
     };
-    keep(ground, &new, place::put);
+    keep(ground, &new);
 }
 
 /// 6 households with an adult each in a hamlet, one of them with a child too, and a matter of that hamlet.
@@ -105,12 +96,12 @@ fn hamlets() -> Vec<Ground> {
                 until: None,
                 version: 1,
             };
-            keep(ground, &new, household::put);
+            keep(ground, &new);
             put_person(ground, n + 100, n, "1980-01-01");
         }
         put_person(ground, 300, 100, "2030-01-01");
         let new = raise(id(MATTER), id(HAMLET), day("2026-03-09"));
-        keep(ground, &new, |tx, new| matter::put(tx, new, NOW));
+        keep(ground, &new);
     }
     grounds
 }
@@ -130,8 +121,8 @@ fn put_person(ground: &Ground, n: u128, of: u128, adult_from: &str) {
         represents: Vec::new(),
         version: 1,
     };
-    keep(ground, &person, store::people::resident::put);
-    keep(ground, &member, membership::put);
+    keep(ground, &person);
+    keep(ground, &member);
 }
 
 fn draft(n: u128) -> Meeting {
@@ -157,44 +148,46 @@ fn call() -> Call {
 
 /// A group meeting of six households, called, its roll frozen, opened; returns the meeting as it is in the store.
 fn opened(ground: &Ground) -> Meeting {
-    keep(ground, &draft(10), meeting::put);
+    keep(ground, &draft(10));
     let (called, made) = convene(&draft(10), call(), &law(), day("2026-04-01"), id(30), NOW).unwrap();
     write(ground, move |tx| {
-        convocation::put(tx, &made)?;
-        meeting::change(tx, &called)?;
-        let called = meeting::get(tx, called.id)?;
-        let candidates = roll::candidates(tx, called.place, MembershipKind::Villager)?;
-        assert_eq!(candidates.len(), 7);
-        let (called, frozen) = freeze(&called, &candidates, id(40), NOW).unwrap();
-        roll::put(tx, &frozen)?;
-        meeting::change(tx, &called)?;
-        let called = meeting::get(tx, called.id)?;
-        let open = rule::open(&called, "葛".into(), "龙".into(), day("2026-04-12"), NOW).unwrap();
-        meeting::change(tx, &open)?;
-        let entries = [entry(&made, Verb::Convene), entry(&frozen.roll, Verb::Freeze), entry(&open, Verb::Open)];
-        tx.commit(&entries, ())
+        deed(tx, |deed| {
+            deed.put(&made, Verb::Create)?;
+            deed.change(&called, Verb::Change)?;
+            let called = deed.get(called.id)?;
+            let candidates = roll::candidates(deed.tx, called.place, MembershipKind::Villager)?;
+            assert_eq!(candidates.len(), 7);
+            let (called, frozen) = freeze(&called, &candidates, id(40), NOW).unwrap();
+            roll::put(deed, &frozen)?;
+            deed.change(&called, Verb::Change)?;
+            let called = deed.get(called.id)?;
+            let open = rule::open(&called, "葛".into(), "龙".into(), day("2026-04-12"), NOW).unwrap();
+            deed.change(&open, Verb::Change).map(drop)
+        })
     });
-    read(ground, |tx| meeting::get(tx, id(10)))
+    read(ground, |tx| tx.get::<MeetingId>(id(10)))
 }
 
 fn comes(ground: &Ground, n: u128) {
     write(ground, move |tx| {
-        let (at, frozen) = (meeting::get(tx, id(10))?, roll::get(tx, id(40))?);
-        let unit = Uuid::from_u128(n);
-        let row = roll::row(tx, frozen.id, unit)?.unwrap();
-        let who = roll::person(tx, id(n + 100), MembershipKind::Villager, frozen.day)?.unwrap();
-        let comer = Comer {
-            resident: who.resident,
-            household: who.household,
-            adult_from: who.adult_from,
-            mandate: false,
-            presence: Presence::There,
-        };
-        let seat = Seat { row, household: Some(id(n)) };
-        let came = attendance_rule::attend(&at, &frozen, Some(seat), comer, None, &law(), id(500 + n), NOW).unwrap();
-        attendance::put(tx, &came)?;
-        meeting::while_open(tx, at.id)?;
-        tx.commit(&[entry(&came, Verb::Attend)], ())
+        deed(tx, |deed| {
+            let (at, frozen) = (deed.get::<MeetingId>(id(10))?, deed.get::<RollId>(id(40))?);
+            let unit = Uuid::from_u128(n);
+            let row = roll::row(deed.tx, frozen.id, unit)?.unwrap();
+            let who = roll::person(deed.tx, id(n + 100), MembershipKind::Villager, frozen.day)?.unwrap();
+            let comer = Comer {
+                resident: who.resident,
+                household: who.household,
+                adult_from: who.adult_from,
+                mandate: false,
+                presence: Presence::There,
+            };
+            let seat = Seat { row, household: Some(id(n)) };
+            let came =
+                attendance_rule::attend(&at, &frozen, Some(seat), comer, None, &law(), id(500 + n), NOW).unwrap();
+            deed.put(&came, Verb::Create)?;
+            meeting::while_open(deed.tx, at.id)
+        })
     });
 }
 
@@ -206,7 +199,7 @@ fn a_meeting_is_kept_from_its_call_to_its_count_and_read_as_it_was() {
         let calls = read(&ground, |tx| convocation::of_meeting(tx, id(10)));
         assert_eq!(calls.len(), 1);
         assert_eq!(calls[0], convene(&draft(10), call(), &law(), day("2026-04-01"), id(30), NOW).unwrap().1);
-        let (frozen, rows) = read(&ground, |tx| Ok((roll::get(tx, id(40))?, roll::rows(tx, id(40))?)));
+        let (frozen, rows) = read(&ground, |tx| Ok((tx.get::<RollId>(id(40))?, roll::rows(tx, id(40))?)));
         assert_eq!(frozen.size, Weight::units(6));
         assert!(frozen.holds(&rows));
         for n in 100..105 {
@@ -231,8 +224,8 @@ fn a_meeting_is_kept_from_its_call_to_its_count_and_read_as_it_was() {
         };
         let put = motion_rule::put(&open, wording, id(60), NOW).unwrap();
         let put = motion_rule::recuse(&open, &put, Uuid::from_u128(100), true).unwrap();
-        keep(&ground, &put, motion::put);
-        assert_eq!(read(&ground, |tx| motion::get(tx, id(60))), put);
+        keep(&ground, &put);
+        assert_eq!(read(&ground, |tx| tx.get::<MotionId>(id(60))), put);
         assert_eq!(read(&ground, |tx| motion::of_meeting(tx, id(10))), std::slice::from_ref(&put));
         assert_eq!(read(&ground, |tx| motion::on_table(tx, id(10))), 1);
         // A recusal of who is not there weighs nothing; of who is there, one.
@@ -250,22 +243,20 @@ fn a_meeting_is_kept_from_its_call_to_its_count_and_read_as_it_was() {
         let (twice, other) = (counted.clone(), made.clone());
         let (one, two) = (counted.clone(), made.clone());
         write(&ground, move |tx| {
-            motion::change(tx, &one)?;
-            motion_count::put(tx, &two)?;
-            tx.commit(&[entry(&one, Verb::Count), entry(&two, Verb::Count)], ())
+            deed(tx, |deed| {
+                deed.change(&one, Verb::Change)?;
+                deed.put(&two, Verb::Create)
+            })
         });
         assert_eq!(read(&ground, |tx| motion_count::of_meeting(tx, id(10))), std::slice::from_ref(&made));
         assert_eq!(read(&ground, |tx| motion_count::of_matter(tx, id(MATTER))), [made]);
         assert_eq!(read(&ground, |tx| motion::of_matter(tx, id(MATTER)))[0].recused, [Uuid::from_u128(100)]);
         // A second first count of the same motion loses, by the motion's version and by the count's turn.
-        let late = ground.db.write_now(ground.county, move |tx| {
-            motion::change(tx, &twice)?;
-            tx.commit(&[entry(&twice, Verb::Count)], ())
-        });
+        let late =
+            ground.db.write_now(ground.county, move |tx| deed(tx, |deed| deed.change(&twice, Verb::Change).map(drop)));
         assert_eq!(late, Err(Error::Clash), "{}", ground.name);
         let late = ground.db.write_now(ground.county, move |tx| {
-            motion_count::put(tx, &civic::decide::motion::Count { id: id(71), ..other.clone() })?;
-            tx.commit(&[entry(&other, Verb::Count)], ())
+            deed(tx, |deed| deed.put(&civic::decide::motion::Count { id: id(71), ..other.clone() }, Verb::Create))
         });
         assert_eq!(late, Err(Error::Clash), "{}", ground.name);
         assert_eq!(problems(&ground), [], "{}", ground.name);
@@ -278,14 +269,15 @@ fn a_household_sits_once_and_nothing_is_written_into_a_meeting_that_is_over() {
         let open = opened(&ground);
         comes(&ground, 100);
         let again = ground.db.write_now(ground.county, |tx| {
-            let there = attendance::of_unit(tx, id(40), Uuid::from_u128(100))?.unwrap();
-            attendance::put(tx, &civic::decide::attendance::Attendance { id: id(999), ..there.clone() })?;
-            tx.commit(&[entry(&there, Verb::Attend)], ())
+            deed(tx, |deed| {
+                let there = attendance::of_unit(deed.tx, id(40), Uuid::from_u128(100))?.unwrap();
+                deed.put(&civic::decide::attendance::Attendance { id: id(999), ..there.clone() }, Verb::Create)
+            })
         });
         assert_eq!(again, Err(Error::Clash), "{}", ground.name);
         let before = read(&ground, |tx| attendance::of_unit(tx, id(40), Uuid::from_u128(100))).unwrap();
         let left = attendance_rule::leave(&open, &before, NOW).unwrap();
-        keep(&ground, &left, attendance::change);
+        change(&ground, &left);
         let sums = read(&ground, |tx| attendance::sums(tx, id(40), false));
         assert_eq!((sums.came, sums.there), (Weight::units(1), Weight::units(0)));
         assert_eq!(read(&ground, |tx| attendance::sums_of_matter(tx, id(MATTER))), [(open.id, 1)]);
@@ -293,29 +285,24 @@ fn a_household_sits_once_and_nothing_is_written_into_a_meeting_that_is_over() {
         let quorum = law().quorum(Body::GroupMeeting, Mode::Household).unwrap();
         let room = Room::new(Weight::units(6), Weight::units(1), Weight::units(0), quorum);
         let stale = rule::close(&open, &room, 0, NOW).unwrap();
-        let lost = ground.db.write_now(ground.county, move |tx| {
-            meeting::change(tx, &stale)?;
-            tx.commit(&[entry(&stale, Verb::Close)], ())
-        });
+        let lost =
+            ground.db.write_now(ground.county, move |tx| deed(tx, |deed| deed.change(&stale, Verb::Change).map(drop)));
         assert_eq!(lost, Err(Error::Clash), "{}", ground.name);
-        let fresh = read(&ground, |tx| meeting::get(tx, id(10)));
+        let fresh = read(&ground, |tx| tx.get::<MeetingId>(id(10)));
         let failed = rule::close(&fresh, &room, 0, NOW).unwrap();
         assert_eq!(failed.state, MeetingState::FailedQuorum);
-        keep(&ground, &failed, meeting::change);
+        change(&ground, &failed);
         let over = ground.db.write_now(ground.county, |tx| {
             meeting::while_open(tx, id(10))?;
             Ok(tx.commit_quiet(Quiet::Nothing, ()))
         });
         assert_eq!(over, Err(Error::Clash), "{}", ground.name);
         // Taken up again once.
-        let again = rule::reconvene(&read(&ground, |tx| meeting::get(tx, id(10))), id(11), NOW).unwrap();
-        keep(&ground, &again, meeting::put);
+        let again = rule::reconvene(&read(&ground, |tx| tx.get::<MeetingId>(id(10))), id(11), NOW).unwrap();
+        keep(&ground, &again);
         assert_eq!(read(&ground, |tx| meeting::successor(tx, id(10))).unwrap().id, again.id);
         let twice = Meeting { id: id(12), ..again };
-        let twice = ground.db.write_now(ground.county, move |tx| {
-            meeting::put(tx, &twice)?;
-            tx.commit(&[entry(&twice, Verb::Create)], ())
-        });
+        let twice = ground.db.write_now(ground.county, move |tx| deed(tx, |deed| deed.put(&twice, Verb::Create)));
         assert_eq!(twice, Err(Error::Clash), "{}", ground.name);
         assert_eq!(problems(&ground), [], "{}", ground.name);
     }
@@ -329,7 +316,7 @@ fn who_comes_from_elsewhere_is_known_with_their_own_household() {
         let stranger = stranger.unwrap();
         assert_eq!(stranger.household, Some(id(101)));
         let (frozen, row) =
-            read(&ground, |tx| Ok((roll::get(tx, id(40))?, roll::row(tx, id(40), Uuid::from_u128(100))?.unwrap())));
+            read(&ground, |tx| Ok((tx.get::<RollId>(id(40))?, roll::row(tx, id(40), Uuid::from_u128(100))?.unwrap())));
         let comer = Comer {
             resident: stranger.resident,
             household: stranger.household,
@@ -362,20 +349,20 @@ fn a_roll_of_many_households_is_written_whole() {
                 until: None,
                 version: 1,
             };
-            keep(&ground, &new, household::put);
+            keep(&ground, &new);
             put_person(&ground, n + 100, n, "1980-01-01");
         }
-        keep(&ground, &draft(10), meeting::put);
+        keep(&ground, &draft(10));
         write(&ground, |tx| {
-            let called = Meeting { state: MeetingState::Convened, held_on: Some(day("2026-04-12")), ..draft(10) };
-            let candidates = roll::candidates(tx, id(HAMLET), MembershipKind::Villager)?;
-            let (called, frozen) = freeze(&called, &candidates, id(40), NOW).unwrap();
-            roll::put(tx, &frozen)?;
-            meeting::change(tx, &called)?;
-            let entries = [entry(&called, Verb::Convene), entry(&frozen.roll, Verb::Freeze)];
-            tx.commit(&entries, ())
+            deed(tx, |deed| {
+                let called = Meeting { state: MeetingState::Convened, held_on: Some(day("2026-04-12")), ..draft(10) };
+                let candidates = roll::candidates(deed.tx, id(HAMLET), MembershipKind::Villager)?;
+                let (called, frozen) = freeze(&called, &candidates, id(40), NOW).unwrap();
+                roll::put(deed, &frozen)?;
+                deed.change(&called, Verb::Change).map(drop)
+            })
         });
-        let (frozen, rows) = read(&ground, |tx| Ok((roll::get(tx, id(40))?, roll::rows(tx, id(40))?)));
+        let (frozen, rows) = read(&ground, |tx| Ok((tx.get::<RollId>(id(40))?, roll::rows(tx, id(40))?)));
         assert_eq!((frozen.size.units, rows.len()), (50, 50), "{}", ground.name);
         assert!(frozen.holds(&rows));
         assert_eq!(problems(&ground), [], "{}", ground.name);
@@ -436,13 +423,13 @@ fn points_and_steps_are_kept_with_their_matter() {
     for ground in hamlets() {
         let talk = rule::draft_talk(id(11), id(HAMLET), vec![id(MATTER)], TalkForm::Yard, NOW);
         let talk = rule::keep(&talk, day("2026-03-20"), "熊".into(), None, 1, day("2026-03-20")).unwrap();
-        keep(&ground, &talk, meeting::put);
-        assert_eq!(read(&ground, |tx| meeting::get(tx, id(11))), talk);
+        keep(&ground, &talk);
+        assert_eq!(read(&ground, |tx| tx.get::<MeetingId>(id(11))), talk);
         let said = point_rule::raise(&talk, id(80), None, "水往哪里排".into(), NOW).unwrap();
-        keep(&ground, &said, point::put);
+        keep(&ground, &said);
         let taken = point_rule::take(&said, &talk, "水利站".into(), Some(day("2026-03-27"))).unwrap();
         let settled = point_rule::settle(&taken, PointOutcome::NotAdopted, Some("巷窄".into())).unwrap();
-        keep(&ground, &settled, point::change);
+        change(&ground, &settled);
         let found = read(&ground, |tx| point::of_meeting(tx, id(11)));
         assert_eq!(found, [civic::decide::point::Point { version: 2, ..settled }]);
         assert_eq!(read(&ground, |tx| point::of_matter(tx, id(MATTER))), found);
@@ -456,7 +443,7 @@ fn points_and_steps_are_kept_with_their_matter() {
             document: Some("第3号".into()),
         };
         let step = step_rule::record(id(MATTER), taken, day("2026-04-01"), id(90), NOW).unwrap();
-        keep(&ground, &step, prior_step::put);
+        keep(&ground, &step);
         assert_eq!(read(&ground, |tx| prior_step::of_matter(tx, id(MATTER))), [step]);
         assert_eq!(problems(&ground), [], "{}", ground.name);
     }
@@ -474,9 +461,9 @@ fn meetings_are_listed_by_place_and_day_in_pages_and_drafts_by_nobody() {
                 2 => MeetingState::Closed,
                 _ => MeetingState::FailedNotice,
             };
-            keep(&ground, &Meeting { place: place_of(n), state, held_on, ..draft(n) }, meeting::put);
+            keep(&ground, &Meeting { place: place_of(n), state, held_on, ..draft(n) });
         }
-        keep(&ground, &draft(30), meeting::put);
+        keep(&ground, &draft(30));
         let list = |within: Within, when: When| {
             let (mut found, mut after) = (Vec::new(), None);
             loop {

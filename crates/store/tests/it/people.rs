@@ -1,8 +1,8 @@
 //! Places, households, people and sign-ins, each on both engines, and what the record says of them.
 
-use crate::ground::{Ground, NOW, chance, grounds};
+use crate::ground::{Ground, NOW, chance, deed, grounds};
 use civic::decide::code::PublicNumber;
-use civic::id::{ConsentId, Id, MembershipId, PlaceId, ResidentId};
+use civic::id::{AccountId, ConsentId, HouseholdId, Id, MembershipId, PlaceId, ResidentId};
 use civic::people::account::{self as rule, Account, AccountState};
 use civic::people::card::{self as card_rule, CardCode, CardState};
 use civic::people::consent::{ConsentKind, ConsentWay, Given, give};
@@ -15,13 +15,12 @@ use civic::people::resident::{self as resident_rule, Resident};
 use civic::people::roll_import::{self as import_rule, Extent};
 use civic::people::sign_in::{Lasting, Secret, begin_session, send_code};
 use civic::people::standing::{Post, Standing};
-use civic::record::{Actor, Entry, Noun, Recorded, Verb};
+use civic::record::{Actor, Noun, Verb};
 use civic::time::{Day, Timestamp, Zone};
-use std::sync::atomic::{AtomicU64, Ordering};
 use store::people::household::{After, Filter};
 use store::people::{
     account, card, consent, erasure, household, membership, name_request, organisation, password_link, phone_code,
-    place, resident, roll_import, session, signed, standing,
+    place, resident, roll_import, session, signed,
 };
 use store::record::verify::Problem;
 use store::{Done, Error, Quiet, Result, Tx, args};
@@ -35,11 +34,6 @@ fn today() -> Day {
 
 fn id<T>(n: u128) -> Id<T> {
     Id::from(Uuid::from_u128(n))
-}
-
-fn entry<R: Recorded>(noun: &R, verb: Verb) -> Entry {
-    static NEXT: AtomicU64 = AtomicU64::new(0);
-    Entry::of(noun, verb, Actor::NOBODY, NOW, &mut chance(1_000_003 * NEXT.fetch_add(1, Ordering::SeqCst)))
 }
 
 fn write<T: Send + 'static>(ground: &Ground, f: impl Fn(&mut Tx<'_>) -> Result<Done<T>> + Send + 'static) -> T {
@@ -78,10 +72,7 @@ fn put_place(ground: &Ground, n: u128, code: &str, name: &str, letters: &str, pa
         became: None,
         version: 1,
     };
-    write(ground, move |tx| {
-        place::put(tx, &place)?;
-        tx.commit(&[entry(&place, Verb::Create)], ())
-    });
+    write(ground, move |tx| deed(tx, |deed| deed.put(&place, Verb::Create)));
 }
 
 /// A county with a township, two villages and a hamlet.
@@ -99,10 +90,7 @@ fn county() -> Vec<Ground> {
 
 fn put_household(ground: &Ground, n: u128, label: &str) {
     let new = Household { id: id(n), place: id(HAMLET), label: label.into(), from: today(), until: None, version: 1 };
-    write(ground, move |tx| {
-        household::put(tx, &new)?;
-        tx.commit(&[entry(&new, Verb::Create)], ())
-    });
+    write(ground, move |tx| deed(tx, |deed| deed.put(&new, Verb::Create)));
 }
 
 fn put_person(ground: &Ground, n: u128, household: u128, name: &str) {
@@ -121,20 +109,23 @@ fn put_person(ground: &Ground, n: u128, household: u128, name: &str) {
         version: 1,
     };
     write(ground, move |tx| {
-        resident::put(tx, &person)?;
-        membership::put(tx, &member)?;
-        tx.commit(&[entry(&person, Verb::Create), entry(&member, Verb::Create)], ())
+        deed(tx, |deed| {
+            deed.put(&person, Verb::Create)?;
+            deed.put(&member, Verb::Create)
+        })
     });
 }
 
 fn put_account(ground: &Ground, account: Account, serves: &[u128]) {
     let serves = serves.to_vec();
     write(ground, move |tx| {
-        account::put(tx, &account)?;
-        for n in &serves {
-            account::link(tx, &account.serve(id(*n), &[], today()).unwrap())?;
-        }
-        tx.commit(&[entry(&account, Verb::Create)], ())
+        deed(tx, |deed| {
+            deed.put(&account, Verb::Create)?;
+            for n in &serves {
+                account::link(deed.tx, &account.serve(id(*n), &[], today()).unwrap())?;
+            }
+            Ok(())
+        })
     });
 }
 
@@ -222,22 +213,18 @@ fn the_same_label_stands_twice_in_a_hamlet_only_when_one_has_ended() {
             version: 1,
         };
         let twice = again.clone();
-        let refused = ground.db.write_now(ground.county, move |tx| {
-            household::put(tx, &twice)?;
-            tx.commit(&[entry(&twice, Verb::Create)], ())
-        });
+        let refused = ground.db.write_now(ground.county, move |tx| deed(tx, |deed| deed.put(&twice, Verb::Create)));
         assert_eq!(refused, Err(Error::Clash), "{}", ground.name);
-        let old = read(&ground, |tx| household::get(tx, id(100)));
+        let old = read(&ground, |tx| tx.get::<HouseholdId>(id(100)));
         let ended = old.ended(today(), 0).unwrap();
         write(&ground, move |tx| {
-            household::change(tx, &ended)?;
-            household::put(tx, &again)?;
-            tx.commit(&[entry(&ended, Verb::End), entry(&again, Verb::Create)], ())
+            deed(tx, |deed| {
+                deed.change(&ended, Verb::Change)?;
+                deed.put(&again, Verb::Create)
+            })
         });
-        let stale = ground.db.write_now(ground.county, move |tx| {
-            household::change(tx, &old)?;
-            tx.commit(&[entry(&old, Verb::Change)], ())
-        });
+        let stale =
+            ground.db.write_now(ground.county, move |tx| deed(tx, |deed| deed.change(&old, Verb::Change).map(drop)));
         assert_eq!(stale, Err(Error::Clash), "{}: a version that was read before", ground.name);
     }
 }
@@ -252,10 +239,7 @@ fn a_roll_is_taken_in_under_one_entry_and_an_edited_row_is_named() {
                 let plan = import_rule::plan(source, &held.roll(), Extent::Whole, on).unwrap();
                 let mut chance = chance(seed);
                 let changes = import_rule::carry_out(&plan, &held.roll(), Extent::Whole, on, NOW, &mut chance);
-                roll_import::put(tx, &changes)?;
-                let entries = changes.entries(Actor::NOBODY, NOW, &mut chance);
-                let n = entries.len();
-                tx.commit(&entries, (n, changes))
+                deed(tx, |deed| roll_import::put(deed, &changes).map(|()| (deed.written().len(), changes)))
             })
         };
         let (entries, changes) = take(ROLL, 3, today());
@@ -324,10 +308,7 @@ fn an_account_is_found_by_phone_and_staff_name_and_serves_until_a_day() {
         assert_eq!(names(today()).len(), 2, "{}: it may serve her again", ground.name);
         assert_eq!(read(&ground, |tx| account::of_resident(tx, id(200), today()))[0].id, id(300));
         let taken = Account { id: id(303), ..by_phone };
-        let refused = ground.db.write_now(ground.county, move |tx| {
-            account::put(tx, &taken)?;
-            tx.commit(&[entry(&taken, Verb::Create)], ())
-        });
+        let refused = ground.db.write_now(ground.county, move |tx| deed(tx, |deed| deed.put(&taken, Verb::Create)));
         assert_eq!(refused, Err(Error::Clash), "{}", ground.name);
         assert_eq!(problems(&ground), []);
     }
@@ -342,18 +323,12 @@ fn cards_codes_and_links_are_kept_by_their_hash() {
         let code = CardCode::fresh(&mut chance(5));
         let (new, _) = card_rule::issue(id(400), id(200), &code, &SECRET, &[], today());
         let hash = new.hash;
-        write(&ground, move |tx| {
-            card::put(tx, &new)?;
-            tx.commit(&[entry(&new, Verb::Create)], ())
-        });
+        write(&ground, move |tx| deed(tx, |deed| deed.put(&new, Verb::Create)));
         let found = read(&ground, move |tx| card::by_hash(tx, hash)).unwrap();
         assert_eq!((found.state, found.account), (CardState::Issued, None));
         assert_eq!(read(&ground, |tx| card::account_of(tx, id(200))), Some(id(300)));
         let used = found.used(id(300), today()).unwrap();
-        write(&ground, move |tx| {
-            card::change(tx, &used)?;
-            tx.commit(&[entry(&used, Verb::End)], ())
-        });
+        write(&ground, move |tx| deed(tx, |deed| deed.change(&used, Verb::Change).map(drop)));
         assert_eq!(read(&ground, |tx| card::of_resident(tx, id(200)))[0].state, CardState::Used);
 
         let (digits, sent) = send_code("13900001234", None, &SECRET, NOW, &mut chance(6)).unwrap();
@@ -424,37 +399,31 @@ fn a_helper_acts_while_consent_and_post_hold_and_not_an_instant_longer() {
         let hash = begun.hash;
         let (kept, row) = (post.clone(), agreed.clone());
         write(&ground, move |tx| {
-            standing::put(tx, &kept)?;
-            session::put(tx, &begun)?;
-            session::choose(tx, begun.hash, None, Some(id(200)))?;
-            tx.commit(&[entry(&kept, Verb::Create)], ())
+            deed(tx, |deed| {
+                deed.put(&kept, Verb::Create)?;
+                session::put(deed.tx, &begun)?;
+                session::choose(deed.tx, begun.hash, None, Some(id(200)))
+            })
         });
         assert_eq!(acting(&ground, hash, NOW), None, "{}: nobody has agreed", ground.name);
-        write(&ground, move |tx| {
-            consent::put(tx, &row, "当面问过，本人同意")?;
-            tx.commit(&[entry(&row, Verb::Create)], ())
-        });
+        write(&ground, move |tx| deed(tx, |deed| consent::put(deed, &row, "当面问过，本人同意")));
         assert_eq!(acting(&ground, hash, NOW), Some((Some("葛长山".into()), false)));
         let seen = read(&ground, |tx| consent::of_resident(tx, id(200)));
         assert_eq!((seen[0].helper_name.as_deref(), seen[0].wording.as_str()), (Some("王芳"), "当面问过，本人同意"));
         let withdrawn = agreed.withdraw(NOW.plus_seconds(60)).unwrap();
-        write(&ground, move |tx| {
-            consent::change(tx, &withdrawn)?;
-            tx.commit(&[entry(&withdrawn, Verb::End)], ())
-        });
+        write(&ground, move |tx| deed(tx, |deed| deed.change(&withdrawn, Verb::Change).map(drop)));
         assert_eq!(acting(&ground, hash, NOW.plus_seconds(60)), None);
         // Another consent, but the post has ended: helpers help where they stand.
         let again = give(ConsentId::from(Uuid::from_u128(601)), given, NOW.plus_seconds(61))
             .unwrap()
             .for_errand(Errand::Speak, true)
             .unwrap();
-        write(&ground, move |tx| {
-            consent::put(tx, &again, "当面问过，本人同意")?;
-            tx.commit(&[entry(&again, Verb::Create)], ())
-        });
+        write(&ground, move |tx| deed(tx, |deed| consent::put(deed, &again, "当面问过，本人同意")));
         assert!(acting(&ground, hash, NOW.plus_seconds(62)).is_some());
         let kept = post.clone();
-        quiet(&ground, move |tx| standing::end(tx, &kept, today().plus(-1)));
+        write(&ground, move |tx| {
+            deed(tx, |deed| deed.change(&Standing { until: Some(today().plus(-1)), ..kept.clone() }, Verb::End))
+        });
         assert_eq!(acting(&ground, hash, NOW.plus_seconds(63)), None, "{}", ground.name);
     }
 }
@@ -480,24 +449,24 @@ fn erasing_a_person_leaves_ids_and_the_record_whole() {
         let erase = |n: u128, seed: u64| {
             write(&ground, move |tx| {
                 let mut chance = chance(seed);
-                let mut deed = erasure::Deed { today: today(), now: NOW, actor: Actor::NOBODY, chance: &mut chance };
-                let entries = erasure::resident(tx, id(n), &mut deed)?;
-                let many = entries.len();
-                if entries.is_empty() { Ok(tx.commit_quiet(Quiet::Nothing, many)) } else { tx.commit(&entries, many) }
+                let mut deed = store::Deed::new(tx, Actor::NOBODY, NOW, today(), &mut chance);
+                erasure::resident(&mut deed, id(n))?;
+                let many = deed.written().len();
+                Ok(deed.done_or(Quiet::Nothing, many))
             })
         };
         assert_eq!(erase(200, 11), 4, "{}: membership, resident, label, account", ground.name);
         assert_eq!(erase(200, 12), 0, "a replay finds nothing to do");
-        let gone: Resident = read(&ground, |tx| resident::get(tx, id(200)));
+        let gone: Resident = read(&ground, |tx| tx.get::<ResidentId>(id(200)));
         assert_eq!((gone.name.as_str(), gone.adult_from.to_string().as_str()), ("", "1900-01-01"));
-        assert_eq!(read(&ground, |tx| household::get(tx, id(100))).label, "葛家家");
-        let closed = read(&ground, |tx| account::get(tx, id(300)));
+        assert_eq!(read(&ground, |tx| tx.get::<HouseholdId>(id(100))).label, "葛家家");
+        let closed = read(&ground, |tx| tx.get::<AccountId>(id(300)));
         assert_eq!((closed.state, closed.phone), (AccountState::Closed, None));
         assert_eq!(read(&ground, |tx| household::counts(tx, id(VILLAGE), today())), (1, 1));
         assert_eq!(read(&ground, |tx| name_request::of_village(tx, id(VILLAGE), 5)), []);
         // The last one in a household takes its label along.
         erase(201, 13);
-        let left = read(&ground, |tx| household::get(tx, id(100)));
+        let left = read(&ground, |tx| tx.get::<HouseholdId>(id(100)));
         assert_eq!((left.label.as_str(), left.until), ("-", Some(today())), "{}", ground.name);
         let salts = read(&ground, |tx| {
             tx.number(
@@ -580,10 +549,7 @@ fn an_organisation_is_kept_with_its_life() {
         };
         let new = enter(id(700), &form, today()).unwrap();
         let row = new.clone();
-        write(&ground, move |tx| {
-            organisation::put(tx, &row)?;
-            tx.commit(&[entry(&row, Verb::Create)], ())
-        });
+        write(&ground, move |tx| deed(tx, |deed| deed.put(&row, Verb::Create)));
         assert_eq!(read(&ground, |tx| organisation::of_place(tx, id(HAMLET), None, 5)), [new]);
         assert_eq!(problems(&ground), []);
     }

@@ -1,6 +1,6 @@
-use crate::ground::{NOW, chance, grounds};
+use crate::ground::{NOW, deed, grounds};
 use civic::id::{CountId, MatterId};
-use civic::record::{Actor, Entry, Noun, Recorded, Sheet, Verb};
+use civic::record::{Actor, Noun, Recorded, Sheet, Verb};
 use civic::token::Token;
 use store::record::verify::Problem;
 use store::{Error, form_key};
@@ -28,15 +28,8 @@ fn a_write_is_kept_whole_with_its_entry_or_not_at_all() {
         let county = ground.county;
         let write = |fail: bool| {
             ground.db.write_now(county, move |tx| {
-                let entry = Entry::of(
-                    &Show(CountId::from(Uuid::from_u128(9))),
-                    Verb::Count,
-                    Actor::NOBODY,
-                    NOW,
-                    &mut chance(3),
-                );
                 form_key::keep(tx, "me", Uuid::from_u128(1), [1; 32], "/there", NOW)?;
-                let done = tx.commit(&[entry], ())?;
+                let done = deed(tx, |deed| deed.record(&Show(CountId::from(Uuid::from_u128(9))), Verb::Count))?;
                 if fail { Err(Error::Missing) } else { Ok(done) }
             })
         };
@@ -52,7 +45,7 @@ fn a_write_is_kept_whole_with_its_entry_or_not_at_all() {
 #[test]
 fn a_write_without_an_entry_is_refused() {
     for ground in grounds() {
-        let refused = ground.db.write_now(ground.county, |tx| tx.commit(&[], ()));
+        let refused = ground.db.write_now(ground.county, |tx| deed(tx, |_| Ok(())));
         assert!(matches!(refused, Err(Error::Engine { .. })), "{}", ground.name);
     }
 }
@@ -66,8 +59,7 @@ fn entries_are_numbered_and_chained_and_an_edited_one_is_named() {
                 .db
                 .write_now(county, move |tx| {
                     let show = Show(CountId::from(Uuid::from_u128(u128::from(i) % 2)));
-                    let entry = Entry::of(&show, Verb::Count, Actor::NOBODY, NOW, &mut chance(i));
-                    tx.commit(&[entry], ())
+                    deed(tx, |deed| deed.record(&show, Verb::Count))
                 })
                 .unwrap();
         }
@@ -130,11 +122,14 @@ const EDITS_WITH: &[(&str, &str)] = &[
     ("noun_id", "UPDATE entry SET noun_id = $3 WHERE county_id = $1 AND seq = $2"),
 ];
 
-fn entry_at(i: u64) -> Entry {
+fn entry_at(tx: &mut store::Tx<'_>, i: u64) -> store::Result<store::Done<()>> {
     let show = Show(CountId::from(Uuid::from_u128(u128::from(i % 3))));
     let account = civic::id::AccountId::from(Uuid::from_u128(8));
     let actor = Actor { account: Some(account), post: None };
-    Entry::of(&show, Verb::Count, actor, NOW.plus_millis(i64::try_from(i).unwrap()), &mut chance(i + 1))
+    deed(tx, |deed| {
+        (deed.actor, deed.now) = (actor, NOW.plus_millis(i64::try_from(i).unwrap()));
+        deed.record(&show, Verb::Count)
+    })
 }
 
 #[test]
@@ -146,7 +141,7 @@ fn verify_finds_any_single_edited_column_of_a_sealed_entry() {
     for ground in grounds() {
         let (db, county) = (ground.db.clone(), ground.county);
         for i in 0..12 {
-            db.write_now(county, move |tx| tx.commit(&[entry_at(i)], ())).unwrap();
+            db.write_now(county, move |tx| entry_at(tx, i)).unwrap();
         }
         db.write_now(county, store::record::seal::waiting).unwrap();
         let verify = || store::record::verify::county(&ground.db, county).unwrap();
@@ -282,7 +277,7 @@ fn an_entry_taken_out_or_put_in_by_hand_is_found() {
     for ground in grounds() {
         let (db, county) = (ground.db.clone(), ground.county);
         for i in 0..6 {
-            db.write_now(county, move |tx| tx.commit(&[entry_at(i)], ())).unwrap();
+            db.write_now(county, move |tx| entry_at(tx, i)).unwrap();
         }
         db.write_now(county, store::record::seal::waiting).unwrap();
         let verify = || store::record::verify::county(&ground.db, county).unwrap();
@@ -309,11 +304,11 @@ fn an_entry_numbered_so_that_neither_chain_nor_sealing_sees_it_is_found() {
     for ground in grounds() {
         let (db, county) = (ground.db.clone(), ground.county);
         for i in 0..6 {
-            db.write_now(county, move |tx| tx.commit(&[entry_at(i)], ())).unwrap();
+            db.write_now(county, move |tx| entry_at(tx, i)).unwrap();
         }
         db.write_now(county, store::record::seal::waiting).unwrap();
         let sealed = store::record::verify::county(&db, county).unwrap().sealed;
-        db.write_now(county, move |tx| tx.commit(&[entry_at(6)], ())).unwrap();
+        db.write_now(county, move |tx| entry_at(tx, 6)).unwrap();
         // The last entry of a noun decides what its row must say; this one would be the last without ever being sealed.
         for number in [0, -1] {
             let put = db.write_now(county, move |tx| {
@@ -344,7 +339,7 @@ fn the_record_verifies_while_it_is_written_and_sealed() {
             // However fast it writes, it goes on until somebody looked twice.
             let mut written = 0;
             while written < 150 || seen.load(std::sync::atomic::Ordering::SeqCst) < 2 {
-                while writer.write_now(county, move |tx| tx.commit(&[entry_at(written)], ())) == Err(Error::Busy) {}
+                while writer.write_now(county, move |tx| entry_at(tx, written)) == Err(Error::Busy) {}
                 written += 1;
             }
             i64::try_from(written).unwrap()
@@ -376,7 +371,7 @@ fn two_programs_that_seal_at_once_make_one_chain() {
     let ground = crate::ground::on_postgres();
     let county = ground.county;
     for i in 0..40 {
-        ground.db.write_now(county, move |tx| tx.commit(&[entry_at(i)], ())).unwrap();
+        ground.db.write_now(county, move |tx| entry_at(tx, i)).unwrap();
     }
     let url = ground.postgres.clone().unwrap();
     let sealers: Vec<_> = (0..3)
@@ -427,5 +422,5 @@ fn every_noun_of_the_record_is_checked() {
         // A file's row is its digest; its bytes are compared with it whenever they are read.
         .filter(|noun| *noun != "file")
         .collect();
-    assert_eq!(unchecked, [""; 0], "these have a table and no line in `checks()`");
+    assert_eq!(unchecked, [""; 0], "these have a table and no line in kept/nouns.rs");
 }

@@ -132,15 +132,25 @@ fn called(code: &str) -> Option<&str> {
     head[..head.len() - name.len()].ends_with('.').then_some(name)
 }
 
-/// Every statement in `sql!`.
+/// For a literal in `sql!`: the code before the macro, and the noun that it names, or "".
+fn in_macro(literal: &Literal) -> Option<(&str, &str)> {
+    let (code, noun) = literal.before.rsplit_once("sql!(")?;
+    let noun = noun.trim_end_matches(',');
+    noun.chars().all(char::is_alphanumeric).then_some((code, noun))
+}
+
+/// Every statement in `sql!`, with the noun's columns filled in.
 pub fn statements() -> Vec<Statement> {
-    let in_macro = |literal: &Literal| literal.before.strip_suffix("sql!(").map(str::to_owned);
+    let nouns = store::kept::described();
     literals()
         .into_iter()
         .filter_map(|literal| {
-            let code = in_macro(&literal)?;
-            let method = called(&code).filter(|name| METHODS.contains(name)).unwrap_or_default().to_owned();
-            Some(Statement { place: format!("{}:{}", literal.file, literal.line), text: literal.text, method })
+            let (code, noun) = in_macro(&literal)?;
+            let named: Vec<_> = nouns.iter().filter(|one| one.name == noun).collect();
+            assert_eq!(named.len(), usize::from(!noun.is_empty()), "{noun} must name exactly one kept noun");
+            let text = named.first().map_or_else(|| literal.text.clone(), |one| (one.fill)(&literal.text));
+            let method = called(code).filter(|name| METHODS.contains(name)).unwrap_or_default().to_owned();
+            Some(Statement { place: format!("{}:{}", literal.file, literal.line), text, method })
         })
         .collect()
 }
@@ -153,8 +163,8 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let mut words = literal.text.split_whitespace();
         let begins = ["SELECT", "INSERT", "UPDATE", "DELETE", "WITH"].contains(&words.next().unwrap_or_default());
         let runs = called(&literal.before).is_some_and(|name| METHODS.contains(&name));
-        // `check!` puts its statement together from pieces; `store::record::verify::statements` hands it to the tests.
-        let checked = literal.file == "record/verify.rs" && literal.before.ends_with("unrecorded:concat!(");
+        // The statements of kept nouns are put together from pieces; `store::kept::described` hands them to the tests.
+        let checked = literal.file == "kept/text.rs";
         // The list of public columns does the same, with `store::wording::statements`.
         let checked = checked || literal.file == "wording/tables.rs";
         // The driver asks its own server what it is and in which line it stands, outside of any unit of work.
@@ -162,12 +172,7 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
             && [".query_one(", "client.execute(", "client.prepare("].iter().any(|call| literal.before.ends_with(call));
         // A copy of whole tables, of every county, for backup and restore.
         let copy = matches!(literal.file.as_str(), "db/copy.rs" | "db/about.rs");
-        if !literal.before.ends_with("sql!(")
-            && !checked
-            && !driver
-            && !copy
-            && (runs || begins && words.next().is_some())
-        {
+        if in_macro(literal).is_none() && !checked && !driver && !copy && (runs || begins && words.next().is_some()) {
             found.push(format!("{place}: {}", literal.text));
         }
     }

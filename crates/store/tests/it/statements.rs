@@ -34,14 +34,16 @@ fn only(statement: &Statement) -> Option<&'static str> {
     found.filter(|_| statement.place.starts_with("search/")).map(|(_, engine)| *engine)
 }
 
-/// All statements: those in `sql!` and those that `check!` puts together.
+/// All statements: those in `sql!` and those that the compiler puts together.
 fn all() -> Vec<Statement> {
     let mut statements = source::statements();
-    statements.extend(store::record::verify::statements().into_iter().map(|text| Statement {
-        place: "check!".to_owned(),
-        text: text.to_owned(),
-        method: "all".to_owned(),
-    }));
+    for noun in store::kept::described() {
+        statements.extend(noun.statements.iter().map(|text| Statement {
+            place: format!("impl Kept for {}", noun.name),
+            text: (*text).to_owned(),
+            method: if text.contains("ORDER BY") { "all" } else { "one" }.to_owned(),
+        }));
+    }
     statements.extend(store::wording::statements().into_iter().map(|text| Statement {
         place: "wording/tables.rs".to_owned(),
         text: text.to_owned(),

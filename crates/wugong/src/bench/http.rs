@@ -18,7 +18,6 @@ pub struct Connection {
 
 /// One answer.
 pub struct Answer<'b> {
-    /// The status.
     pub status: u16,
     head: &'b str,
     body: &'b [u8],

@@ -2,20 +2,19 @@
 //! to a commit. What a page adds (parsing, guards, rendering, waiting for a commit of its own) is what the bench is after.
 
 use super::load::{Rate, moment};
-use crate::installation::{self, Unforeseen};
+use crate::installation::{self};
 use anyhow::{Context, Result};
 use civic::decide::answer::ReplyChannel;
 use civic::decide::complaint::Desk;
 use civic::decide::need::{Due, Intake, RaisedVia, Who};
-use civic::decide::{matter as matters, need as needs};
-use civic::id::{Chance, CountyId, MatterId, NeedId, PlaceId};
+use civic::decide::{matter as matter_law, need as law};
+use civic::id::{Chance, MatterId, NeedId, PlaceId};
 use civic::people::place::PlaceCode;
-use civic::record::{Actor, Entry, Verb};
-use civic::time::{Timestamp, Zone};
+use civic::record::Verb;
 use std::time::Duration;
-use store::decide::{matter, need};
+use store::decide::need;
 use store::people::place;
-use store::{Db, Error, Options, Tx, form_key, limit, search};
+use store::{Db, Deed, Error, Options, form_key, limit, search};
 use uuid::Uuid;
 
 /// As many look-alikes as the form shows, and as many places as it looks at.
@@ -27,23 +26,16 @@ pub fn what(person: usize, turn: usize) -> String {
     format!("一下雨，{person}号门前的巷子就积水，老人出不了门，第{turn}回说了，请来看看")
 }
 
-/// Runs the statements of one need, as the form of a visitor without a session does, and answers its entries.
-pub fn one(
-    tx: &mut Tx<'_>,
-    code: PlaceCode,
-    what: &str,
-    client: &str,
-    now: Timestamp,
-    chance: &mut dyn Chance,
-) -> store::Result<Vec<Entry>> {
-    let today = Zone::china().day(now);
+/// Runs the statements of one need, as the form of a visitor without a session does.
+fn one(deed: &mut Deed<'_, '_>, code: PlaceCode, what: &str, client: &str) -> store::Result<()> {
+    let (tx, chance, now, today) = (&mut *deed.tx, &mut *deed.chance, deed.now, deed.today);
     // Where it is, and what is like it.
     let own = place::by_code(tx, code, today)?;
     let line = place::line(tx, own.id)?;
     let hamlets = place::children(tx, own.id, today, "", PLACES_MAX)?;
     let near: Vec<PlaceId> = std::iter::once(own.id).chain(hamlets.iter().map(|place| place.id)).collect();
     for (alike, _) in search::alike(tx, &near, what, ALIKE_MAX)? {
-        matter::get(tx, alike)?;
+        tx.get(alike)?;
     }
     // The need itself, once for its form.
     let form = Uuid::from_bytes(chance.salt());
@@ -54,7 +46,7 @@ pub fn one(
     if !limit::take(tx, &format!("need:{client}"), now, 600_000, 60)? {
         return Err(Error::Busy);
     }
-    let fresh = matters::raise(MatterId::fresh(now, chance), own.id, today);
+    let fresh = matter_law::raise(MatterId::fresh(now, chance), own.id, today);
     let slip = need::fresh_code(tx, chance)?;
     let intake = Intake {
         desk: Desk::Village,
@@ -75,24 +67,17 @@ pub fn one(
         raised: None,
     };
     let due = Some(Due { day: today, rule: "bench".to_owned() });
-    let raised = needs::raise(NeedId::fresh(now, chance), &fresh, slip, &intake, due, now, today);
+    let raised = law::raise(NeedId::fresh(now, chance), &fresh, slip, &intake, due, now, today);
     let raised = raised.map_err(|_| Error::Missing)?;
-    matter::put(tx, &fresh, now)?;
-    need::put(tx, &raised)?;
-    form_key::keep(tx, "visitor", form, digest, &format!("/s/{}?sent=1&alike=", slip.digits()), now)?;
-    let entry = |chance: &mut dyn Chance| {
-        [
-            Entry::of(&fresh, Verb::Create, Actor::NOBODY, now, chance),
-            Entry::of(&raised, Verb::Create, Actor::NOBODY, now, chance),
-        ]
-    };
-    Ok(entry(chance).into())
+    deed.put(&fresh, Verb::Create)?;
+    deed.put(&raised, Verb::Create)?;
+    form_key::keep(deed.tx, "visitor", form, digest, &format!("/s/{}?sent=1&alike=", slip.digits()), now)
 }
 
 /// Writes needs of that village to a database for so long, `many` to a commit.
 pub fn alone(database: &str, code: PlaceCode, many: usize, lasts: Duration) -> Result<Rate> {
     let db = Db::open(&Options { url: database.to_owned(), threads: 1 })?;
-    let county: CountyId = installation::county(&db, None)?.id;
+    let county = installation::county(&db, None)?;
     let began = moment();
     let mut rate = Rate::default();
     for turn in 0.. {
@@ -100,15 +85,12 @@ pub fn alone(database: &str, code: PlaceCode, many: usize, lasts: Duration) -> R
             break;
         }
         let sent = moment();
-        let now = installation::now();
-        db.write_now(county, move |tx| {
-            let mut chance = Unforeseen;
-            let mut entries = Vec::with_capacity(many * 2);
+        installation::deed(&db, &county, move |deed| {
             for person in 0..many {
                 let client = format!("10.{}.{}.{}", person % 250, turn / 250 % 250, turn % 250);
-                entries.extend(one(tx, code, &what(person, turn), &client, now, &mut chance)?);
+                one(deed, code, &what(person, turn), &client)?;
             }
-            tx.commit(&entries, ())
+            Ok(())
         })
         .context("the baseline could not write")?;
         rate.note(sent.elapsed(), many);

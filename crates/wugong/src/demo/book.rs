@@ -1,191 +1,23 @@
-//! What the generator wrote down: rows for the store and their entries in the record, kept until enough of them are one unit of work.
+//! The generator's deeds. The book holds them until there are enough for one unit of work.
 
 use super::draw::Draw;
 use anyhow::{Result, anyhow};
-use civic::build::acceptance::{Acceptance, Defect};
-use civic::build::claim::{Claim, Payment};
-use civic::build::contribution::Contribution;
-use civic::build::final_account::FinalAccount;
-use civic::build::project::{ChangeOrder, Project};
-use civic::build::works::Works;
-use civic::decide::answer::Answer;
-use civic::decide::attendance::Attendance;
 use civic::decide::code::PublicNumber;
 use civic::decide::conversation::{Conversation, Statement};
-use civic::decide::convocation::Convocation;
 use civic::decide::matter::Matter;
 use civic::decide::meeting::Meeting;
-use civic::decide::motion::{Count, Motion};
-use civic::decide::need::Need;
-use civic::decide::objection::Objection;
-use civic::decide::option::TopicOption;
-use civic::decide::panel::Panel;
-use civic::decide::point::Point;
-use civic::decide::poll::Poll;
-use civic::decide::posting::{Correction, Posting};
-use civic::decide::prior_step::PriorStep;
-use civic::decide::resolution::Resolution;
 use civic::decide::roll::Frozen;
-use civic::decide::topic::Topic;
-use civic::evaluate::rectification::Rectification;
-use civic::evaluate::survey::Survey;
 use civic::id::{CountyId, Id, MatterId, MeetingId, PlaceId};
-use civic::manage::convention::Convention;
-use civic::manage::facility::Facility;
-use civic::manage::inspection::Inspection;
-use civic::manage::roster::{Roster, Slot};
 use civic::money::Fen;
-use civic::people::account::Account;
-use civic::people::activity::Activity;
-use civic::people::card::Card;
 use civic::people::consent::{Consent, ConsentKind};
-use civic::people::membership::Membership;
-use civic::people::organisation::Organisation;
-use civic::people::place::{Abbreviation, Place};
-use civic::people::practice_base::PracticeBase;
-use civic::people::should_build::ShouldBuild;
-use civic::people::standing::Standing;
-use civic::programme::announcement::{Announcement, AnnouncementCorrection};
-use civic::programme::programme::{LocalBrand, Programme};
-use civic::programme::question::Question;
-use civic::programme::work_plan::Task;
-use civic::record::{Actor, Entry, Noun, Recorded, Verb};
-use civic::rules::Activated;
-use civic::share::benefit::Benefit;
-use civic::share::case::Case;
-use civic::share::honour::Honour;
-use civic::stage::Waiver;
-use civic::time::Timestamp;
+use civic::people::place::Abbreviation;
+use civic::record::{Actor, Recorded, Verb};
+use civic::time::{Timestamp, Zone};
 use site::frame::{Lang, W, Words};
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
-use store::{Db, Error, Tx};
-use uuid::Uuid;
-
-/// A noun that the store keeps.
-pub(super) trait Kept: Recorded + Clone + Send + Sync + 'static {
-    /// Writes it as new.
-    fn put(&self, tx: &mut Tx<'_>, at: Timestamp) -> store::Result<()>;
-}
-
-/// A noun that the store keeps and that changes.
-pub(super) trait Changing: Recorded + Clone + Send + Sync + 'static {
-    /// Writes it over the version that was read.
-    fn change(&self, tx: &mut Tx<'_>, at: Timestamp) -> store::Result<()>;
-    /// The version read.
-    fn version(&mut self) -> &mut i64;
-}
-
-macro_rules! kept {
-    ($($noun:ty => $put:path;)*) => {$(
-        impl Kept for $noun {
-            fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> store::Result<()> { $put(tx, self) }
-        }
-    )*};
-}
-macro_rules! changing {
-    ($($noun:ty => $put:path, $change:path;)*) => {$(
-        kept! { $noun => $put; }
-        impl Changing for $noun {
-            fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> store::Result<()> { $change(tx, self) }
-            fn version(&mut self) -> &mut i64 { &mut self.version }
-        }
-    )*};
-}
-
-kept! {
-    Activated => store::rules::put;
-    LocalBrand => store::programme::programme::put_brand;
-    ShouldBuild => store::people::should_build::put;
-    AnnouncementCorrection => store::programme::announcement::put_correction;
-    Correction => store::decide::correction::put;
-    Convocation => store::decide::convocation::put;
-    Count => store::decide::motion_count::put;
-    ChangeOrder => store::build::change_order::put;
-    PriorStep => store::decide::prior_step::put;
-    Works => store::build::works::put;
-    Waiver => store::stage::put;
-    Standing => store::people::standing::put;
-    Benefit => store::share::benefit::put;
-}
-changing! {
-    Place => store::people::place::put, store::people::place::change;
-    Account => store::people::account::put, store::people::account::change;
-    Membership => store::people::membership::put, store::people::membership::change;
-    Card => store::people::card::put, store::people::card::change;
-    Activity => store::people::activity::put, store::people::activity::change;
-    PracticeBase => store::people::practice_base::put, store::people::practice_base::change;
-    Programme => store::programme::programme::put, store::programme::programme::change;
-    Task => store::programme::work_plan::put, store::programme::work_plan::change;
-    Announcement => store::programme::announcement::put, store::programme::announcement::change;
-    Question => store::programme::question::put, store::programme::question::change;
-    Organisation => store::people::organisation::put, store::people::organisation::change;
-    Project => store::build::project::put, store::build::project::change;
-    Contribution => store::build::contribution::put, store::build::contribution::change;
-    Claim => store::build::claim::put, store::build::claim::change;
-    Payment => store::build::claim::put_payment, store::build::claim::change_payment;
-    FinalAccount => store::build::final_account::put, store::build::final_account::change;
-    Need => store::decide::need::put, store::decide::need::change;
-    Answer => store::decide::answer::put, store::decide::answer::change;
-    Topic => store::decide::topic::put, store::decide::topic::change;
-    Meeting => store::decide::meeting::put, store::decide::meeting::change;
-    Attendance => store::decide::attendance::put, store::decide::attendance::change;
-    Point => store::decide::point::put, store::decide::point::change;
-    Motion => store::decide::motion::put, store::decide::motion::change;
-    Resolution => store::decide::resolution::put, store::decide::resolution::change;
-    Posting => store::decide::posting::put, store::decide::posting::change;
-    Objection => store::decide::objection::put, store::decide::objection::change;
-    TopicOption => store::decide::option::put, store::decide::option::change;
-    Facility => store::manage::facility::put, store::manage::facility::change;
-    Convention => store::manage::convention::put, store::manage::convention::change;
-    Roster => store::manage::roster::put, store::manage::roster::change;
-    Slot => store::manage::roster::put_slot, store::manage::roster::change_slot;
-    Inspection => store::manage::inspection::put, store::manage::inspection::change;
-    Panel => store::decide::panel::put, store::decide::panel::change;
-    Poll => store::decide::poll::put, store::decide::poll::change;
-    Survey => store::evaluate::survey::put, store::evaluate::survey::change;
-    Rectification => store::evaluate::rectification::put, store::evaluate::rectification::change;
-    Case => store::share::case::put, store::share::case::change;
-    Honour => store::share::honour::put, store::share::honour::change;
-}
-impl Changing for Consent {
-    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> store::Result<()> {
-        store::people::consent::change(tx, self)
-    }
-    fn version(&mut self) -> &mut i64 {
-        &mut self.version
-    }
-}
-impl Changing for Acceptance {
-    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> store::Result<()> {
-        store::build::acceptance::change(tx, self)
-    }
-    fn version(&mut self) -> &mut i64 {
-        &mut self.version
-    }
-}
-impl Changing for Defect {
-    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> store::Result<()> {
-        store::build::acceptance::change_defect(tx, self)
-    }
-    fn version(&mut self) -> &mut i64 {
-        &mut self.version
-    }
-}
-impl Kept for Matter {
-    fn put(&self, tx: &mut Tx<'_>, at: Timestamp) -> store::Result<()> {
-        store::decide::matter::put(tx, self, at)
-    }
-}
-impl Changing for Matter {
-    fn change(&self, tx: &mut Tx<'_>, at: Timestamp) -> store::Result<()> {
-        store::decide::matter::change(tx, self, at)
-    }
-    fn version(&mut self) -> &mut i64 {
-        &mut self.version
-    }
-}
+use store::{Db, Deed, Error, Kept, Quiet, Tx};
 
 type Step = Box<dyn Fn(&mut Tx<'_>) -> store::Result<()> + Send + Sync>;
 
@@ -193,18 +25,17 @@ type Step = Box<dyn Fn(&mut Tx<'_>) -> store::Result<()> + Send + Sync>;
 /// what many rows share is written once a unit.
 const UNITS: [usize; 2] = [10_000, 40_000];
 
-/// What is written together: rows and the entries that speak for them.
-pub(super) struct Unit {
-    steps: Vec<Step>,
-    entries: Vec<Entry>,
-}
+/// The steps of one transaction.
+pub(super) struct Unit(Vec<Step>);
 
 /// The book.
 pub(super) struct Book {
     /// The chance of this county.
     pub(super) draw: Draw,
     steps: Vec<Step>,
-    entries: Vec<Entry>,
+    zone: Zone,
+    /// Entries that the steps since the last unit will make.
+    entries: usize,
     /// Rows that came with rolls since the last unit.
     rows: usize,
     /// Entries of the units that were handed over.
@@ -232,7 +63,8 @@ impl Book {
         Self {
             draw: Draw::new(seed),
             steps: Vec::new(),
-            entries: Vec::new(),
+            zone: Zone::china(),
+            entries: 0,
             rows: 0,
             before: 0,
             serials: BTreeMap::new(),
@@ -252,29 +84,48 @@ impl Book {
         Id::fresh(at, &mut self.draw)
     }
 
+    /// Notes a deed that makes one entry, about `noun`. A unit may run again, so each run starts from the same copy of the chance.
+    pub(super) fn deed<N: Recorded + Clone + Send + Sync + 'static, T>(
+        &mut self,
+        noun: &N,
+        actor: Actor,
+        at: Timestamp,
+        write: impl Fn(&mut Deed<'_, '_>, &N) -> store::Result<T> + Send + Sync + 'static,
+    ) {
+        self.note(noun);
+        self.entries += 1;
+        let (draw, today, noun) = (self.draw.reserve(noun, actor, at), self.zone.day(at), noun.clone());
+        self.step(move |tx| write(&mut Deed::new(tx, actor, at, today, &mut draw.clone()), &noun).map(drop));
+    }
+
     /// Notes something new.
     pub(super) fn put<N: Kept>(&mut self, noun: &N, verb: Verb, actor: Actor, at: Timestamp) {
-        self.entries.push(Entry::of(noun, verb, actor, at, &mut self.draw));
-        self.note(noun);
-        let noun = noun.clone();
-        self.step(move |tx| noun.put(tx, at));
+        self.deed(noun, actor, at, move |deed, noun| deed.put(noun, verb));
     }
 
     /// Notes a conversation with its first statements.
     pub(super) fn said(&mut self, one: &Conversation, statements: &[Statement], actor: Actor, at: Timestamp) {
-        self.entries.push(Entry::of(one, Verb::Create, actor, at, &mut self.draw));
-        let (one, statements) = (one.clone(), statements.to_vec());
-        self.step(move |tx| store::decide::conversation::put(tx, &one, &statements));
+        let statements = statements.to_vec();
+        self.deed(one, actor, at, move |deed, one| store::decide::conversation::put(deed, one, &statements));
     }
 
-    /// Notes a change and moves on to the version that the store makes of it.
-    pub(super) fn change<N: Changing>(&mut self, noun: &mut N, verb: Verb, actor: Actor, at: Timestamp) {
-        self.entries.push(Entry::of(noun, verb, actor, at, &mut self.draw));
-        self.note(noun);
-        let written = noun.clone();
-        self.step(move |tx| written.change(tx, at));
-        let version = noun.version();
-        *version = version.saturating_add(1);
+    /// Notes a change.
+    pub(super) fn change<N: Kept>(&mut self, noun: &mut N, verb: Verb, actor: Actor, at: Timestamp) {
+        self.change_by(noun, actor, at, move |deed, noun| deed.change(noun, verb));
+    }
+
+    /// Notes a change that `write` makes. The generator runs ahead of the store, so it gives `noun` its next version now.
+    pub(super) fn change_by<N: Kept, T>(
+        &mut self,
+        noun: &mut N,
+        actor: Actor,
+        at: Timestamp,
+        write: impl Fn(&mut Deed<'_, '_>, &N) -> store::Result<T> + Send + Sync + 'static,
+    ) {
+        self.deed(noun, actor, at, write);
+        if let Some(version) = N::VERSION {
+            *version(noun) += 1;
+        }
     }
 
     /// Remembers what others may lead to.
@@ -296,27 +147,13 @@ impl Book {
         self.meetings.values()
     }
 
-    /// Notes a project with the next edition of its budget.
-    pub(super) fn extend(&mut self, project: &mut Project, actor: Actor, at: Timestamp) {
-        self.entries.push(Entry::of(project, Verb::Change, actor, at, &mut self.draw));
-        let written = project.clone();
-        self.step(move |tx| store::build::project::extend(tx, &written));
-        project.version = project.version.saturating_add(1);
-    }
-
-    /// Notes a write that another entry speaks for.
+    /// Notes a write that has no entry, such as a ballot.
     pub(super) fn step(&mut self, step: impl Fn(&mut Tx<'_>) -> store::Result<()> + Send + Sync + 'static) {
         self.steps.push(Box::new(step));
     }
 
-    /// Notes entries that somebody else made.
-    pub(super) fn record(&mut self, entries: Vec<Entry>) {
-        self.entries.extend(entries);
-    }
-
     /// Notes a consent, with the sentence that stands beside its box on the page.
     pub(super) fn consent(&mut self, consent: &Consent, actor: Actor, at: Timestamp) {
-        self.entries.push(Entry::of(consent, Verb::Create, actor, at, &mut self.draw));
         let wording = self.words.t(match consent.kind {
             ConsentKind::HelperActs => "need-consent-helper",
             ConsentKind::ShowSurname => "need-consent-surname",
@@ -326,22 +163,13 @@ impl Book {
         let wording = consent.errand.map_or(wording, |errand| {
             w.t2("helper-wording-lasting", "errand", w.token(errand), "way", w.token(consent.way))
         });
-        let consent = consent.clone();
-        self.step(move |tx| store::people::consent::put(tx, &consent, &wording));
+        self.deed(consent, actor, at, move |deed, consent| store::people::consent::put(deed, consent, &wording));
     }
 
     /// Notes a frozen roll with its rows.
     pub(super) fn roll(&mut self, frozen: &Frozen, actor: Actor, at: Timestamp) {
-        self.entries.push(Entry::of(&frozen.roll, Verb::Freeze, actor, at, &mut self.draw));
-        let frozen = frozen.clone();
-        self.step(move |tx| store::decide::roll::put(tx, &frozen));
-    }
-
-    /// Takes the salts of one text of a noun, or of all its texts, out of the record: what was erased cannot be guessed any more.
-    pub(super) fn forget(&mut self, noun: Noun, id: Uuid, field: Option<&str>) {
-        for entry in self.entries.iter_mut().filter(|entry| entry.noun == noun && entry.noun_id == id) {
-            entry.salts.retain(|salt| salt.field == "actor" || field.is_some_and(|field| field != salt.field));
-        }
+        let whole = frozen.clone();
+        self.deed(&frozen.roll, actor, at, move |deed, _| store::decide::roll::put(deed, &whole));
     }
 
     /// The next public number of a place, in the store's series as well.
@@ -365,7 +193,7 @@ impl Book {
 
     /// How many entries there are so far.
     pub(super) fn entries(&self) -> usize {
-        self.before + self.entries.len()
+        self.before + self.entries
     }
 
     /// Notes that the next step writes so many rows.
@@ -376,36 +204,35 @@ impl Book {
     /// Hands over what was noted, once it is enough for a unit of work or nothing more comes.
     pub(super) fn unit(&mut self, last: bool) -> Option<Unit> {
         let [first, later] = UNITS;
-        let enough = self.rows + self.entries.len() >= if self.before == 0 { first } else { later };
-        if self.entries.is_empty() || !(enough || last) {
+        let enough = self.rows + self.entries >= if self.before == 0 { first } else { later };
+        if self.entries == 0 || !(enough || last) {
             return None;
         }
         self.rows = 0;
-        self.before += self.entries.len();
-        Some(Unit { steps: std::mem::take(&mut self.steps), entries: std::mem::take(&mut self.entries) })
+        self.before += std::mem::take(&mut self.entries);
+        Some(Unit(std::mem::take(&mut self.steps)))
     }
 }
 
 impl Unit {
     /// Writes all of it in one unit of work, the `turn`-th from 1.
     pub(super) fn write(self, db: &Db, county: CountyId, turn: u32) -> Result<()> {
-        let Self { steps, entries } = self;
         db.write_now(county, move |tx| {
             if turn == 1 {
                 tx.much(true)?;
             }
-            for (at, step) in steps.iter().enumerate() {
+            for (at, step) in self.0.iter().enumerate() {
                 step(tx)?;
                 if turn == 1 && at == 1000 {
                     tx.learn()?;
                 }
             }
-            let done = tx.commit(&entries, ())?;
             // The more there is, the longer what was learnt holds.
             if turn.is_power_of_two() {
                 tx.learn()?;
             }
-            Ok(done)
+            // Each deed wrote its own entry.
+            Ok(tx.commit_quiet(Quiet::Nothing, ()))
         })
         .map_err(|error: Error| anyhow!("writing the demo county: {error}"))
     }

@@ -195,14 +195,14 @@ pub(super) fn grow(book: &mut Book, course: &mut Course<'_>, resolution: &Resolu
         return Ok(());
     }
     if matches!(far, Far::Sought | Far::Planned) {
-        gifts(book, course, &project, &span, (12, 60), i64::from(yuan) / 100 * 15, 5)?;
+        contributions(book, course, &project, &span, (12, 60), i64::from(yuan) / 100 * 15, 5)?;
         return Ok(());
     }
     if let Far::Ended(end) = far {
         return ended(book, course, &mut project, resolution, (&span, end, yuan));
     }
     begin(book, course, &mut project, resolution, span.at(20))?;
-    gifts(book, course, &project, &span, (22, 70), i64::from(yuan) / 100 * 40, 9)?;
+    contributions(book, course, &project, &span, (22, 70), i64::from(yuan) / 100 * 40, 9)?;
     work(book, course, &project, &[("清场搬料", "6", "6")], &span, (72, 80))?;
     if far == Far::Built {
         finish(book, course, &mut project, span.at(92))?;
@@ -219,7 +219,7 @@ fn ended(
     (span, end, yuan): (&Span, End, u32),
 ) -> Result<()> {
     begin(book, course, project, resolution, span.at(14))?;
-    let given = gifts(book, course, project, span, (15, 30), i64::from(yuan) / 100 * 40, 9)?;
+    let given = contributions(book, course, project, span, (15, 30), i64::from(yuan) / 100 * 40, 9)?;
     works::diary(book, course, project, &[31, 35, 39, 43].map(|part| span.at(part)))?;
     work(book, course, project, &[("清场搬料", "6", "6")], span, (44, 46))?;
     finish(book, course, project, span.at(48))?;
@@ -245,7 +245,7 @@ pub(super) fn lane_is_built(book: &mut Book, course: &mut Course<'_>, resolution
     let mut project = set_up(book, course, resolution, lane()?, span.at(0))?;
     publish(book, course, &mut project, resolution, span.at(5))?;
     begin(book, course, &mut project, resolution, span.at(15))?;
-    gifts(book, course, &project, &span, (15, 60), 75_000, 46)?;
+    contributions(book, course, &project, &span, (15, 60), 75_000, 46)?;
     let done = [("清淤", "4", "4"), ("搬石料", "5", "5"), ("洒水养护", "2", "3"), ("清场", "2", "2")];
     work(book, course, &project, &done, &span, (20, 70))?;
     let home = |n: usize| course.hamlet.homes.get(n).map(|home| Giver::Household(home.household.id)).context("a home");
@@ -287,7 +287,7 @@ pub(super) fn lane_is_built(book: &mut Book, course: &mut Course<'_>, resolution
     let (changed, order) = project.changed(&form, more, (book.id(at), at, today)).allowed("a change order")?;
     project = changed;
     book.put(&order, Verb::Create, course.committee(), at);
-    book.extend(&mut project, course.committee(), at);
+    book.change_by(&mut project, course.committee(), at, store::build::project::extend);
     course.moved(book, at);
 
     // Something that a visitor of the demo can do: one entry waits for its second person, one promise has not arrived.
@@ -418,7 +418,7 @@ const BLANK: GiftForm<'static> = GiftForm {
     conditions: "",
 };
 
-/// Writes down one gift; the supervision committee confirms it where that is said.
+/// Writes down one contribution; the supervision committee confirms it where that is said.
 fn enter(
     book: &mut Book,
     course: &mut Course<'_>,
@@ -441,7 +441,7 @@ fn enter(
     };
     let committee = course.village.committee.account;
     let with = Written { id: book.id(at), by: Some(committee), channel: GiftChannel::Paper, today, now: at };
-    let mut made = contribution::enter(project, giver, form, &arrival, &with).allowed("a gift")?;
+    let mut made = contribution::enter(project, giver, form, &arrival, &with).allowed("a contribution")?;
     book.put(&made, Verb::Create, course.committee(), at);
     if confirmed {
         let (at, today) = course.tick(on, 16, 0);
@@ -455,7 +455,7 @@ fn enter(
 }
 
 /// Households give what each of them likes, until that sum is there; how much they gave.
-fn gifts(
+fn contributions(
     book: &mut Book,
     course: &mut Course<'_>,
     project: &Project,

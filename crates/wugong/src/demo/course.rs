@@ -23,28 +23,24 @@ use civic::decide::topic::{self, Topic, TopicForm};
 use civic::id::PlaceId;
 use civic::people::consent::{self, Consent, ConsentKind, ConsentWay, Given};
 use civic::people::roll_import::Listed;
-use civic::record::{Actor, Noun, Verb};
+use civic::record::{Actor, Verb};
 use civic::time::{Day, Timestamp};
 
 /// A matter on its way.
 pub(super) struct Course<'w> {
     /// The county.
     pub(super) world: &'w World,
-    /// The village.
     pub(super) village: &'w Village,
-    /// The hamlet.
     pub(super) hamlet: &'w Hamlet,
     /// What it is about.
     pub(super) story: &'w Telling,
     /// How many households it touches.
     pub(super) households: u32,
-    /// The matter.
     pub(super) matter: Matter,
     /// The needs behind it, each with the matter that it was raised with where that is another one.
     pub(super) needs: Vec<(Need, Option<Matter>)>,
     /// The topic, once there is one.
     pub(super) topic: Option<Topic>,
-    /// Its options.
     pub(super) options: Vec<TopicOption>,
     /// What was allowed for its needs.
     consents: Vec<Consent>,
@@ -343,8 +339,7 @@ impl<'w> Course<'w> {
         let (at, _) = self.tick(on, 12, 0);
         for (need, _) in &mut self.needs {
             *need = need.withdrawn().allowed("taking a need back")?;
-            book.forget(Noun::Need, need.id.uuid(), None);
-            book.change(need, Verb::Erase, Actor::NOBODY, at);
+            book.change_by(need, Actor::NOBODY, at, |deed, left| deed.erase(left));
         }
         for mut consent in std::mem::take(&mut self.consents) {
             consent = consent.withdraw(at).allowed("a consent that ends")?;
@@ -700,8 +695,7 @@ fn bring(
     if need.phone.is_some() && answer.arrived() {
         // It was given for the answer alone.
         *need = need.without_phone();
-        book.forget(Noun::Need, need.id.uuid(), Some("phone"));
-        book.change(need, Verb::Erase, actor, at);
+        book.change_by(need, actor, at, |deed, left| deed.erase_texts(left, &["phone"]));
     }
     Ok(())
 }

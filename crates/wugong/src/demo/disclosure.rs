@@ -3,19 +3,19 @@
 use super::draw::Draw;
 use super::when::When;
 use anyhow::{Context, Result, anyhow};
-use civic::id::{AnnouncementId, CountyId, DisclosureId, PlaceId};
+use civic::id::{CountyId, PlaceId};
 use civic::people::place::{Level, PlaceKind};
 use civic::people::standing::Post;
 use civic::programme::announcement::{Announced, announce};
 use civic::programme::disclosure::{DisclosureKind, open};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::{Actor, Verb};
 use civic::rules::Rules;
 use site::frame::{Error, Lang, OrRefuse, W, Words};
 use site::programme::disclosure::{draft, owed};
 use std::sync::Arc;
 use store::people::{county, place, standing};
-use store::programme::{announcement, disclosure};
-use store::{Db, Quiet, Tx};
+use store::programme::disclosure;
+use store::{Db, Deed, Quiet, Tx};
 
 /// Villages written in one unit of work.
 const VILLAGES_MAX: u32 = 25;
@@ -47,15 +47,12 @@ pub(super) fn hang_out(db: &Db, county: CountyId, seed: u64, when: &When) -> Res
             .write_now(county, move |tx| {
                 let root = place::root(tx)?;
                 let villages = place::villages(tx, root.id, own.when.today, &from, VILLAGES_MAX)?;
-                let mut entries = Vec::new();
+                let mut entries = 0;
                 for village in villages.iter().filter(|place| place.kind == PlaceKind::Village) {
                     let shown = village.abbreviation.as_ref().is_some_and(|letters| letters.as_str() == SHOWN);
-                    own.village(tx, county, (village.id, shown), &mut entries)?;
+                    entries += own.village(tx, county, village.id, shown)?;
                 }
-                let said = (villages.last().map(|place| place.code.to_string()), entries.len());
-                let done =
-                    if entries.is_empty() { tx.commit_quiet(Quiet::Nothing, said) } else { tx.commit(&entries, said)? };
-                Ok(done)
+                Ok(tx.commit_quiet(Quiet::Nothing, (villages.last().map(|place| place.code.to_string()), entries)))
             })
             .map_err(broken)?;
         made += entries;
@@ -67,13 +64,8 @@ pub(super) fn hang_out(db: &Db, county: CountyId, seed: u64, when: &When) -> Res
 }
 
 impl Ground {
-    fn village(
-        &self,
-        tx: &mut Tx<'_>,
-        county: CountyId,
-        (village, shown): (PlaceId, bool),
-        entries: &mut Vec<Entry>,
-    ) -> site::frame::Result<()> {
+    /// Writes one village's disclosures and answers the number of entries.
+    fn village(&self, tx: &mut Tx<'_>, county: CountyId, village: PlaceId, shown: bool) -> site::frame::Result<usize> {
         // A unit of work may run twice: chance begins anew with each village.
         let (_, low) = village.uuid().as_u64_pair();
         let (draw, when) = (&mut Draw::new(self.seed ^ low), &self.when);
@@ -81,11 +73,13 @@ impl Ground {
         let path: Vec<PlaceId> = place::line(tx, village)?.iter().map(|place| place.id).collect();
         let held = standing::at_place(tx, village, Post::Committee, 1)?;
         let committee = Actor { account: held.first().map(|one| one.account), post: Some(Post::Committee) };
+        let mut entries = 0;
         for (kind, period, rule) in owed(tx, &self.rules, village, since, when.today)? {
             let at = when.at(period.until.plus(1), 0, 10);
-            let one = open(DisclosureId::fresh(at, draw), village, kind, period, rule, at);
-            disclosure::put(tx, &one)?;
-            entries.push(Entry::of(&one, Verb::Open, Actor::NOBODY, at, draw));
+            let mut deed = Deed::new(tx, Actor::NOBODY, at, when.zone.day(at), draw);
+            let one = open(deed.id(), village, kind, period, rule, at);
+            deed.put(&one, Verb::Open)?;
+            entries += deed.written().len();
             let hung = period.until.plus(draw.between(4..=14));
             // Who plays that village's committee finds one to write.
             let left = shown && kind == DisclosureKind::General && period.due >= when.today;
@@ -104,14 +98,12 @@ impl Ground {
                 document: String::new(),
                 until: hung.period_end(days.value),
             };
-            let sheet =
-                announce(AnnouncementId::fresh(at, draw), &said, hung, at).map_err(|faults| Error::faults(&faults))?;
-            let disclosed = one.disclose(&sheet, days).refuse()?;
-            announcement::put(tx, &sheet)?;
-            disclosure::change(tx, &disclosed)?;
-            entries.push(Entry::of(&sheet, Verb::Create, committee, at, draw));
-            entries.push(Entry::of(&disclosed, Verb::Post, committee, at, draw));
+            let mut deed = Deed::new(tx, committee, at, hung, draw);
+            let sheet = announce(deed.id(), &said, hung, at).map_err(|faults| Error::faults(&faults))?;
+            deed.put(&sheet, Verb::Create)?;
+            deed.change(&one.disclose(&sheet, days).refuse()?, Verb::Post)?;
+            entries += deed.written().len();
         }
-        Ok(())
+        Ok(entries)
     }
 }

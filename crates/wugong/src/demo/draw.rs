@@ -2,11 +2,14 @@
 
 use anyhow::{Context, Result};
 use civic::id::Chance;
+use civic::record::{Actor, Entry, Recorded, Verb};
+use civic::time::Timestamp;
 use rand_chacha::ChaCha20Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 use std::ops::RangeInclusive;
 
 /// A source of chance that begins again with the same seed.
+#[derive(Clone)]
 pub(super) struct Draw {
     bytes: ChaCha20Rng,
     serial: u64,
@@ -16,6 +19,14 @@ impl Draw {
     /// Begins.
     pub(super) fn new(seed: u64) -> Self {
         Self { bytes: ChaCha20Rng::seed_from_u64(seed), serial: 0 }
+    }
+
+    /// Sets aside the salts and the id of one entry about `noun`. The answer draws them later; this stream skips them.
+    pub(super) fn reserve(&mut self, noun: &impl Recorded, actor: Actor, at: Timestamp) -> Self {
+        let reserved = self.clone();
+        // An entry draws the same amount for every verb.
+        drop(Entry::of(noun, Verb::Create, actor, at, self));
+        reserved
     }
 
     /// Thirty-two bytes, for a secret.

@@ -25,7 +25,6 @@ use uuid::Uuid;
 
 /// A formal meeting with everything that hangs on it.
 pub(super) struct Gathering {
-    /// The meeting.
     pub(super) meeting: Meeting,
     body: Body,
     mode: Mode,
@@ -47,11 +46,9 @@ struct Unit {
 /// How a meeting is called.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Plan {
-    /// Which body.
     pub(super) body: Body,
     /// Counted how.
     pub(super) mode: Mode,
-    /// The day of the notice.
     pub(super) notice: Day,
     /// The day of the meeting.
     pub(super) held: Day,
@@ -66,9 +63,7 @@ pub(super) struct Plan {
 /// How the hands went, of those who vote.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Hands {
-    /// Against.
     pub(super) against: i64,
-    /// Abstained.
     pub(super) abstained: i64,
     /// There and no hand raised at all.
     pub(super) silent: i64,

@@ -20,14 +20,14 @@ use civic::people::consent::{self, ConsentKind, ConsentWay, Given};
 use civic::people::county;
 use civic::people::errand::Errand;
 use civic::people::membership::{self, Basis, Membership, MembershipKind};
-use civic::people::notification::{Deed, Notification};
+use civic::people::notification::{Notification, Occasion};
 use civic::people::organisation::{self, Organisation, OrganisationForm, OrganisationKind, OrganisationState};
 use civic::people::place::{Abbreviation, Place, PlaceKind, parse_places};
 use civic::people::representative;
 use civic::people::roll_import::{self, Extent, Listed, Roll};
 use civic::people::sign_in::Secret;
 use civic::people::standing::{Post, Standing};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::{Actor, Verb};
 use civic::rules::{Activated, Activation, Rules};
 use civic::time::{Day, Timestamp};
 use std::collections::BTreeMap;
@@ -154,9 +154,7 @@ fn put_county(book: &mut Book, day: Day, at: Timestamp) -> Result<CountyId> {
         demo: county.demo,
         created_at: at,
     };
-    let entry = Entry::of(&county, Verb::Create, Actor::NOBODY, at, &mut book.draw);
-    book.record(vec![entry]);
-    book.step(move |tx| store::people::county::put(tx, &row));
+    book.deed(&county, Actor::NOBODY, at, move |deed, _| store::people::county::put(deed, &row));
     Ok(county.id)
 }
 
@@ -310,8 +308,6 @@ fn roll(book: &mut Book, when: &When, site: &Site, shown: bool, committee: &Hold
     let plan = roll_import::plan(&source, &before, Extent::Whole, day).allowed("the roll of a village")?;
     let at = when.at(day, 14, 0);
     let changes = roll_import::carry_out(&plan, &before, Extent::Whole, day, at, &mut book.draw);
-    let entries = changes.entries(committee.actor(), at, &mut book.draw);
-    book.record(entries);
 
     let mut homes: BTreeMap<_, Home> = changes
         .households_new
@@ -324,7 +320,8 @@ fn roll(book: &mut Book, when: &When, site: &Site, shown: bool, committee: &Hold
         }
     }
     book.rows(changes.rows.len());
-    book.step(move |tx| store::people::roll_import::put(tx, &changes));
+    let import = changes.import.clone();
+    book.deed(&import, committee.actor(), at, move |deed, _| store::people::roll_import::put(deed, &changes));
     let mut by_hamlet: Vec<Vec<Home>> = hamlets.iter().map(|_| Vec::new()).collect();
     for home in homes.into_values() {
         let index = hamlets.iter().position(|hamlet| hamlet.id == home.household.place);
@@ -463,7 +460,7 @@ fn play(book: &mut Book, when: &When, village: &mut Village) -> Result<()> {
     let told = Notification {
         id: book.id::<()>(at).uuid(),
         resident: elder.resident.id,
-        deed: Deed::Speak,
+        deed: Occasion::Speak,
         staff: consent.helper,
         done_on: when.today.plus(-1),
         print_at: Some(village.place.id),

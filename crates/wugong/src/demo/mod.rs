@@ -51,15 +51,11 @@ use when::When;
 /// What was made.
 #[derive(Clone, Debug)]
 pub struct Summary {
-    /// The county.
     pub county: CountyId,
     /// Its villages and communities.
     pub villages: usize,
-    /// Its households.
     pub households: usize,
-    /// Its residents.
     pub residents: usize,
-    /// Its matters.
     pub matters: usize,
     /// Entries of its record.
     pub entries: usize,

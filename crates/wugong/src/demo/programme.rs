@@ -10,7 +10,7 @@ use civic::id::PlaceId;
 use civic::people::place::Level;
 use civic::programme::announcement::{self, Announcement, Correct};
 use civic::programme::question::{self, QuestionChannel};
-use civic::record::{Actor, Noun, Recorded, Verb};
+use civic::record::{Actor, Verb};
 use civic::time::Day;
 
 /// Who announces: the holder of the post, the place and those above it.
@@ -127,8 +127,9 @@ fn ask(
         }
         Then::TakenBack => {
             question = question.withdrawn().allowed("a question that is taken back")?;
-            book.forget(Noun::Question, question.noun_id(), Some("text"));
-            book.change(&mut question, Verb::Erase, Actor::NOBODY, when.at(day, 20, 0));
+            book.change_by(&mut question, Actor::NOBODY, when.at(day, 20, 0), |deed, left| {
+                deed.erase_texts(left, &["text"])
+            });
         }
     }
     Ok(())

@@ -16,7 +16,6 @@ pub(super) struct When {
     pub(super) zone: Zone,
     /// The moment.
     pub(super) now: Timestamp,
-    /// Its day.
     pub(super) today: Day,
 }
 

@@ -19,7 +19,7 @@ use civic::decide::resolution::Resolution;
 use civic::id::AccountId;
 use civic::money::Fen;
 use civic::people::standing::Post;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::rules::Ruled;
 use civic::rules::award::{AwardScheme, Requirement};
 use civic::stage::{Condition, Stage};
@@ -186,11 +186,10 @@ pub(super) fn accept(
     let (mut one, defects) =
         acceptance::enter(project, &form, vec![paper], &[], with, &mut || defect_id).allowed("an acceptance")?;
     let actor = course.committee();
-    let (written, found) = (one.clone(), defects.clone());
-    let mut entries = vec![Entry::of(&one, Verb::Create, actor, at, &mut book.draw)];
-    entries.extend(defects.iter().map(|defect| Entry::of(defect, Verb::Create, actor, at, &mut book.draw)));
-    book.record(entries);
-    book.step(move |tx| store::build::acceptance::put(tx, &written, &found));
+    book.put(&one, Verb::Create, actor, at);
+    for defect in &defects {
+        book.put(defect, Verb::Create, actor, at);
+    }
     let (at, today) = course.tick(from.plus(1), 15, 0);
     one = one.confirmed(Some(supervision.account), today).allowed("a second person at an acceptance")?;
     book.change(&mut one, Verb::Certify, supervision.actor(), at);

@@ -18,7 +18,6 @@ use civic::time::Day;
 pub(super) struct World {
     /// The moment at which it is made.
     pub(super) when: When,
-    /// Its id.
     pub(super) county: CountyId,
     /// Its own place, the root of all others.
     pub(super) root: Place,
@@ -28,7 +27,6 @@ pub(super) struct World {
     pub(super) officer: Holder,
     /// Its towns and townships.
     pub(super) townships: Vec<Township>,
-    /// Its organisations.
     pub(super) organisations: Vec<Organisation>,
     /// Voice notes.
     pub(super) voices: Vec<Scan>,
@@ -36,7 +34,6 @@ pub(super) struct World {
 
 /// A town or township.
 pub(super) struct Township {
-    /// Its place.
     pub(super) place: Place,
     /// Of its office.
     pub(super) officer: Holder,
@@ -46,7 +43,6 @@ pub(super) struct Township {
 
 /// A village or community.
 pub(super) struct Village {
-    /// Its place.
     pub(super) place: Place,
     /// Itself and the places above, innermost first.
     pub(super) path: Vec<PlaceId>,
@@ -56,11 +52,8 @@ pub(super) struct Village {
     pub(super) ground: Ground,
     /// Whether it belongs to the main town, where everything happens that can happen.
     pub(super) main: bool,
-    /// Its hamlets.
     pub(super) hamlets: Vec<Hamlet>,
-    /// Of its committee.
     pub(super) committee: Holder,
-    /// Its facilitator.
     pub(super) facilitator: Holder,
     /// Of its supervision committee.
     pub(super) supervision: Holder,
@@ -80,7 +73,6 @@ pub(super) struct Village {
 
 /// A hamlet.
 pub(super) struct Hamlet {
-    /// Its place.
     pub(super) place: Place,
     /// Its households.
     pub(super) homes: Vec<Home>,
@@ -88,7 +80,6 @@ pub(super) struct Hamlet {
 
 /// A household and who belongs to it.
 pub(super) struct Home {
-    /// The household.
     pub(super) household: Household,
     /// The people on the roll.
     pub(super) people: Vec<Listed>,
@@ -97,11 +88,8 @@ pub(super) struct Home {
 /// Somebody who holds a post.
 #[derive(Clone, Debug)]
 pub(super) struct Holder {
-    /// The account.
     pub(super) account: AccountId,
-    /// The name.
     pub(super) name: String,
-    /// The post.
     pub(super) post: Post,
 }
 

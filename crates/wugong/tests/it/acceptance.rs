@@ -10,21 +10,21 @@ use civic::build::acceptance::{
 use civic::build::project::{Project, ProjectState};
 use civic::id::ProjectId;
 use civic::people::standing::Post;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use store::files::{File, FileKind};
 
 /// An acceptance with a paper and a defect for a project, whatever its state; the paths of both without what follows.
 pub fn laid(town: &Town, project: &str) -> (String, String) {
     let project = ProjectId::parse(project.trim_start_matches("/projects/")).unwrap();
     let (now, today, ids) = (town.now(), town.today(), (town.id(), town.id(), town.id()));
-    let (folder, chance) = (town.app.setup().files.clone(), town.chance());
+    let folder = town.app.setup().files.clone();
     let digest = folder.keep(&photo(11)).unwrap();
-    town.write(move |tx| {
-        let read = store::build::project::get(tx, project)?;
+    town.deed(move |deed| {
+        let read = deed.get(project)?;
         let built = Project { state: ProjectState::Built, ..read };
         let (id, media_type) = (ids.0, "image/jpeg".to_owned());
         let file = File { id, digest, media_type, bytes_len: 700, kind: FileKind::Scan, created_at: now };
-        store::files::put(tx, &file)?;
+        store::files::put(deed.tx, &file)?;
         let amounts = ["120000", "30000", "14", ""];
         let form = AcceptanceForm {
             level: AcceptanceLevel::Village,
@@ -40,13 +40,9 @@ pub fn laid(town: &Town, project: &str) -> (String, String) {
         let with = (ids.1, None, now, today);
         let (one, defects) = enter(&built, &form, vec![file.id], &[], with, &mut || ids.2).unwrap();
         let one = civic::build::acceptance::Acceptance { state: AcceptanceState::Confirmed, ..one };
-        store::build::acceptance::put(tx, &one, &defects)?;
-        let mut chance = chance.clone();
-        let entries = [
-            Entry::of(&one, Verb::Create, Actor::NOBODY, now, &mut chance),
-            Entry::of(&defects[0], Verb::Create, Actor::NOBODY, now, &mut chance),
-        ];
-        tx.commit(&entries, (format!("/acceptances/{}", one.id), format!("/defects/{}", defects[0].id)))
+        deed.put(&one, Verb::Create)?;
+        deed.put(&defects[0], Verb::Create)?;
+        Ok((format!("/acceptances/{}", one.id), format!("/defects/{}", defects[0].id)))
     })
 }
 

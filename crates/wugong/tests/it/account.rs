@@ -9,14 +9,14 @@ use civic::build::project::{Project, ProjectState};
 use civic::id::ProjectId;
 use civic::money::Fen;
 use civic::people::standing::Post;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 
 /// A final account that hangs out; its path.
 pub fn laid(town: &Town, project: &str) -> String {
     let project = ProjectId::parse(project.trim_start_matches("/projects/")).unwrap();
-    let (now, today, id, chance) = (town.now(), town.today(), town.id(), town.chance());
-    town.write(move |tx| {
-        let read = store::build::project::get(tx, project)?;
+    let (now, today, id) = (town.now(), town.today(), town.id());
+    town.deed(move |deed| {
+        let read = deed.get(project)?;
         let built = Project { state: ProjectState::Accepted, ..read };
         let books = Books { residents: Fen::new(15_000_000), ..Books::default() };
         let lines = [("120000", "票1"), ("30000", "票2"), ("14", ""), ("", "")];
@@ -28,9 +28,8 @@ pub fn laid(town: &Town, project: &str) -> String {
         let one = enter(&built, &books, &form, None, &[], (id, None, now)).unwrap();
         let (posted_on, posted_until) = (Some(today), Some(today.period_end(15)));
         let one = FinalAccount { state: FinalAccountState::Checked, posted_on, posted_until, ..one };
-        store::build::final_account::put(tx, &one)?;
-        let entry = Entry::of(&one, Verb::Create, Actor::NOBODY, now, &mut chance.clone());
-        tx.commit(std::slice::from_ref(&entry), format!("/final-accounts/{}", one.id))
+        deed.put(&one, Verb::Create)?;
+        Ok(format!("/final-accounts/{}", one.id))
     })
 }
 

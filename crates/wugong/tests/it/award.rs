@@ -10,16 +10,16 @@ use civic::build::contribution::FundAccount;
 use civic::id::ProjectId;
 use civic::money::Fen;
 use civic::people::standing::Post;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::rules::RuleRef;
 
 /// A claim that an office approved, with a payment that waits; its path.
 pub fn laid(town: &Town, project: &str) -> String {
     let project = ProjectId::parse(project.trim_start_matches("/projects/")).unwrap();
     let (now, today, ids, village) = (town.now(), town.today(), (town.id(), town.id()), town.village);
-    let (chance, officer) = (town.chance(), town.staff_account(Post::Township, town.township));
-    town.write(move |tx| {
-        let read = store::build::project::get(tx, project)?;
+    let officer = town.staff_account(Post::Township, town.township);
+    town.deed(move |deed| {
+        let read = deed.get(project)?;
         let one = Claim {
             id: ids.0,
             project,
@@ -42,7 +42,7 @@ pub fn laid(town: &Town, project: &str) -> String {
             recorded_at: now,
             version: 1,
         };
-        store::build::claim::put(tx, &one)?;
+        deed.put(&one, Verb::Create)?;
         let form = PaymentForm {
             kind: PaymentKind::Paid,
             amount: "1000",
@@ -53,13 +53,8 @@ pub fn laid(town: &Town, project: &str) -> String {
             reason: "",
         };
         let payment = pay(&one, &form, &[], one.award, (ids.1, None, now, today)).unwrap();
-        store::build::claim::put_payment(tx, &payment)?;
-        let mut chance = chance.clone();
-        let entries = [
-            Entry::of(&one, Verb::Create, Actor::NOBODY, now, &mut chance),
-            Entry::of(&payment, Verb::Create, Actor::NOBODY, now, &mut chance),
-        ];
-        tx.commit(&entries, format!("/claims/{}", one.id))
+        deed.put(&payment, Verb::Create)?;
+        Ok(format!("/claims/{}", one.id))
     })
 }
 
@@ -67,8 +62,8 @@ pub fn laid(town: &Town, project: &str) -> String {
 pub fn accepted(who: &Visitor, supervision: &Visitor, project: &str, yuan: &str) {
     let diary = who.get(&format!("{project}/works/new")).ok().form_ending("/works/new");
     diary.set("progress", "路面浇完").send().is(303);
-    let gift = entered(who, project, yuan);
-    supervision.get(&gift).ok().form_ending("/confirm").send().is(303);
+    let contribution = entered(who, project, yuan);
+    supervision.get(&contribution).ok().form_ending("/confirm").send().is(303);
     said(form(who, project)).set("verdict", "pass").send().is(303);
     supervision.get(&format!("{project}/acceptance")).ok().form_ending("/confirm").send().is(303);
 }

@@ -267,7 +267,7 @@ fn every_row_and_file_goes_over_to_the_other_engine_and_who_was_erased_since_sta
         let said = wugong::restore::run(&settings(&data, &url), &options, &words).unwrap();
         assert!(said.contains("erased again"), "{said}");
         let db = Db::open(&Options { url, threads: 1 }).unwrap();
-        let name = move |id| db.read_now(town.county, move |tx| store::people::resident::get(tx, id)).unwrap().name;
+        let name = move |id: civic::id::ResidentId| db.read_now(town.county, move |tx| tx.get(id)).unwrap().name;
         assert_eq!(name(who), "");
         assert_eq!(name(other), "葛小山");
         assert!(data.join(wugong::erase_again::NAME).exists(), "the next restore needs it too");

@@ -177,7 +177,7 @@ fn emoji_rare_characters_and_other_scripts_are_kept_as_they_were_typed() {
         committee.get(&format!("/needs/{}", need.id)).ok().says("👨‍👩‍👧").says("ئۇيغۇرچە").says(name);
         sort(&committee, &need, "沟堵👨‍👩‍👧", "沟堵了 ئۇيغۇرچە").is(303);
         let matter = need.matter;
-        let number = town.read(move |tx| store::decide::matter::get(tx, matter)).number.unwrap();
+        let number = town.read(move |tx| tx.get(matter)).number.unwrap();
         town.visitor().get(&format!("/m/{number}")).ok().says("👨‍👩‍👧").says("ئۇيغۇرچە").hides(name);
         assert_eq!(town.verify().problems, []);
     });

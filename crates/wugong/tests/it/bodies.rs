@@ -29,11 +29,7 @@ fn people(town: &Town, place: PlaceId, kind: MembershipKind, many: usize) -> Vec
             let resident = town.villager(place, household, &format!("葛长{n}"));
             if kind != MembershipKind::Villager {
                 let member = town.membership(resident, kind, place, household);
-                let entry = town.entry(&member, Verb::Create);
-                town.write(move |tx| {
-                    store::people::membership::put(tx, &member)?;
-                    tx.commit(std::slice::from_ref(&entry), ())
-                });
+                town.deed(move |deed| deed.put(&member, Verb::Create));
             }
             (household, resident)
         })
@@ -124,7 +120,7 @@ fn village(town: &Town) -> At {
 }
 
 /// One body in one of its ways, with numbers at its borders.
-struct Case {
+struct Thresholds {
     body: Body,
     mode: Mode,
     /// The least that must come, by the sentence of the law.
@@ -134,7 +130,7 @@ struct Case {
 }
 
 /// Calls a meeting of that body over a fresh matter and freezes its roll; the day of the meeting has come.
-fn called(town: &Town, who: &Visitor, case: &Case, at: At) -> (String, String) {
+fn called(town: &Town, who: &Visitor, case: &Thresholds, at: At) -> (String, String) {
     let place = if case.body == Body::GroupMeeting { at.hamlet } else { at.village };
     let number = town.public_matter(place, "西巷一下雨就淹");
     crate::topic::make_topic(who, &number);
@@ -215,7 +211,7 @@ fn resolved(town: &Town, who: &Visitor, number: &str) {
     town.visitor().get(&resolution).ok().says("通过").hides("葛长");
 }
 
-fn whole_course(town: &Town, at: At, case: &Case) {
+fn whole_course(town: &Town, at: At, case: &Thresholds) {
     let who = town.staff(Post::Committee, at.village);
     let before: &[&str] = match case.body {
         Body::VillagersAssembly => &["branch", "two_committees", "members_meeting"],
@@ -269,7 +265,7 @@ fn the_villagers_assembly_decides_by_person_at_the_first_number_that_is_enough()
         whole_course(
             town,
             village(town),
-            &Case { body: Body::VillagersAssembly, mode: Mode::Person, needed: 6, favour: 4 },
+            &Thresholds { body: Body::VillagersAssembly, mode: Mode::Person, needed: 6, favour: 4 },
         );
     });
 }
@@ -279,7 +275,7 @@ fn the_villagers_assembly_decides_by_household_at_the_first_number_that_is_enoug
     on_both(|town| {
         people(town, town.hamlet, MembershipKind::Villager, 10);
         // Two thirds of ten are seven; more than half of seven are four.
-        let case = Case { body: Body::VillagersAssembly, mode: Mode::Household, needed: 7, favour: 4 };
+        let case = Thresholds { body: Body::VillagersAssembly, mode: Mode::Household, needed: 7, favour: 4 };
         whole_course(town, village(town), &case);
     });
 }
@@ -288,7 +284,11 @@ fn the_villagers_assembly_decides_by_household_at_the_first_number_that_is_enoug
 fn a_group_meeting_decides_by_person_at_the_first_number_that_is_enough() {
     on_both(|town| {
         people(town, town.hamlet, MembershipKind::Villager, 10);
-        whole_course(town, village(town), &Case { body: Body::GroupMeeting, mode: Mode::Person, needed: 7, favour: 4 });
+        whole_course(
+            town,
+            village(town),
+            &Thresholds { body: Body::GroupMeeting, mode: Mode::Person, needed: 7, favour: 4 },
+        );
     });
 }
 
@@ -312,7 +312,7 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         who.get(&format!("/m/{number}/prepare")).ok().says("要是交给代表会议定，先要：村民会议授权代表会议");
 
         // Eight elected and one of the committee are nine: six must come, four be in favour.
-        let case = Case { body: Body::VillagersReps, mode: Mode::Person, needed: 6, favour: 4 };
+        let case = Thresholds { body: Body::VillagersReps, mode: Mode::Person, needed: 6, favour: 4 };
         let (_, meeting) = called(town, &who, &case, village(town));
         town.visitor().get(&meeting).ok().says("本人来，别人不能代");
         open(&who, &meeting);
@@ -343,7 +343,7 @@ fn members_of_a_collective_are_listed_and_two_thirds_of_all_of_them_decide() {
         let lines: Vec<String> = (1..=9).map(|n| format!("葛长{n}，西巷{n}号")).collect();
         form.set("people", &lines.join("\n")).send().is(303).follow().ok().says("9人");
         // Six of nine must come, and six of all nine be in favour.
-        let case = Case { body: Body::CollectiveAssembly, mode: Mode::Person, needed: 6, favour: 6 };
+        let case = Thresholds { body: Body::CollectiveAssembly, mode: Mode::Person, needed: 6, favour: 6 };
         whole_course(town, village(town), &case);
     });
 }
@@ -361,7 +361,7 @@ fn the_residents_assembly_decides_in_both_ways() {
         let at = community(town);
         people(town, at.hamlet, MembershipKind::Resident, 10);
         for mode in [Mode::Person, Mode::Household] {
-            whole_course(town, at, &Case { body: Body::ResidentsAssembly, mode, needed: 6, favour: 4 });
+            whole_course(town, at, &Thresholds { body: Body::ResidentsAssembly, mode, needed: 6, favour: 4 });
         }
     });
 }
@@ -375,7 +375,7 @@ fn representatives_of_residents_decide() {
         let form = members(&who, at.code, "representative").ok().form("/roll/members").set("from", "2026-01-01");
         let lines: Vec<String> = (1..=9).map(|n| format!("葛长{n}")).collect();
         form.set("people", &lines.join("\n")).send().is(303);
-        whole_course(town, at, &Case { body: Body::ResidentsReps, mode: Mode::Person, needed: 6, favour: 4 });
+        whole_course(town, at, &Thresholds { body: Body::ResidentsReps, mode: Mode::Person, needed: 6, favour: 4 });
     });
 }
 
@@ -394,7 +394,7 @@ fn owners_decide_when_both_number_and_area_are_enough_to_the_square_centimetre()
         let sent = form.set("people", lines).tick("strangers", "1").send().is(303);
         sent.follow().ok().says("7处房产，一共300平方米").says("50.5平方米");
 
-        let case = Case { body: Body::OwnersAssembly, mode: Mode::Area, needed: 4, favour: 3 };
+        let case = Thresholds { body: Body::OwnersAssembly, mode: Mode::Area, needed: 4, favour: 3 };
         let (number, meeting) = called(town, &who, &case, at);
         open(&who, &meeting);
         who.get(&format!("{meeting}/roll")).ok();

@@ -9,7 +9,7 @@ use civic::people::account::AccountResident;
 use civic::people::standing::Post;
 use civic::record::Verb;
 
-/// The form for a gift of that kind that came on paper.
+/// The form for a contribution of that kind that came on paper.
 pub fn paper(who: &Visitor, project: &str, kind: &str) -> Form {
     let form = who.get(&format!("{project}/gifts/new?kind={kind}")).ok().form_ending("/gifts/new");
     form.set("giver_kind", "unnamed")
@@ -26,9 +26,9 @@ pub fn entered(who: &Visitor, project: &str, yuan: &str) -> String {
     form.send().is(303).location().to_owned()
 }
 
-/// A second person finds a gift as it was written down.
-pub fn confirm(who: &Visitor, gift: &str) {
-    who.get(gift).ok().form_ending("/confirm").send().is(303);
+/// A second person finds a contribution as it was written down.
+pub fn confirm(who: &Visitor, contribution: &str) {
+    who.get(contribution).ok().form_ending("/confirm").send().is(303);
 }
 
 fn supervision(town: &Town) -> Visitor {
@@ -39,11 +39,10 @@ impl Town {
     /// Somebody in a post who is on the roll too: the account belongs to that resident.
     pub fn belongs(&self, account: AccountId, resident: ResidentId) {
         let link = AccountResident { account, resident, from: self.today(), until: None, version: 1 };
-        let one = self.read(move |tx| store::people::account::get(tx, account));
-        let entry = self.entry(&one, Verb::Change);
-        self.write(move |tx| {
-            store::people::account::link(tx, &link)?;
-            tx.commit(std::slice::from_ref(&entry), ())
+        self.deed(move |deed| {
+            let one = deed.get(account)?;
+            store::people::account::link(deed.tx, &link)?;
+            deed.change(&one, Verb::Change)
         });
     }
 }
@@ -98,15 +97,15 @@ fn a_resident_promises_on_the_telephone_takes_it_back_and_is_named_only_when_she
         let work = own.get(&format!("{project}/pledge?kind=labour")).ok().form_ending("/pledge");
         work.set("task", "搬石料").set("days", "1").set("line", "3").send().is(303);
         let item = who.get(&format!("{project}/gifts")).ok();
-        let gift = item.links("搬石料").remove(0);
-        who.get(&gift).ok().says("陈秀英").form_ending("/receive").send().is(303);
-        confirm(&supervision(town), &gift);
+        let contribution = item.links("搬石料").remove(0);
+        who.get(&contribution).ok().says("陈秀英").form_ending("/receive").send().is(303);
+        confirm(&supervision(town), &contribution);
         let book = format!("{project}/book");
         let anybody = town.visitor();
         anybody.get(&book).ok().says("搬石料").says("一位村民").hides("陈秀英");
         let name = |value: &str| {
             let page = own.get("/mine/gifts").ok();
-            let id = gift.trim_start_matches("/gifts/");
+            let id = contribution.trim_start_matches("/gifts/");
             let form = page.forms().into_iter().find(|form| form.action.contains(id)).unwrap();
             form.pressed("named", value).send().is(303);
         };
@@ -120,12 +119,12 @@ fn a_resident_promises_on_the_telephone_takes_it_back_and_is_named_only_when_she
         let other = town.resident(other);
         let forged = [("csrf", other.csrf()), ("form", town.id::<()>().to_string()), ("named", "1".to_owned())];
         let forged: Vec<(&str, &str)> = forged.iter().map(|(name, value)| (*name, value.as_str())).collect();
-        other.post(&format!("/mine{gift}/name"), &forged).is(404);
+        other.post(&format!("/mine{contribution}/name"), &forged).is(404);
         // What she gave is in her data, and goes with it; that it was given stays.
         own.get("/mine/export?as=json").ok().says("给孩子上学走").says("搬石料");
         own.get("/mine/erase").ok().form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
         anybody.get(&book).ok().says("搬石料").says("没留名");
-        who.get(&gift).ok().hides("陈秀英");
+        who.get(&contribution).ok().hides("陈秀英");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -141,9 +140,9 @@ fn whoever_gave_and_whoever_lives_in_the_house_that_gave_confirms_nothing() {
         let giver = town.signed_in(account);
         for (kind, name) in [("household", "葛守田家"), ("resident", "葛守田")] {
             let form = receipted(paper(&who, &project, "cash")).set("amount", "500");
-            let gift = form.set("giver_kind", kind).set("giver", name).send().is(303).location().to_owned();
+            let contribution = form.set("giver_kind", kind).set("giver", name).send().is(303).location().to_owned();
             giver
-                .get(&gift)
+                .get(&contribution)
                 .ok()
                 .form_ending("/confirm")
                 .send()
@@ -151,8 +150,10 @@ fn whoever_gave_and_whoever_lives_in_the_house_that_gave_confirms_nothing() {
                 .says("这是您自己或者您家给的，要请另一个人核对");
             // Two other people press at the same moment: one confirmation, and a sentence for the second.
             let (first, late) = (supervision(town), supervision(town));
-            let (one, two) =
-                (first.get(&gift).ok().form_ending("/confirm"), late.get(&gift).ok().form_ending("/confirm"));
+            let (one, two) = (
+                first.get(&contribution).ok().form_ending("/confirm"),
+                late.get(&contribution).ok().form_ending("/confirm"),
+            );
             let sent = std::thread::scope(|scope| {
                 let one = scope.spawn(|| one.send().status.as_u16());
                 let two = scope.spawn(|| two.send().status.as_u16());
@@ -178,11 +179,11 @@ fn whoever_is_called_as_the_giver_lets_somebody_else_confirm() {
         let household = town.household(town.hamlet, "柳家");
         town.villager(town.hamlet, household, name);
         let form = receipted(paper(&who, &project, "cash")).set("amount", "500").set("giver_kind", "resident");
-        let gift = form.set("giver", name).send().is(303).location().to_owned();
-        second.get(&gift).ok().form_ending("/confirm").send().is(422).says("要请另一个人核对");
+        let contribution = form.set("giver", name).send().is(303).location().to_owned();
+        second.get(&contribution).ok().form_ending("/confirm").send().is(422).says("要请另一个人核对");
         let form = receipted(paper(&who, &project, "cash")).set("amount", "300").set("giver_kind", "household");
-        let gift = form.set("giver", "柳家").send().is(303).location().to_owned();
-        second.get(&gift).ok().form_ending("/confirm").send().is(422).says("要请另一个人核对");
+        let contribution = form.set("giver", "柳家").send().is(303).location().to_owned();
+        second.get(&contribution).ok().form_ending("/confirm").send().is(422).says("要请另一个人核对");
     });
 }
 
@@ -206,13 +207,13 @@ fn what_is_typed_wrong_is_said_beside_its_field_and_nothing_is_kept_of_it() {
         town.visitor().get(&format!("{project}/book")).ok().says("还没有收到").says("还没有人出工").says("还没有东西");
 
         // An entry that was wrong is struck with its reason; confirmed money goes back with its own.
-        let gift = entered(&who, &project, "500");
-        who.get(&gift).ok().form_ending("/strike").send().is(422).says("这里要写");
-        who.get(&gift).ok().form_ending("/strike").set("reason", "多写了一个零").send().is(303);
-        who.get(&gift).ok().says("多写了一个零").says("撤了");
-        let gift = land().set("paper", "4月20日让地同意书").send().is(303).location().to_owned();
-        confirm(&supervision(town), &gift);
-        let form = who.get(&gift).ok().form_ending("/return").set("reason", "改了线，不占了");
+        let contribution = entered(&who, &project, "500");
+        who.get(&contribution).ok().form_ending("/strike").send().is(422).says("这里要写");
+        who.get(&contribution).ok().form_ending("/strike").set("reason", "多写了一个零").send().is(303);
+        who.get(&contribution).ok().says("多写了一个零").says("撤了");
+        let contribution = land().set("paper", "4月20日让地同意书").send().is(303).location().to_owned();
+        confirm(&supervision(town), &contribution);
+        let form = who.get(&contribution).ok().form_ending("/return").set("reason", "改了线，不占了");
         form.send().is(303);
         town.visitor().get(&format!("{project}/book")).ok().says("路边地").says("有字据");
         town.visitor().get(&format!("{project}/pledge/print")).ok().says("自愿认捐单").says("不排名");

@@ -106,23 +106,22 @@ fn of_many_people_there_is_a_map_and_of_few_nothing() {
 /// One that is over, with its map; its path.
 pub fn mapped(town: &Town, number: &str) -> String {
     use civic::decide::conversation::{Say, make};
-    use civic::record::{Actor, Entry, Verb};
+
     settle(town, 32);
-    let (now, chance, today) = (town.now(), town.chance(), town.today());
+    let (now, today) = (town.now(), town.today());
     let number = civic::decide::code::PublicNumber::parse(number).unwrap();
     let id = town.id();
-    town.write(move |tx| {
-        let matter = store::decide::matter::by_number(tx, &number)?;
+    town.deed(move |deed| {
+        let matter = store::decide::matter::by_number(deed.tx, &number)?;
         let form = ("去年怎么排的水", LINES, today.plus(-1));
         let (one, statements) = make(&matter, form, (id, now, today.plus(-9))).unwrap();
-        store::decide::conversation::put(tx, &one, &statements)?;
+        store::decide::conversation::put(deed, &one, &statements)?;
         let said = |at: usize, n: usize| (i64::try_from(n).unwrap(), [Say::Agree, Say::Pass][(at + n) % 2]);
-        for (at, who) in neighbours(tx, matter.place)?.into_iter().enumerate() {
+        for (at, who) in neighbours(deed.tx, matter.place)?.into_iter().enumerate() {
             let said: Vec<(i64, Say)> = (1..=5).map(|n| said(at, n)).collect();
-            store::decide::conversation::put_answer(tx, id, who, &said)?;
+            store::decide::conversation::put_answer(deed.tx, id, who, &said)?;
         }
-        let entry = Entry::of(&one, Verb::Create, Actor::NOBODY, now, &mut chance.clone());
-        tx.commit(&[entry], ())
+        Ok(())
     });
     wugong::work::Worker::new(town.app.clone()).disclose().unwrap();
     format!("/conversations/{id}")

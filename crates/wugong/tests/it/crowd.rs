@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::panic::AssertUnwindSafe;
 use std::sync::Mutex;
-use store::decide::{matter, meeting, motion, motion_count, need, resolution};
+use store::decide::need;
 use uuid::Uuid;
 
 /// The seeds that are drawn when none is named.
@@ -218,7 +218,7 @@ impl<'t> Crowd<'t> {
         let numbers = ["西巷一下雨就淹", "塘边没有护栏", "村口路灯不亮"].map(|what| {
             let need = row(self.town, code_of(&filled(anybody, what, "西巷口").send().is(303)));
             crate::need_work::sort(committee, &need, what, what).is(303);
-            let number = self.town.read(move |tx| matter::get(tx, need.matter)).number.unwrap().to_string();
+            let number = self.town.read(move |tx| tx.get(need.matter)).number.unwrap().to_string();
             crate::topic::make_topic(committee, &number);
             number
         });
@@ -626,9 +626,9 @@ impl<'t> Crowd<'t> {
             let needs: Vec<(Uuid,)> = tx.all("SELECT id FROM need WHERE county_id = $1", &[])?;
             let mut of_matter: BTreeMap<MatterId, Vec<NeedId>> = BTreeMap::new();
             for (id,) in &needs {
-                let one = need::get(tx, NeedId::from(*id))?;
-                let living = matter::get(tx, one.matter)?.living();
-                if matter::get(tx, living)?.merged_into.is_some() {
+                let one = tx.get(NeedId::from(*id))?;
+                let living = tx.get(one.matter)?.living();
+                if tx.get(living)?.merged_into.is_some() {
                     return Ok(Err(format!("need {id} leads to a matter that was merged itself")));
                 }
                 let known = match of_matter.get(&living) {
@@ -644,12 +644,12 @@ impl<'t> Crowd<'t> {
             }
             let resolutions: Vec<(Uuid,)> = tx.all("SELECT id FROM resolution WHERE county_id = $1", &[])?;
             for (id,) in resolutions {
-                let one = resolution::get(tx, ResolutionId::from(id))?;
-                let put = motion::get(tx, one.motion)?;
-                let count = motion_count::get(tx, one.count)?;
-                let held = meeting::get(tx, one.meeting)?;
-                let own = matter::get(tx, one.matter)?;
-                let living = matter::get(tx, own.living())?;
+                let one = tx.get(ResolutionId::from(id))?;
+                let put = tx.get(one.motion)?;
+                let count = tx.get(one.count)?;
+                let held = tx.get(one.meeting)?;
+                let own = tx.get(one.matter)?;
+                let living = tx.get(own.living())?;
                 // Once a recount voids what was disclosed, its matter is a topic again.
                 let least = if one.state == ResolutionState::Void { PlanState::Topic } else { PlanState::Deliberated };
                 let links = [

@@ -54,6 +54,10 @@ impl Made {
         });
         let report = store::record::verify::county(&town.db, summary.county).unwrap();
         assert_eq!(report.problems, [], "{}", town.engine);
+        for store::kept::Described { name, swapped, .. } in store::kept::described() {
+            let columns = town.db.read_now(summary.county, swapped).unwrap();
+            assert!(columns.is_empty(), "FIELDS and FromRow of {name} disagree on {}: {columns:?}", town.engine);
+        }
         Self { head: head.unwrap(), report, summary, town }
     }
 
@@ -322,8 +326,7 @@ fn the_demos_public_texts_pass_the_check() {
     let mut stopped = BTreeSet::new();
     for (place,) in town.db.read_now(county, move |tx| tx.all::<(civic::id::PlaceId,)>(sql, &[])).unwrap() {
         let texts = town.db.write_now(county, move |tx| {
-            let (at, mut texts) =
-                (store::people::place::get(tx, place)?, store::wording::published::all(tx, place, None)?);
+            let (at, mut texts) = (tx.get(place)?, store::wording::published::all(tx, place, None)?);
             let known =
                 store::wording::known::at(tx, &at, &texts.iter().map(|one| one.text.as_str()).collect::<String>())?;
             texts.retain(|one| {

@@ -21,11 +21,7 @@ pub fn owed(town: &Town, village: PlaceId) -> String {
     let rule = rules.on(&[village], town.today()).disclosure().unwrap().rule;
     let id: DisclosureId = town.id();
     let one = open(id, village, DisclosureKind::General, period, rule, town.now());
-    let entry = town.entry(&one, Verb::Open);
-    town.write(move |tx| {
-        disclosure::put(tx, &one)?;
-        tx.commit(std::slice::from_ref(&entry), ())
-    });
+    town.deed(move |deed| deed.put(&one, Verb::Open));
     format!("/disclosures/{id}/hang-out")
 }
 
@@ -82,12 +78,12 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
 fn a_month_in_which_money_came_in_is_told_in_the_next_and_a_late_sheet_is_seen_as_late() {
     on_both(|town| {
         let (who, passed, project) = building(town);
-        let gift = entered(&who, &project, "3,000");
+        let contribution = entered(&who, &project, "3,000");
         let worker = Worker::new(town.app.clone());
         town.at("2026-06-01 8:00");
         assert_eq!(worker.open_disclosures().unwrap(), 0, "nobody else has seen the money yet");
         let second = town.staff(Post::Supervision, town.village);
-        second.get(&gift).ok().form_ending("/confirm").send().is(303);
+        second.get(&contribution).ok().form_ending("/confirm").send().is(303);
         assert_eq!((worker.open_disclosures().unwrap(), worker.open_disclosures().unwrap()), (1, 0));
         let list = "/disclosures?at=429990101201";
         town.visitor().get(list).ok().says("2026年5月财务公开").says("最迟6月30日公开").hides("已超");

@@ -362,19 +362,9 @@ fn a_standing_that_has_ended_opens_nothing_any_more() {
         });
         let standing = account.unwrap().0;
         let yesterday = town.today().plus(-1);
-        let entry = town.read(move |tx| store::people::standing::get(tx, standing));
-        let ended = civic::people::standing::Standing { until: Some(yesterday), ..entry };
-        let entry = civic::record::Entry::of(
-            &ended,
-            civic::record::Verb::End,
-            civic::record::Actor::NOBODY,
-            town.now(),
-            &mut town.chance(),
-        );
-        town.write(move |tx| {
-            let before = store::people::standing::get(tx, standing)?;
-            store::people::standing::end(tx, &before, yesterday)?;
-            tx.commit(std::slice::from_ref(&entry), ())
+        town.deed(move |deed| {
+            let ended = civic::people::standing::Standing { until: Some(yesterday), ..deed.get(standing)? };
+            deed.change(&ended, civic::record::Verb::End)
         });
         visitor.get("/record/export").is(403);
     });

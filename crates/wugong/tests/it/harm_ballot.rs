@@ -132,11 +132,7 @@ fn my_sheet_counts_as_two_people_read_it() {
         let account = town.staff_account(Post::Committee, town.village);
         let first = town.read(move |tx| store::people::standing::all_of_account(tx, account)).remove(0);
         let second = civic::people::standing::Standing { id: town.id(), post: Post::Supervision, ..first };
-        let entry = town.entry(&second, Verb::Create);
-        town.write(move |tx| {
-            store::people::standing::put(tx, &second)?;
-            tx.commit(std::slice::from_ref(&entry), ())
-        });
+        town.deed(move |deed| deed.put(&second, Verb::Create));
         let keeper = town.signed_in(account);
         type_in(&keeper, &poll, "5\n2 3\n0").is(303);
         assert!(keeper.get("/work").html().contains(&format!("{poll}/check")));

@@ -7,7 +7,7 @@ use crate::town::{Town, on_both};
 use civic::decide::need::Need;
 use civic::id::{AccountId, PlaceId};
 use civic::people::standing::{Post, Standing};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 
 const WORDS: &str = "主任把鱼塘包给了她侄子";
 const PHONE: &str = "13900004321";
@@ -53,11 +53,7 @@ pub fn at_village(town: &Town, way: &str) -> Need {
 fn with_post(town: &Town, account: AccountId, post: Post, place: PlaceId, ended: bool) -> Visitor {
     let (from, until) = (town.today().plus(-90), ended.then(|| town.today().plus(-5)));
     let one = Standing { id: town.id(), account, place, organisation: None, post, from, until, document: None };
-    let entries = [Entry::of(&one, Verb::Create, Actor::NOBODY, town.now(), &mut town.chance())];
-    town.write(move |tx| {
-        store::people::standing::put(tx, &one)?;
-        tx.commit(&entries, ())
-    });
+    town.deed(move |deed| deed.put(&one, Verb::Create));
     town.signed_in(account)
 }
 
@@ -264,11 +260,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         // A case of the release before names no body. The township sees that, and can take the case away.
         let need = at_village(town, "legal_channel");
         let old = Need { referred_to: None, handed: None, ..row(town, need.code) };
-        let entries = [Entry::of(&old, Verb::Change, Actor::NOBODY, town.now(), &mut town.chance())];
-        town.write(move |tx| {
-            store::decide::need::change(tx, &old)?;
-            tx.commit(&entries, ())
-        });
+        town.deed(move |deed| deed.change(&old, Verb::Change));
         let take = township.get("/complaints").ok().says("没有记移交给了谁").form_ending("/take");
         let form = page_of(&chair, &need).ok().form_ending("/hand-over").set("sorting", "legal_channel");
         let page = form.set("referred_to", "派出所").send().is(303).follow();

@@ -35,11 +35,7 @@ pub fn survey(town: &Town, number: &str) -> Survey {
         own: "路好不好走",
     };
     let made = make(&matter, &form, (12, 0), None, (town.id(), town.now(), from)).unwrap();
-    let entries = [town.entry(&made, Verb::Create)];
-    town.write(move |tx| {
-        store::evaluate::survey::put(tx, &made)?;
-        tx.commit(&entries, made.clone())
-    })
+    town.deed(move |deed| deed.put(&made, Verb::Create).map(|()| made.clone()))
 }
 
 /// The texts of an archive, by part.

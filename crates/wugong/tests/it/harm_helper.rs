@@ -9,7 +9,6 @@ use civic::id::ResidentId;
 use civic::people::consent::{ConsentKind, ConsentWay, Given, give};
 use civic::people::errand::Errand;
 use civic::people::standing::{Action, Post};
-use civic::record::Verb;
 use civic::token::Token;
 
 /// Somebody who lives alone in the hamlet.
@@ -167,14 +166,12 @@ fn my_old_consent_that_named_nothing_allows_nothing() {
             way: ConsentWay::Spoken,
         };
         let old = give(town.id(), given, town.now()).unwrap();
-        let entry = town.entry(&old, Verb::Create);
-        town.write(move |tx| {
-            store::people::consent::put(tx, &old, "替我办事")?;
-            tx.run(
+        town.deed(move |deed| {
+            store::people::consent::put(deed, &old, "替我办事")?;
+            deed.tx.run(
                 "UPDATE session SET helping_id = $2 WHERE county_id = $1 AND account_id = $3",
                 store::args![me, account],
-            )?;
-            tx.commit(std::slice::from_ref(&entry), ())
+            )
         });
         helper.get(&format!("{poll}/ballot")).is(403);
         send(town, &helper, &format!("/helper/{me}"), ("agreed", "")).is(422);

@@ -1,4 +1,4 @@
-//! Limits that hold for every form and every step of the worker (domain: E7, E10, E11, AF2).
+//! Limits that hold for every form and every step of the worker (limits E7, E10, E11, AF2).
 //!
 //! The tests find forms and pages through the matrix, so a new one is covered by itself. `harm_limits.toml` holds the exceptions, each with its
 //! reason.

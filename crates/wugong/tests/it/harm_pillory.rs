@@ -4,13 +4,14 @@ use crate::announcement::announce;
 use crate::matrix::Scene;
 use crate::page::{Form, Page, Visitor};
 use crate::town::{Town, on_both};
+use civic::id::{AnnouncementId, ConventionId, PostingId, ResolutionId};
 use civic::id::{PlaceId, ResidentId};
 use civic::people::standing::Post;
-use civic::record::{Actor, Entry, Recorded, Verb};
+use civic::record::Verb;
 use civic::wording::removal::{REMOVED, mark};
 use civic::wording::sentences;
+use store::args;
 use store::wording::published;
-use store::{Tx, args};
 
 const VILLAGE: &str = "429990101201";
 const NEW: &str = "/announcements/new";
@@ -49,25 +50,19 @@ fn settle(who: &Visitor, page: &str, outcome: &str, reason: &str) -> Page {
 }
 
 /// Writes a text with its entry and without any check, as the released program did.
-fn unchecked<T: 'static, R: Recorded + 'static>(
-    town: &Town,
-    page: &str,
-    (sql, text): (&'static str, &'static str),
-    get: fn(&mut Tx<'_>, civic::id::Id<T>) -> store::Result<R>,
-) {
+fn unchecked<I: store::Key + From<uuid::Uuid>>(town: &Town, page: &str, sql: &'static str, text: &'static str) {
     let id: uuid::Uuid = page.split('/').nth(2).unwrap().parse().unwrap();
-    let (now, chance) = (town.now(), town.chance());
-    town.write(move |tx| {
-        tx.change(sql, args![id, text])?;
-        let entry = Entry::of(&get(tx, id.into())?, Verb::Change, Actor::NOBODY, now, &mut chance.clone());
-        tx.commit(&[entry], ())
+    town.deed(move |deed| {
+        deed.tx.change(sql, args![id, text])?;
+        let one = deed.get(I::from(id))?;
+        deed.change(&one, Verb::Change)
     });
     store::search::fill(&town.db, town.county).unwrap();
 }
 
 fn pillory(town: &Town, page: &str) {
     let sql = "UPDATE announcement SET plain = $3 WHERE county_id = $1 AND id = $2";
-    unchecked(town, page, (sql, PILLORY), store::programme::announcement::get);
+    unchecked::<AnnouncementId>(town, page, sql, PILLORY);
 }
 
 /// Asks from a page for words to come down; the slip.
@@ -285,7 +280,7 @@ fn a_convention_that_punishes_in_everyday_words_does_not_come_into_force() {
         let draft = typed(stopped).set("trouble", "邻里商量").send().follow();
         // A draft of the released program is checked when it would come into force.
         let sql = "UPDATE convention SET trouble = $3 WHERE county_id = $1 AND id = $2";
-        unchecked(town, &draft.path, (sql, threat), store::manage::convention::get);
+        unchecked::<ConventionId>(town, &draft.path, sql, threat);
         draft.form_ending("/force").send().is(422).says(threat).says("行政处罚法");
         town.visitor().get(&facility).says("还没有公约");
         let lawful = crate::manage::draft(&who, &facility);
@@ -304,9 +299,9 @@ fn a_named_person_has_an_old_text_taken_down_by_the_township_and_it_is_gone_ever
         let correct = chair.get(&format!("{corrected}/correct")).form_ending("/correct");
         correct.set("plain", "周六清沟。").set("reason", "写多了").send().is(303);
         let sql = "UPDATE resolution SET text = $3 WHERE county_id = $1 AND id = $2";
-        unchecked(town, &resolution, (sql, PILLORY), store::decide::resolution::get);
+        unchecked::<ResolutionId>(town, &resolution, sql, PILLORY);
         let sql = "UPDATE posting SET text = $3 WHERE county_id = $1 AND id = $2";
-        unchecked(town, &posting, (sql, PILLORY), store::decide::posting::get);
+        unchecked::<PostingId>(town, &posting, sql, PILLORY);
         town.public_matter(town.hamlet, "柳望舒家占了路");
         let she = town.visitor();
         let search = she.get("/search").form("/search").set("q", "水费").send().path;
@@ -398,16 +393,11 @@ fn every_kind_of_public_text_can_be_taken_down_and_the_record_still_verifies() {
         for place in [town.village, town.village_2, town.township, town.root] {
             let texts = town.read(move |tx| published::all(tx, place, None));
             let said: Vec<String> = texts.iter().flat_map(|one| sentences(&one.text)).map(str::to_owned).collect();
-            let (id, now, today, chance) = (town.id(), town.now(), town.today(), town.chance());
+            let id = town.id();
             let marks: Vec<String> = said.iter().map(|one| mark(id, one)).collect();
             gone.extend(said.into_iter().filter(|one| one.chars().count() > 8));
             if !marks.is_empty() {
-                town.write(move |tx| {
-                    let mut deed =
-                        store::people::erasure::Deed { today, now, actor: Actor::NOBODY, chance: &mut chance.clone() };
-                    let entries = site::wording::remove(tx, place, id, &marks, &mut deed)?;
-                    tx.commit(&entries, ())
-                });
+                town.deed(move |deed| site::wording::remove(deed, place, id, &marks));
             }
         }
         assert!(gone.len() > 20 && open.len() > 100, "{} sentences, {} pages", gone.len(), open.len());

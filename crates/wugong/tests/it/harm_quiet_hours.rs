@@ -1,4 +1,4 @@
-//! A resident is not woken by a message, and loses none (domain: AF14).
+//! A resident is not woken by a message, and loses none (limit AF14).
 
 use crate::page::Visitor;
 use crate::town::{Town, on_both};

@@ -1,4 +1,4 @@
-//! Residents' data does not go to a machine that nobody vouched for without `doctor` saying so (domain: E15).
+//! Residents' data does not go to a machine that nobody vouched for without `doctor` saying so (limit E15).
 
 use crate::program::Place;
 use wugong::doctor::Grade;

@@ -1,4 +1,4 @@
-//! Nothing that residents rely on disappears without notice, and their rights outlast it (domain: AF10).
+//! Nothing that residents rely on disappears without notice, and their rights outlast it (limit AF10).
 
 use crate::matrix::{Scene, ways};
 use crate::page::Form;

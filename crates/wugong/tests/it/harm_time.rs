@@ -7,7 +7,7 @@ use crate::town::{Town, on_both};
 use civic::id::{Chance, EntryId, NeedId};
 use civic::people::sign_in::keyed;
 use civic::people::standing::Post;
-use civic::record::{Entry, Verb};
+use civic::record::{Actor, Verb};
 use civic::time::Timestamp;
 use uuid::Uuid;
 
@@ -108,14 +108,18 @@ fn ids_follow_those_that_another_process_made() {
     impl Chance for Ahead {
         fn fill(&mut self, _: &mut [u8]) {}
         fn serial(&mut self) -> u64 {
-            store::serial::next() + (1 << 30)
+            store::serial::PROCESS.next() + (1 << 30)
         }
     }
     on_both(|town| {
-        let (id, village) = (EntryId::fresh(town.now(), &mut Ahead), town.village);
-        let place = town.read(move |tx| store::people::place::line(tx, village)).remove(0);
-        let entry = Entry { id, ..town.entry(&place, Verb::Change) };
-        town.write(move |tx| tx.commit(std::slice::from_ref(&entry), ()));
+        let (now, today, village) = (town.now(), town.today(), town.village);
+        let id = EntryId::fresh(now, &mut Ahead);
+        town.write(move |tx| {
+            let (place, mut ahead) = (tx.get(village)?, Ahead);
+            let mut deed = store::Deed::new(tx, Actor::NOBODY, now, today, &mut ahead);
+            deed.change(&place, Verb::Change)?;
+            deed.done(())
+        });
         let sent = filled(&town.visitor(), "塘边没有护栏", "塘边").send().is(303);
         assert!(row(town, code_of(&sent)).id.uuid() > id.uuid());
     });

@@ -107,14 +107,7 @@ fn who_is_erased_is_thanked_nowhere() {
         let person = town.resident(id);
         written(&who, &passed.number, ("resident", "柳春生", "连着三天帮着抬石头"));
         person.get("/mine/honours").ok().form_ending("/agree").send().is(303);
-        let (now, today, app) = (town.now(), town.today(), town.app.clone());
-        town.write(move |tx| {
-            let mut chance = app.chance();
-            let mut deed =
-                store::people::erasure::Deed { actor: civic::record::Actor::NOBODY, now, today, chance: &mut chance };
-            let entries = store::people::erasure::resident(tx, id, &mut deed)?;
-            tx.commit(&entries, ())
-        });
+        town.deed(move |deed| store::people::erasure::resident(deed, id));
         town.visitor().get(&format!("/m/{}", passed.number)).ok().hides("柳春生").hides("抬石头");
         assert_eq!(town.verify().problems, []);
     });

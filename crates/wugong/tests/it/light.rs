@@ -1,5 +1,5 @@
 //! Every page that a resident opens, taken from the authorisation matrix so that no new one is forgotten: light enough for an old phone
-//! on a weak line, as dear to the database in a big village as in a small one, and with the way to an opinion on it (domain: AF13).
+//! on a weak line, as dear to the database in a big village as in a small one, and with the way to an opinion on it (limit AF13).
 
 use crate::matrix::{Scene, pages_of_residents};
 use crate::page::Visitor;
@@ -8,7 +8,7 @@ use civic::people::standing::Post;
 use civic::rules::Body;
 use std::collections::BTreeMap;
 
-/// What a page may weigh when it is sent (design: §3.9). Style, script and pictures are fetched once and kept; they do not count.
+/// What a page may weigh when it is sent. Style, script and pictures are fetched once and kept; they do not count.
 const BYTES_MAX: usize = 14 * 1024;
 
 /// An example of rules that the new villages take.

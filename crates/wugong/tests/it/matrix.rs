@@ -678,7 +678,7 @@ pub struct Scene {
     pub posting: String,
     pub project: String,
     project_draft: String,
-    gift: String,
+    contribution: String,
     works: String,
     acceptance: String,
     claim: String,
@@ -768,7 +768,7 @@ impl Scene {
         let objection = committee.get(&posting).ok().links("去答复").remove(0);
         let project = crate::project::publish(&committee, &crate::project::draft(&committee, &passed.number, ""));
         let project_draft = crate::project::draft(&committee, &passed.number, "");
-        let gift = crate::contribution::entered(&committee, &project, "75000");
+        let contribution = crate::contribution::entered(&committee, &project, "75000");
         let works = crate::works::laid(town, &project);
         let (acceptance, defect) = crate::acceptance::laid(town, &project);
         let (_, facility) = crate::manage::old(town);
@@ -842,7 +842,7 @@ impl Scene {
             resolution,
             posting,
             project,
-            gift,
+            contribution,
             works,
             acceptance,
             claim,
@@ -948,8 +948,8 @@ impl Scene {
             ("/m/{number}/resolve", false) => format!("/m/{}/resolve", self.number),
             ("/r/{id}/scan/{n}", false) => format!("{}/scan/1", self.resolution),
             ("/objections/{id}", false) => self.objection.clone(),
-            (path, false) if path.starts_with("/gifts/{id}") => path.replace("/gifts/{id}", &self.gift),
-            (path, false) if path.starts_with("/mine/gifts/{id}") => path.replace("/gifts/{id}", &self.gift),
+            (path, false) if path.starts_with("/gifts/{id}") => path.replace("/gifts/{id}", &self.contribution),
+            (path, false) if path.starts_with("/mine/gifts/{id}") => path.replace("/gifts/{id}", &self.contribution),
             ("/m/{number}/facility", false) => format!("/m/{}/facility", self.number),
             ("/p/{code}/facility", false) => "/p/429990101201-H01/facility".to_owned(),
             ("/f/{number}/photo/{n}", false) => format!("{}/photo/1", self.facility),

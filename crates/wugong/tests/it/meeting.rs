@@ -4,7 +4,7 @@ use crate::page::{Form, Page, Visitor};
 use crate::town::{Town, on_both};
 use civic::id::{HouseholdId, MeetingId, ResidentId};
 use civic::people::standing::Post;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::time::Day;
 
 /// So many households of 柳塆, each with one villager of age.
@@ -20,15 +20,11 @@ pub fn lane(town: &Town, households: usize) -> Vec<(HouseholdId, ResidentId)> {
 /// Ends what somebody belongs to, with that day.
 pub fn leaves(town: &Town, who: ResidentId, day: &str) {
     let day = Day::parse(day).unwrap();
-    let (now, chance) = (town.now(), town.chance());
-    town.write(move |tx| {
-        let mut entries = Vec::new();
-        for member in store::people::membership::of_resident(tx, who)? {
-            let ended = member.ended(day).unwrap();
-            store::people::membership::change(tx, &ended)?;
-            entries.push(Entry::of(&ended, Verb::End, Actor::NOBODY, now, &mut chance.clone()));
+    town.deed(move |deed| {
+        for member in store::people::membership::of_resident(deed.tx, who)? {
+            deed.change(&member.ended(day).unwrap(), Verb::End)?;
         }
-        tx.commit(&entries, ())
+        Ok(())
     });
 }
 
@@ -126,7 +122,7 @@ fn whom_a_roll_leaves_out_is_shown_before_it_is_fixed() {
         // The same press again has one effect.
         assert_eq!(form.send().location(), first.location());
         let key = MeetingId::parse(id.rsplit('/').next().unwrap()).unwrap();
-        assert_eq!(town.read(move |tx| store::decide::meeting::get(tx, key)).version, 2);
+        assert_eq!(town.read(move |tx| tx.get(key)).version, 2);
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -359,7 +355,7 @@ fn a_meeting_on_paper_is_opened_and_counted_afterwards_and_shows_no_time_at_whic
         town.visitor().get(&format!("/m/{number}")).ok().says("4月5日");
         let key = MeetingId::parse(id.rsplit('/').next().unwrap()).unwrap();
         let (meeting, came) = town.read(move |tx| {
-            let meeting = store::decide::meeting::get(tx, key)?;
+            let meeting = tx.get(key)?;
             let came = store::decide::attendance::of_roll(tx, meeting.roll.unwrap())?;
             Ok((meeting, came))
         });

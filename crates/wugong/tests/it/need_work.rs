@@ -27,7 +27,7 @@ pub fn answer(who: &Visitor, need: &Need, reply: &str) -> Page {
 
 fn number_of(town: &Town, need: &Need) -> String {
     let matter = need.matter;
-    town.read(move |tx| store::decide::matter::get(tx, matter)).number.unwrap().to_string()
+    town.read(move |tx| tx.get(matter)).number.unwrap().to_string()
 }
 
 fn arrival(town: &Town, need: &Need) -> civic::decide::answer::Answer {
@@ -173,13 +173,8 @@ fn a_message_that_was_sent_is_noted_and_one_that_failed_waits_for_somebody() {
             answer(&committee, &row(town, code), "本周清沟。").is(303);
             codes.push(code);
         }
-        let (now, today) = (town.now(), town.today());
         for (message, taken) in town.messages().into_iter().zip([true, false]) {
-            let (id, chance) = (message.answer.unwrap(), town.chance());
-            town.write(move |tx| {
-                let entries = answer::message_ended(tx, id, taken, today, now, &mut chance.clone())?;
-                tx.commit(&entries, ())
-            });
+            town.deed(move |deed| answer::message_ended(deed, message.answer.unwrap(), taken));
         }
         let (sent, failed) = (row(town, codes[0]), row(town, codes[1]));
         assert_eq!((arrival(town, &sent).state, sent.phone.as_deref()), (AnswerState::Sent, None));

@@ -38,6 +38,7 @@ fn site_over(place: &Place, url: &str) -> (impl Fn() -> Visitor, Arc<AtomicI64>,
     let data = place.0.join("site");
     std::fs::create_dir_all(&data).unwrap();
     let app = App::new(Setup {
+        serial: &store::serial::PROCESS,
         db: db.clone(),
         files: store::files::Folder::open(&data.join("files")).unwrap(),
         clock: Arc::new(move || Timestamp::from_millis(time.load(Ordering::SeqCst))),

@@ -14,12 +14,9 @@ use civic::decide::panel::Panel;
 use civic::id::{AcceptanceId, ActivityId, ClaimId, FinalAccountId, Id};
 use civic::people::activity::{Activity, ActivityState};
 use civic::people::standing::Post;
-use civic::record::{Actor, Entry, Recorded, Verb};
+use civic::record::Verb;
 use civic::rules::Body;
 use std::collections::{BTreeMap, BTreeSet};
-use store::build::{acceptance, claim, final_account};
-use store::decide::panel;
-use store::people::activity;
 
 /// Forms that no page shows, with the reason.
 const BARE: [(&str, &str); 1] = [("/needs/alike", "the script asks it while somebody types")];
@@ -128,16 +125,6 @@ fn id_in<T>(path: &str) -> Id<T> {
     path.split('/').find_map(Id::parse).unwrap()
 }
 
-/// Writes down another one of something, in a state in which somebody still has to say what becomes of it.
-fn another<R: Recorded + 'static>(town: &Town, put: impl Fn(&mut store::Tx<'_>) -> store::Result<R> + Send + 'static) {
-    let (now, chance) = (town.now(), town.chance());
-    town.write(move |tx| {
-        let one = put(tx)?;
-        let entry = Entry::of(&one, Verb::Create, Actor::NOBODY, now, &mut chance.clone());
-        tx.commit(&[entry], ())
-    });
-}
-
 /// Pages of what has come further than the things of the scene. Those stay as they are, so that their own forms find them as they were seen.
 fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     let way = |route: &str| ways.iter().find(|way| way.route == route).unwrap();
@@ -171,11 +158,10 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     resident.get(&asks).ok().form_ending("/join").send().is(303);
     pages.extend([keeper.get(&format!("{asks}/keep?q=柳")).ok(), resident.get(&asks).ok()]);
     let (today, booked) = (town.today(), crate::panel::listed(town, &keeper, &decided.number));
-    let id = id_in(&booked);
-    another(town, move |tx| {
-        let one = Panel { draw_on: today, ..panel::get(tx, id)? };
-        panel::change(tx, &one)?;
-        Ok(one)
+    let id: civic::id::PanelId = id_in(&booked);
+    town.deed(move |deed| {
+        let one = Panel { draw_on: today, ..deed.get(id)? };
+        deed.change(&one, Verb::Change)
     });
     pages.push(keeper.get(&format!("{booked}/keep")).ok());
     let talk = crate::conversation::made(&keeper, &decided.number);
@@ -198,34 +184,31 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     let promised = keeper.get(&format!("{building}/gifts")).ok().links("300元").remove(0);
     let came = crate::contribution::entered(&keeper, &building, "500");
     supervision.get(&came).ok().form_ending("/confirm").send().is(303);
-    pages.extend([&promised, &came].map(|gift| keeper.get(gift).ok()));
+    pages.extend([&promised, &came].map(|contribution| keeper.get(contribution).ok()));
 
     // What a second person judges: an acceptance and a defect that was mended, a final account, two claims of an award.
     let (before, _) = crate::acceptance::laid(town, &planned);
     keeper.get(&format!("{planned}/acceptance")).ok().form_ending("/mended").send().is(303);
     let (id, before): (AcceptanceId, AcceptanceId) = (town.id(), id_in(&before));
-    another(town, move |tx| {
-        let before = acceptance::get(tx, before)?;
+    town.deed(move |deed| {
+        let before = deed.get(before)?;
         let one = Acceptance { id, state: AcceptanceState::Entered, passed_on: None, ..before };
-        acceptance::put(tx, &one, &[])?;
-        Ok(one)
+        deed.put(&one, Verb::Create)
     });
     let (id, before): (FinalAccountId, FinalAccountId) = (town.id(), id_in(&crate::account::laid(town, &planned)));
-    another(town, move |tx| {
-        let before = final_account::get(tx, before)?;
+    town.deed(move |deed| {
+        let before = deed.get(before)?;
         let one = FinalAccount { id, state: FinalAccountState::Entered, posted_on: None, posted_until: None, ..before };
-        final_account::put(tx, &one)?;
-        Ok(one)
+        deed.put(&one, Verb::Create)
     });
     pages.extend(["acceptance", "account"].map(|part| supervision.get(&format!("{planned}/{part}")).ok()));
     let before: ClaimId = id_in(&way("/claims/{id}").path);
     for township_first in [true, false] {
         let id: ClaimId = town.id();
-        another(town, move |tx| {
-            let (state, before) = (ClaimState::Claimed, claim::get(tx, before)?);
+        town.deed(move |deed| {
+            let (state, before) = (ClaimState::Claimed, deed.get(before)?);
             let one = Claim { id, state, township_first, decided_by: None, decided_on: None, ..before };
-            claim::put(tx, &one)?;
-            Ok(one)
+            deed.put(&one, Verb::Create)
         });
         pages.push(township.get(&format!("/claims/{id}")).ok());
     }
@@ -279,11 +262,10 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
 
     // An activity whose day has come, and pages that say in their address what they are about.
     let (id, before): (ActivityId, ActivityId) = (town.id(), id_in(&way("/activities/{id}").path));
-    another(town, move |tx| {
-        let (state, before) = (ActivityState::Planned, activity::get(tx, before)?);
+    town.deed(move |deed| {
+        let (state, before) = (ActivityState::Planned, deed.get(before)?);
         let one = Activity { id, state, people: None, organisations: None, ..before };
-        activity::put(tx, &one)?;
-        Ok(one)
+        deed.put(&one, Verb::Create)
     });
     pages.push(keeper.get(&format!("/activities/{id}")).ok());
     pages.push(keeper.get("/roll?village=429990101201").ok());

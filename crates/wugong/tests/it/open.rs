@@ -204,11 +204,11 @@ fn from_the_description_a_program_finds_everything_public_and_nothing_of_anybody
         let (who, second) = (committee(town), town.staff(Post::Supervision, town.village));
         let villager = |house: &str, name: &str| town.villager(town.hamlet, town.household(town.hamlet, house), name);
         let (unnamed, _) = (villager("北巷1号", "陈秀英"), villager("北巷2号", "柳春生"));
-        let gift = |name: &str| {
+        let contribution = |name: &str| {
             let form = crate::contribution::receipted(crate::contribution::paper(&who, &scene.project, "cash"));
             form.set("amount", "500").set("giver_kind", "resident").set("giver", name)
         };
-        for form in [gift("陈秀英"), gift("柳春生").tick("named", "1")] {
+        for form in [contribution("陈秀英"), contribution("柳春生").tick("named", "1")] {
             crate::contribution::confirm(&second, form.send().is(303).location());
         }
         let roster = sample("/rosters/{id}", false);

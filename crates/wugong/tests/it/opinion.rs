@@ -1,4 +1,4 @@
-//! Opinions and complaints: a way to them on every page, answered in public (domain: AF13).
+//! Opinions and complaints: a way to them on every page, answered in public (limit AF13).
 
 use crate::need::{code_of, filled, row};
 use crate::need_work::answer;
@@ -32,7 +32,7 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
         answer(&committee, &need, "以后每周五贴出来。").is(303);
 
         let matter = need.matter;
-        let matter = town.read(move |tx| store::decide::matter::get(tx, matter));
+        let matter = town.read(move |tx| tx.get(matter));
         assert_eq!(matter.categories, [Category::Affairs]);
         let list = visitor.get("/need?as=opinion&at=429990101201-H01").ok().click("看大家提过的意见和答复").ok();
         list.clone().says("办事进度没人说").hides("柳塆巷子排水");

@@ -149,20 +149,10 @@ fn coverage_is_two_shares_with_their_definitions_beside_its_own_past_and_the_cou
         activity(&committee, &branch, "matter_handled", &number).is(303);
         visitor.get("/coverage?at=429990101201").ok().says("还没到“真在办事”").says("1个里有0个");
         let answered = number.clone();
-        let now = town.now();
-        town.write(move |tx| {
+        town.deed(move |deed| {
             let number = civic::decide::code::PublicNumber::parse(&answered).unwrap();
-            let matter = store::decide::matter::by_number(tx, &number)?;
-            let closed = matter.close(0).unwrap();
-            store::decide::matter::change(tx, &closed, now)?;
-            let entry = civic::record::Entry::of(
-                &closed,
-                civic::record::Verb::Close,
-                civic::record::Actor::NOBODY,
-                now,
-                &mut rand_seed(),
-            );
-            tx.commit(&[entry], ())
+            let matter = store::decide::matter::by_number(deed.tx, &number)?;
+            deed.change(&matter.close(0).unwrap(), civic::record::Verb::Close)
         });
         visitor.get("/coverage?at=429990101201").ok().says("真在办事").says("1个里有1个");
         // A quarter later the past stands beside it, and what was done long ago counts no more after a year.
@@ -172,8 +162,4 @@ fn coverage_is_two_shares_with_their_definitions_beside_its_own_past_and_the_cou
         visitor.get("/coverage?at=429990101201").ok().says("1个里有0个").says("一年前");
         assert!(town.verify().problems.is_empty());
     });
-}
-
-fn rand_seed() -> crate::town::Seeded {
-    crate::town::Seeded::new(11)
 }

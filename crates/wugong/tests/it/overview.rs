@@ -61,8 +61,8 @@ fn matters_and_what_offices_owe_are_summed_by_place_in_the_order_of_codes() {
 fn a_year_later_a_place_stands_beside_its_own_past() {
     on_both(|town| {
         let (committee, supervision, _, project) = crate::acceptance::finished(town);
-        let gift = crate::contribution::entered(&committee, &project, "75000");
-        supervision.get(&gift).ok().form_ending("/confirm").send().is(303);
+        let contribution = crate::contribution::entered(&committee, &project, "75000");
+        supervision.get(&contribution).ok().form_ending("/confirm").send().is(303);
         reckon(town);
         let page = town.visitor().get("/p/429990101201/overview").ok();
         page.says("75,000元");

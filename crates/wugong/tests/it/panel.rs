@@ -6,7 +6,7 @@ use crate::resolution::committee;
 use crate::survey::{households, ids, neighbours, settle};
 use crate::town::{Town, on_both};
 use civic::decide::panel::{PanelForm, make};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use count::command::Command;
 use count::said::Lang;
 
@@ -20,11 +20,11 @@ pub fn made(who: &Visitor, number: &str) -> String {
 /// One whose lists are published; its path.
 pub fn listed(town: &Town, who: &Visitor, number: &str) -> String {
     settle(town, 3);
-    let (now, chance, today) = (town.now(), town.chance(), town.today());
+    let (now, today) = (town.now(), town.today());
     let number = civic::decide::code::PublicNumber::parse(number).unwrap();
     let id = town.id();
-    town.write(move |tx| {
-        let matter = store::decide::matter::by_number(tx, &number)?;
+    town.deed(move |deed| {
+        let matter = store::decide::matter::by_number(deed.tx, &number)?;
         let form = PanelForm {
             title: "路灯评议小组",
             task: "看看路灯亮不亮",
@@ -34,12 +34,11 @@ pub fn listed(town: &Town, who: &Visitor, number: &str) -> String {
             draw_by: "会上当众摸三个球",
         };
         let panel = make(&matter, &form, (id, now, today.plus(-9))).unwrap();
-        store::decide::panel::put(tx, &panel)?;
-        for who in neighbours(tx, matter.place)? {
-            store::decide::panel::join(tx, id, who)?;
+        deed.put(&panel, Verb::Create)?;
+        for who in neighbours(deed.tx, matter.place)? {
+            store::decide::panel::join(deed.tx, id, who)?;
         }
-        let entry = Entry::of(&panel, Verb::Create, Actor::NOBODY, now, &mut chance.clone());
-        tx.commit(&[entry], ())
+        Ok(())
     });
     who.get(&format!("/panels/{id}/keep")).ok().form_ending("/lists").send().is(303).location().to_owned()
 }

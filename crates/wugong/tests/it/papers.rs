@@ -74,20 +74,20 @@ fn a_ledger_a_sheet_for_promises_and_an_acceptance_are_files() {
     on_both(|town| {
         let (who, _, project) = building(town);
         let anybody = town.visitor();
-        let gift = |text: &str| {
+        let contribution = |text: &str| {
             let form = who.get(&format!("{project}/gifts/new?kind=labour")).ok().form_ending("/gifts/new");
             let form = form.set("giver_kind", "unnamed").set("people", "2").set("days", "1.5");
             form.set("task", text).send().is(303);
         };
         assert!(!anybody.get(&format!("{project}/book")).ok().html().contains("as=pdf"), "nothing to print yet");
-        gift("#清淤 *沟* _底_ $3$ @人 \\ <b>");
+        contribution("#清淤 *沟* _底_ $3$ @人 \\ <b>");
         let book = anybody.get(&format!("{project}/book")).ok();
         assert_eq!(pages(book.click("这本账存成 PDF")), 1);
         assert_eq!(pages(pdf(&anybody, &format!("{project}/pledge/print"))), 1);
         let (acceptance, _) = crate::acceptance::laid(town, &project);
         assert_eq!(pages(pdf(&anybody, &format!("{acceptance}/print"))), 1);
-        let gifts = who.get(&format!("{project}/gifts")).ok().click("下载 CSV").ok().html();
-        assert!(gifts.lines().count() == 2 && gifts.contains("#清淤"), "{gifts}");
+        let contributions = who.get(&format!("{project}/gifts")).ok().click("下载 CSV").ok().html();
+        assert!(contributions.lines().count() == 2 && contributions.contains("#清淤"), "{contributions}");
         // A matter that is not public shows no paper of it either.
         anybody.get("/projects/01890000-0000-7000-8000-000000000000/book?ledger=labour&as=pdf").is(404);
     });

@@ -81,15 +81,6 @@ impl Town {
         let (open, spine) = drafted.open(&spine, today).unwrap();
 
         let (meeting, frozen, motion, count) = self.voted(body, place, spine.id, Some(&open), held_on, in_favour);
-        let entries = [
-            self.entry(&spine, Verb::Create),
-            self.entry(&sorted, Verb::Create),
-            self.entry(&open, Verb::Create),
-            self.entry(&frozen.roll, Verb::Freeze),
-            self.entry(&meeting, Verb::Close),
-            self.entry(&motion, Verb::Count),
-            self.entry(&count, Verb::Count),
-        ];
         let made = Passed {
             number: shown,
             code: code.digits(),
@@ -98,17 +89,15 @@ impl Town {
             motion: motion.clone(),
             count: count.clone(),
         };
-        self.write(move |tx| {
-            store::decide::matter::put(tx, &spine, now)?;
-            store::decide::need::put(tx, &first)?;
-            store::decide::need::change(tx, &sorted)?;
-            store::decide::topic::put(tx, &open)?;
-            store::decide::meeting::put(tx, &meeting)?;
-            store::decide::roll::put(tx, &frozen)?;
+        self.deed(move |deed| {
+            deed.put(&spine, Verb::Create)?;
+            deed.put(&sorted, Verb::Create)?;
+            deed.put(&open, Verb::Create)?;
+            deed.put(&meeting, Verb::Close)?;
+            store::decide::roll::put(deed, &frozen)?;
             // The motion points to its count and the count to its motion: the motion goes in as it was put.
-            store::decide::motion::put(tx, &motion)?;
-            store::decide::motion_count::put(tx, &count)?;
-            tx.commit(&entries, ())
+            deed.put(&motion, Verb::Count)?;
+            deed.put(&count, Verb::Count)
         });
         made
     }
@@ -184,7 +173,7 @@ impl Town {
             ..passed.count.counting.tally
         };
         let counting = Counting { tally, ..passed.count.counting.clone() };
-        let (now, chance, id) = (self.now(), self.chance(), self.id());
+        let (now, id) = (self.now(), self.id());
         let (motion, count) = motion::recount(
             &passed.meeting,
             &passed.motion,
@@ -196,15 +185,11 @@ impl Town {
             now,
         )
         .unwrap();
-        let entries = [self.entry(&motion, Verb::Recount), self.entry(&count, Verb::Recount)];
         let made = count.clone();
-        let done: Result<(), site::frame::Error> = self.db.write_now(self.county, move |tx| {
-            store::decide::motion_count::put(tx, &count)?;
-            store::decide::motion::change(tx, &motion)?;
-            let mut all = entries.to_vec();
-            let nobody = civic::record::Actor::NOBODY;
-            all.extend(site::decide::resolution::follow(tx, &count, nobody, now, &mut chance.clone())?);
-            Ok(tx.commit(&all, ())?)
+        let done = self.app.deed(&self.app.county_by_id(self.county).unwrap(), move |deed| {
+            deed.put(&count, Verb::Recount)?;
+            deed.change(&motion, Verb::Recount)?;
+            site::decide::resolution::follow(deed, &count)
         });
         done.unwrap();
         made

@@ -182,12 +182,9 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
                 store::args![account],
             )
         });
-        let before = town.read(move |tx| store::people::standing::get(tx, standing.0));
-        let ended = civic::people::standing::Standing { until: Some(yesterday), ..before.clone() };
-        let entry = town.entry(&ended, civic::record::Verb::End);
-        town.write(move |tx| {
-            store::people::standing::end(tx, &before, yesterday)?;
-            tx.commit(std::slice::from_ref(&entry), ())
+        town.deed(move |deed| {
+            let ended = civic::people::standing::Standing { until: Some(yesterday), ..deed.get(standing.0)? };
+            deed.change(&ended, civic::record::Verb::End)
         });
         helper.get(&ask).is(404);
         let again = with_card(town, elder);

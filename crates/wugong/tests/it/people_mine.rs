@@ -57,7 +57,7 @@ fn a_name_is_corrected_by_the_committee_on_the_persons_wish() {
             }
         }
         form.set("name", "葛长川").send().is(303).follow().ok().says("已交给村委会").says("您要改成“葛长川”");
-        let name = town.read(move |tx| store::people::resident::get(tx, who)).name;
+        let name = town.read(move |tx| tx.get(who)).name;
         assert_eq!(name, "葛长山", "until the committee has said yes");
     });
 }
@@ -72,7 +72,7 @@ fn closing_the_sign_in_keeps_somebody_on_the_roll() {
         form.send().is(303);
         assert_eq!(visitor.cookie(SESSION_COOKIE), None);
         assert_eq!(town.read(|tx| store::people::account::by_phone(tx, PHONE)), None);
-        assert_eq!(town.read(move |tx| store::people::resident::get(tx, who)).name, "葛长山");
+        assert_eq!(town.read(move |tx| tx.get(who)).name, "葛长山");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -87,7 +87,7 @@ fn erasing_everything_leaves_nothing_of_the_person_in_any_table() {
         assert_eq!(visitor.cookie(SESSION_COOKIE), None);
         visitor.get("/mine").is(303);
         assert!(town.verify().problems.is_empty(), "{:?}", town.verify().problems);
-        assert_eq!(town.read(move |tx| store::people::resident::get(tx, who)).name, "");
+        assert_eq!(town.read(move |tx| tx.get(who)).name, "");
         // What was erased stands in no table of the database.
         for words in ["葛长山", "葛长川", PHONE] {
             assert_eq!(town.tables_with(words), Vec::<String>::new(), "{words}");
@@ -133,7 +133,7 @@ fn a_surname_and_a_number_are_taken_back_at_any_time_and_the_answer_is_still_bro
         let committee = town.staff(Post::Committee, town.village);
         sort(&committee, &row(town, code), "西巷积水", "西巷口雨天积水。").is(303);
         let matter = row(town, code).matter;
-        let public = town.read(move |tx| store::decide::matter::get(tx, matter)).number.unwrap().to_string();
+        let public = town.read(move |tx| tx.get(matter)).number.unwrap().to_string();
         town.visitor().get(&format!("/m/{public}")).ok().says("葛家");
 
         let need = row(town, code).id;

@@ -4,7 +4,7 @@ use crate::page::{Page, Visitor};
 use crate::town::{HOST, Town, on_both};
 use axum::http::StatusCode;
 use civic::id::CountyId;
-use civic::people::account as rule;
+use civic::people::account as law;
 use civic::people::standing::Post;
 use site::frame::SESSION_COOKIE;
 
@@ -223,7 +223,7 @@ fn a_card_opens_once_and_not_after_another_was_handed_out() {
 #[test]
 fn staff_sets_a_password_by_a_link_that_works_once_and_signs_in_with_it() {
     on_both(|town| {
-        let account = rule::staff(town.id(), "wang.fang", "王芳", town.village, town.today()).unwrap();
+        let account = law::staff(town.id(), "wang.fang", "王芳", town.village, town.today()).unwrap();
         let id = town.account(account, &[]);
         let (now, chance) = (town.now(), town.chance());
         let token = town.write(move |tx| {
@@ -281,7 +281,7 @@ fn staff_sets_a_password_by_a_link_that_works_once_and_signs_in_with_it() {
 #[test]
 fn a_link_for_a_password_ends_after_a_week() {
     on_both(|town| {
-        let account = rule::staff(town.id(), "wang.fang", "王芳", town.village, town.today()).unwrap();
+        let account = law::staff(town.id(), "wang.fang", "王芳", town.village, town.today()).unwrap();
         let id = town.account(account, &[]);
         let (now, chance) = (town.now(), town.chance());
         let token = town.write(move |tx| {
@@ -370,10 +370,10 @@ fn the_parts_of_the_demo_are_tried_with_one_press_and_are_not_there_elsewhere() 
         town.visitor().get("/demo").ok().says("没有给演示用的人");
         let home = town.household(town.hamlet, "西巷3号");
         let elder = town.villager(town.hamlet, home, "葛长山");
-        let mut account = rule::by_card(town.id(), town.village, town.today());
+        let mut account = law::by_card(town.id(), town.village, town.today());
         account.login = Some("demo-elder".to_owned());
         town.account(account, &[elder]);
-        let staff = rule::staff(town.id(), "demo-committee", "王芳", town.village, town.today()).unwrap();
+        let staff = law::staff(town.id(), "demo-committee", "王芳", town.village, town.today()).unwrap();
         town.account(staff, &[]);
         let visitor = town.visitor();
         let page = visitor.get("/demo").ok().says("老人，有人帮忙").says("葛长山").says("村委会").hides("审计");
@@ -406,7 +406,7 @@ fn in_a_demo_days_are_let_pass_and_every_page_says_at_which_day_it_stands() {
         // Whoever was signed in still is.
         let home = town.household(town.hamlet, "西巷3号");
         let elder = town.villager(town.hamlet, home, "葛长山");
-        let mut account = rule::by_card(town.id(), town.village, town.today());
+        let mut account = law::by_card(town.id(), town.village, town.today());
         account.login = Some("demo-elder".to_owned());
         town.account(account, &[elder]);
         anybody.get("/demo").ok().form("/demo").press("role", "demo-elder").is(303);

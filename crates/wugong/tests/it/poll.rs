@@ -9,7 +9,7 @@ use civic::decide::poll::{Paper, PollForm, make, typed};
 use civic::decide::poll_paper::{PaperCount, Teller};
 use civic::evaluate::survey::Frame;
 use civic::people::standing::Post;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::time::Day;
 use count::command::Command;
 use count::said::Lang;
@@ -43,12 +43,12 @@ pub fn tied(town: &Town, who: &Visitor, number: &str) -> String {
 
 /// One of twelve sheets that tick the options in turn.
 fn over(town: &Town, who: &Visitor, number: &str, options: &'static str) -> String {
-    let (now, chance) = (town.now(), town.chance());
+    let now = town.now();
     let number = civic::decide::code::PublicNumber::parse(number).unwrap();
     let [before, last] = [-9, -1].map(|days| town.today().plus(days));
     let id = town.id();
-    town.write(move |tx| {
-        let matter = store::decide::matter::by_number(tx, &number)?;
+    town.deed(move |deed| {
+        let matter = store::decide::matter::by_number(deed.tx, &number)?;
         let form = PollForm {
             title: "去年剩的钱先办哪件",
             budget: "30000",
@@ -64,18 +64,16 @@ fn over(town: &Town, who: &Visitor, number: &str, options: &'static str) -> Stri
         let options: Vec<_> = typed(options).unwrap().into_iter().map(new).collect();
         let n = options.len();
         let poll = make(&matter, &form, options, 40, (id, now, before)).unwrap();
-        store::decide::poll::put(tx, &poll)?;
+        deed.put(&poll, Verb::Create)?;
         let sheet = |at: usize| Paper { id: Uuid::new_v4(), picks: vec![1 + at % n] };
         for teller in [Teller::Keeper, Teller::Checker] {
-            store::decide::poll_paper::put_sheets(tx, id, teller, &(0..12).map(sheet).collect::<Vec<_>>())?;
+            store::decide::poll_paper::put_sheets(deed.tx, id, teller, &(0..12).map(sheet).collect::<Vec<_>>())?;
         }
         store::decide::poll_paper::put_count(
-            tx,
+            deed.tx,
             id,
             &PaperCount { out: Some(12), back: Some(12), ..PaperCount::default() },
-        )?;
-        let entry = Entry::of(&poll, Verb::Create, Actor::NOBODY, now, &mut chance.clone());
-        tx.commit(&[entry], ())
+        )
     });
     who.get(&format!("/polls/{id}/keep")).ok().form_ending("/close").send().is(303).location().to_owned()
 }

@@ -69,7 +69,7 @@ fn a_local_pack_is_ended_after_a_last_day_with_a_reason_and_what_was_decided_kee
     on_both(|town| {
         let (committee, _, _, posting) = crate::resolution::resolved_and_posted(town);
         let id = civic::id::PostingId::parse(posting.rsplit_once("/").unwrap().1).unwrap();
-        let hung = || town.read(move |tx| store::decide::posting::get(tx, id));
+        let hung = || town.read(move |tx| tx.get(id));
         let before = hung();
         let pack = "/rules/demo-county?v=1";
         committee.get(pack).ok().hides("不再采用");

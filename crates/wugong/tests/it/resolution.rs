@@ -49,7 +49,7 @@ pub fn object(who: &Visitor, posting: &str, text: &str) -> Page {
 
 fn plan(town: &Town, passed: &Passed) -> PlanState {
     let id = passed.matter;
-    town.read(move |tx| store::decide::matter::get(tx, id)).plan
+    town.read(move |tx| tx.get(id)).plan
 }
 
 /// What the worker does once a while.
@@ -423,14 +423,7 @@ fn who_objects_is_known_to_those_who_answer_and_to_nobody_else() {
             assert!(matches!(other.get(&pages[0]).status.as_u16(), 303 | 403));
         }
         // Erased on wish: the answer stays, the words and the name go, and the record still holds.
-        let (now, today, chance) = (town.now(), town.today(), town.chance());
-        town.write(move |tx| {
-            let mut own = chance.clone();
-            let mut deed =
-                store::people::erasure::Deed { today, now, actor: civic::record::Actor::NOBODY, chance: &mut own };
-            let entries = store::people::erasure::resident(tx, person, &mut deed)?;
-            tx.commit(&entries, ())
-        });
+        town.deed(move |deed| store::people::erasure::resident(deed, person));
         who.get(&pages[0]).ok().hides("葛长山").hides("我家门口");
         assert!(town.verify().problems.is_empty());
     });

@@ -13,7 +13,7 @@ fn raised(town: &Town, what: &str, title: &str, text: &str) -> String {
     let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/sort");
     form.set("sorting", "at_once").set("title", title).set("public_text", text).send().is(303);
     let matter = need.matter;
-    let number = town.read(move |tx| Ok(store::decide::matter::get(tx, matter)?.number));
+    let number = town.read(move |tx| Ok(tx.get(matter)?.number));
     number.unwrap().to_string()
 }
 

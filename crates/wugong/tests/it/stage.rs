@@ -65,7 +65,7 @@ fn the_later_stages_stay_shut_for_a_form_sent_by_hand_and_nothing_of_it_is_kept(
             let id = passed.matter;
             town.read(move |tx| {
                 let entries = tx.number("SELECT COUNT(*) FROM entry WHERE county_id = $1", &[])?;
-                Ok((store::decide::matter::get(tx, id)?, entries))
+                Ok((tx.get(id)?, entries))
             })
         };
         let before = kept();

@@ -1,5 +1,4 @@
-//! The page of a stage at a place: in each of the five there is something for residents to do, and its way leads to the very form
-//! (domain: M53).
+//! The page of a stage at a place: in each of the five there is something for residents to do, and its way leads to the very form.
 
 use crate::page::{Page, Visitor};
 use crate::resolution::committee;

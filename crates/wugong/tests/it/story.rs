@@ -266,8 +266,8 @@ fn people_give_money_work_and_stones(here: &Village<'_>, project: &str) {
     let stones = paper(&here.committee, project, "thing").set("item", "石料").set("quantity", "22方").send().is(303);
     let book = format!("{project}/book");
     here.anybody.get(&book).ok().says("收到0元");
-    for gift in [own.location(), others.as_str(), work.location(), stones.location()] {
-        confirm(&here.supervision, gift);
+    for contribution in [own.location(), others.as_str(), work.location(), stones.location()] {
+        confirm(&here.supervision, contribution);
     }
     here.anybody.get(&book).ok().says("收到75,000元").says("自愿出工14个工日").says("共1样");
 }

@@ -23,7 +23,7 @@ use civic::id::{AccountId, Chance, CountyId, Id, PlaceId, ResidentId, StandingId
 use civic::people::place::{Abbreviation, Place, PlaceCode};
 use civic::people::sign_in::Lasting;
 use civic::people::standing::{Post, Standing};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::{Actor, Verb};
 use civic::rules::{Activated, Activation, Pack};
 use civic::time::{Day, Timestamp, Zone};
 use rand_chacha::ChaCha20Rng;
@@ -34,7 +34,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 use store::people::county::County;
-use store::{Db, Done, Error, Options, Quiet, Tx};
+use store::{Db, Deed, Done, Error, Options, Quiet, Tx};
 
 /// When every story begins, unless it says otherwise.
 const BEGIN: &str = "2026-04-12 9:00";
@@ -45,13 +45,13 @@ const THREADS: usize = 1;
 /// The host under which the site is asked for.
 pub const HOST: &str = "wugong.test";
 
-/// Bytes that a failing story can be run again with.
+/// Bytes and serial numbers that a failing story can be run again with.
 #[derive(Clone)]
-pub struct Seeded(Arc<Mutex<ChaCha20Rng>>);
+pub struct Seeded(Arc<Mutex<ChaCha20Rng>>, &'static store::serial::Serial);
 
 impl Seeded {
     pub fn new(seed: u64) -> Self {
-        Self(Arc::new(Mutex::new(ChaCha20Rng::seed_from_u64(seed))))
+        Self(Arc::new(Mutex::new(ChaCha20Rng::seed_from_u64(seed))), Box::leak(Box::default()))
     }
 }
 impl Chance for Seeded {
@@ -59,7 +59,7 @@ impl Chance for Seeded {
         self.0.lock().unwrap().fill_bytes(bytes);
     }
     fn serial(&mut self) -> u64 {
-        store::serial::next()
+        self.1.next()
     }
 }
 
@@ -262,6 +262,8 @@ impl Town {
         self.county = model.county;
         [self.root, self.township, self.village, self.hamlet, self.hamlet_2, self.village_2] = model.places;
         *self.chance.0.lock().unwrap() = model.chance.clone();
+        let serial = self.chance.1;
+        self.db.read_now(model.county, move |tx| serial.catch_up(tx)).unwrap();
         self
     }
 
@@ -311,6 +313,23 @@ impl Town {
 
     // ---- what there is ----
 
+    /// One deed of the program in the town's county. It must succeed and make an entry.
+    pub fn deed<T: Send + 'static>(&self, f: impl Fn(&mut Deed<'_, '_>) -> Result<T, Error> + Send + 'static) -> T {
+        self.deed_in(self.county, f)
+    }
+    fn deed_in<T: Send + 'static>(
+        &self,
+        county: CountyId,
+        f: impl Fn(&mut Deed<'_, '_>) -> Result<T, Error> + Send + 'static,
+    ) -> T {
+        let (now, today, chance) = (self.now(), self.today(), self.chance());
+        let done = self.db.write_now(county, move |tx| {
+            let mut chance = chance.clone();
+            let mut deed = Deed::new(tx, Actor::NOBODY, now, today, &mut chance);
+            f(&mut deed).and_then(|value| deed.done(value))
+        });
+        done.unwrap()
+    }
     /// Writes something into the town's county and expects it to go well.
     pub fn write<T: Send + 'static>(&self, f: impl Fn(&mut Tx<'_>) -> Result<Done<T>, Error> + Send + 'static) -> T {
         self.db.write_now(self.county, f).unwrap()
@@ -332,15 +351,7 @@ impl Town {
             demo: true,
             created_at: self.now(),
         };
-        let (now, chance) = (self.now(), self.chance());
-        self.db
-            .write_now(id, move |tx| {
-                store::people::county::put(tx, &row)?;
-                let county = store::people::county::get(tx, id)?;
-                let entry = Entry::of(&county, Verb::Create, Actor::NOBODY, now, &mut chance.clone());
-                tx.commit(&[entry], ())
-            })
-            .unwrap();
+        self.deed_in(id, move |deed| store::people::county::put(deed, &row));
     }
 
     /// A place below another; an empty `letters` means that numbers use those of the place above.
@@ -359,11 +370,7 @@ impl Town {
             version: 1,
         };
         let id = place.id;
-        let entry = Entry::of(&place, Verb::Create, Actor::NOBODY, self.now(), &mut self.chance());
-        self.write(move |tx| {
-            store::people::place::put(tx, &place)?;
-            tx.commit(std::slice::from_ref(&entry), ())
-        });
+        self.deed(move |deed| deed.put(&place, Verb::Create));
         id
     }
 
@@ -372,11 +379,7 @@ impl Town {
         let activation =
             Activation { pack: pack.to_owned(), version, place, from: Day::parse(from).unwrap(), until: None };
         let activated = Activated { id: self.id(), activation, reason: None };
-        let entry = Entry::of(&activated, Verb::Activate, Actor::NOBODY, self.now(), &mut self.chance());
-        self.write(move |tx| {
-            store::rules::put(tx, &activated)?;
-            tx.commit(std::slice::from_ref(&entry), ())
-        });
+        self.deed(move |deed| deed.put(&activated, Verb::Activate));
         self.app.forget_rules(self.county);
     }
 
@@ -397,12 +400,7 @@ impl Town {
         let shown = number.to_string();
         let matter =
             civic::decide::matter::open(self.id(), place, title, &[Category::Drainage], number, self.today()).unwrap();
-        let entry = Entry::of(&matter, Verb::Create, Actor::NOBODY, self.now(), &mut self.chance());
-        let now = self.now();
-        self.write(move |tx| {
-            store::decide::matter::put(tx, &matter, now)?;
-            tx.commit(std::slice::from_ref(&entry), ())
-        });
+        self.deed(move |deed| deed.put(&matter, Verb::Create));
         shown
     }
 
@@ -428,33 +426,17 @@ impl Town {
             version: 1,
         };
         let place = root.id;
-        let entry = Entry::of(&root, Verb::Create, Actor::NOBODY, self.now(), &mut self.chance());
-        self.db
-            .write_now(id, move |tx| {
-                store::people::place::put(tx, &root)?;
-                tx.commit(std::slice::from_ref(&entry), ())
-            })
-            .unwrap();
+        self.deed_in(id, move |deed| deed.put(&root, Verb::Create));
         move |post| {
             let account: AccountId = self.id();
             let login = format!("far-{}", &account.uuid().simple().to_string()[14..]);
             let row = civic::people::account::staff(account, &login, "外县人", place, self.today()).unwrap();
             let standing = self.standing(account, post, place);
-            let entries = [
-                Entry::of(&row, Verb::Create, Actor::NOBODY, self.now(), &mut self.chance()),
-                Entry::of(&standing, Verb::Create, Actor::NOBODY, self.now(), &mut self.chance()),
-            ];
-            let (now, chance) = (self.now(), self.chance());
-            let token = self
-                .db
-                .write_now(id, move |tx| {
-                    store::people::account::put(tx, &row)?;
-                    store::people::standing::put(tx, &standing)?;
-                    let mut chance = chance.clone();
-                    let token = site::frame::begin_session(tx, account, None, Lasting::Short, now, &mut chance)?;
-                    tx.commit(&entries, token)
-                })
-                .unwrap();
+            let token = self.deed_in(id, move |deed| {
+                deed.put(&row, Verb::Create)?;
+                deed.put(&standing, Verb::Create)?;
+                site::frame::begin_session(deed.tx, account, None, Lasting::Short, deed.now, deed.chance)
+            });
             let there = self.visitor().at_host("other.test");
             there.set_cookie(site::frame::SESSION_COOKIE, &token);
             let known = there.get("/record/export").status.as_u16();
@@ -508,12 +490,9 @@ impl Town {
         let standing = self.standing(account, post, place);
         let login = format!("staff-{}", &account.uuid().simple().to_string()[14..]);
         let row = civic::people::account::staff(account, &login, "柳村官", place, self.today()).unwrap();
-        let made = Entry::of(&row, Verb::Create, Actor::NOBODY, self.now(), &mut self.chance());
-        let begun = Entry::of(&standing, Verb::Create, Actor::NOBODY, self.now(), &mut self.chance());
-        self.write(move |tx| {
-            store::people::account::put(tx, &row)?;
-            store::people::standing::put(tx, &standing)?;
-            tx.commit(&[made.clone(), begun.clone()], ())
+        self.deed(move |deed| {
+            deed.put(&row, Verb::Create)?;
+            deed.put(&standing, Verb::Create)
         });
         account
     }
@@ -593,6 +572,7 @@ impl Passage for Passing {
 fn setup(db: &Db, clock: &Arc<AtomicI64>, chance: &Seeded, data: &Path) -> Setup {
     let (clock, passing, chance) = (clock.clone(), clock.clone(), chance.clone());
     Setup {
+        serial: chance.1,
         db: db.clone(),
         files: store::files::Folder::open(&data.join("files")).unwrap(),
         clock: Arc::new(move || Timestamp::from_millis(clock.load(Ordering::SeqCst))),

@@ -5,6 +5,7 @@ use crate::harm_record::{export, met, names_nobody, shows_every_count};
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
 use civic::evaluate::survey::{Outcome, Survey, SurveyState};
+use civic::id::{AttendanceId, ConversationId, MotionId, PollId, RectificationId, RollId};
 use civic::people::standing::Post;
 use civic::record::{Entry, Hash, HashKind, Noun, Verb, seal};
 use serde_json::Value as Json;
@@ -42,15 +43,13 @@ fn old(town: &Town) -> [String; 2] {
         "UPDATE conversation SET state = 'closed', people = 3, result_digest = '', closed_on = until_on WHERE county_id = $1",
     );
     by_hand(town, "UPDATE rectification SET content = 4, asked = 5 WHERE county_id = $1");
-    let entries = [
-        town.entry(&closed, Verb::Close),
-        town.entry(&town.read(move |tx| store::decide::poll::get(tx, poll.into())), Verb::Close),
-        town.entry(&town.read(move |tx| store::decide::conversation::get(tx, talk.into())), Verb::Close),
-        town.entry(&town.read(move |tx| store::evaluate::rectification::get(tx, repair.into())), Verb::Change),
-    ];
-    town.write(move |tx| {
-        store::evaluate::survey::change(tx, &closed)?;
-        tx.commit(&entries, ())
+    town.deed(move |deed| {
+        let (poll, talk) = (deed.get(PollId::from(poll))?, deed.get(ConversationId::from(talk))?);
+        let repair = deed.get(RectificationId::from(repair))?;
+        deed.change(&closed, Verb::Close)?;
+        deed.change(&poll, Verb::Close)?;
+        deed.change(&talk, Verb::Close)?;
+        deed.change(&repair, Verb::Change)
     });
     town.seal();
     by_hand(
@@ -65,9 +64,9 @@ fn old(town: &Town) -> [String; 2] {
             let (id, salts) = (entry.noun_id, salts_of(tx, entry.id)?);
             let salt = |field: &str| salts.iter().find(|(known, _)| known == field).map(|(_, salt)| *salt);
             entry.facts = match entry.noun {
-                Noun::Attendance => Entry::facts_again(&store::decide::attendance::get(tx, id.into())?, &salt).canonical(),
-                Noun::Roll => Entry::facts_again(&store::decide::roll::get(tx, id.into())?, &salt).canonical(),
-                Noun::Motion => Entry::facts_again(&store::decide::motion::get(tx, id.into())?, &salt).canonical(),
+                Noun::Attendance => Entry::facts_again(&tx.get(AttendanceId::from(id))?, &salt).canonical(),
+                Noun::Roll => Entry::facts_again(&tx.get(RollId::from(id))?, &salt).canonical(),
+                Noun::Motion => Entry::facts_again(&tx.get(MotionId::from(id))?, &salt).canonical(),
                 Noun::Poll if turn == 2 => {
                     let mut facts: Json = serde_json::from_str(&entry.facts).unwrap();
                     facts["ballots"] = 4.into();

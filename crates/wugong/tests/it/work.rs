@@ -273,13 +273,7 @@ fn what_was_erased_is_named_by_ids_alone_and_erased_again_after_a_restore() {
         let need =
             town.read(|tx| tx.one::<(civic::id::NeedId,)>("SELECT id FROM need WHERE county_id = $1 LIMIT 1", &[])).0;
         // The day before somebody erases, a backup is made.
-        let before = town.read(move |tx| {
-            Ok((
-                store::people::resident::get(tx, who)?,
-                store::people::account::get(tx, account)?,
-                store::decide::need::get(tx, need)?,
-            ))
-        });
+        let before = town.read(move |tx| Ok((tx.get(who)?, tx.get(account)?, tx.get(need)?)));
         let signed = town.resident(who);
         signed.get("/mine/erase").form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
         slip.form_ending("/withdraw").tick("sure", "1").send().is(303);
@@ -298,22 +292,12 @@ fn what_was_erased_is_named_by_ids_alone_and_erased_again_after_a_restore() {
         assert_eq!(nothing.erased, 0, "{nothing:?}");
         // The backup brings the need back with its words and number.
         let (_, _, words) = before;
-        let gone = town.read(move |tx| store::decide::need::get(tx, need));
+        let gone = town.read(move |tx| tx.get(need));
         let back = civic::decide::need::Need { version: gone.version, ..words };
-        let entry = civic::record::Entry::of(
-            &back,
-            civic::record::Verb::Change,
-            civic::record::Actor::NOBODY,
-            town.now(),
-            &mut town.chance(),
-        );
-        town.write(move |tx| {
-            store::decide::need::change(tx, &back)?;
-            tx.commit(std::slice::from_ref(&entry), ())
-        });
+        town.deed(move |deed| deed.change(&back, civic::record::Verb::Change));
         let done = wugong::erase_again::run(&town.db, &log).unwrap();
         assert_eq!(done.erased, 1, "{done:?}");
-        let after = town.read(move |tx| store::decide::need::get(tx, need));
+        let after = town.read(move |tx| tx.get(need));
         assert_eq!((after.what, after.phone, after.spot), (None, None, None));
         assert_eq!(wugong::erase_again::run(&town.db, &log).unwrap().erased, 0);
         // What a backup does not know is passed over; what is no line of ours is said.

@@ -7,17 +7,17 @@ use civic::build::project::{Project, ProjectState};
 use civic::build::works::{WorksForm, note};
 use civic::id::ProjectId;
 use civic::people::standing::Post;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use store::files::{File, FileKind};
 
 /// A note with a photo for a project, whatever its state; the path of it without what follows.
 pub fn laid(town: &Town, project: &str) -> String {
     let project = ProjectId::parse(project.trim_start_matches("/projects/")).unwrap();
     let (now, today, ids) = (town.now(), town.today(), (town.id(), town.id()));
-    let (folder, chance) = (town.app.setup().files.clone(), town.chance());
+    let folder = town.app.setup().files.clone();
     let digest = folder.keep(&photo(9)).unwrap();
-    town.write(move |tx| {
-        let read = store::build::project::get(tx, project)?;
+    town.deed(move |deed| {
+        let read = deed.get(project)?;
         let at_work = Project { state: ProjectState::Building, ..read };
         let file = File {
             id: ids.0,
@@ -27,7 +27,7 @@ pub fn laid(town: &Town, project: &str) -> String {
             kind: FileKind::Photo,
             created_at: now,
         };
-        store::files::put(tx, &file)?;
+        store::files::put(deed.tx, &file)?;
         let form = WorksForm {
             on: Some(today),
             line: None,
@@ -39,9 +39,8 @@ pub fn laid(town: &Town, project: &str) -> String {
             photos: 1,
         };
         let note = note(&at_work, &form, vec![file.id], (ids.1, now, today)).unwrap();
-        store::build::works::put(tx, &note)?;
-        let entry = Entry::of(&note, Verb::Create, Actor::NOBODY, now, &mut chance.clone());
-        tx.commit(&[entry], format!("/works/{}", note.id))
+        deed.put(&note, Verb::Create)?;
+        Ok(format!("/works/{}", note.id))
     })
 }
 

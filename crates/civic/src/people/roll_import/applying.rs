@@ -6,7 +6,7 @@ use crate::id::{Chance, HouseholdId, MatterId, MembershipId, PlaceId, ResidentId
 use crate::people::household::Household;
 use crate::people::membership::{Basis, Membership};
 use crate::people::resident::Resident;
-use crate::record::{Actor, Entry, Noun, Recorded, Sheet, Verb};
+use crate::record::{Entry, Noun, Recorded, Sheet};
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
 use sha2::{Digest, Sha256};
@@ -93,24 +93,6 @@ pub struct Changes {
     pub memberships_new: Vec<Membership>,
     /// The new rows again, by their digests.
     pub rows: Vec<ImportRow>,
-}
-
-impl Changes {
-    /// The entries that say what was taken in: one for the import and everything that it brought, and one for each row that was there
-    /// before and has changed, since its last entry must say how it is.
-    pub fn entries(&self, actor: Actor, now: Timestamp, chance: &mut dyn Chance) -> Vec<Entry> {
-        let mut entries = vec![Entry::of(&self.import, Verb::Import, actor, now, chance)];
-        for ended in &self.memberships_ended {
-            entries.push(Entry::of(ended, Verb::End, actor, now, chance));
-        }
-        for ended in &self.households_ended {
-            entries.push(Entry::of(ended, Verb::End, actor, now, chance));
-        }
-        for right in &self.residents_changed {
-            entries.push(Entry::of(right, Verb::Correct, actor, now, chance));
-        }
-        entries
-    }
 }
 
 /// Turns a plan into rows. New things count from `today` on; what ends, ends with the day before, so that nobody counts twice on a

@@ -71,7 +71,6 @@ struct Passed {
 struct Beside {
     /// More projects that they support were chosen here.
     more: i64,
-    /// Fewer.
     fewer: i64,
     /// At least one was chosen here.
     any: i64,

@@ -1,9 +1,8 @@
 //! The form of an acceptance.
 
 use crate::build::beside::planned;
-use crate::build::project::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, W, once, photos};
-use crate::people::place::brand;
+use crate::build::project::{Loaded, entered};
+use crate::frame::{Fields, Page, Result, View, Visit, W, once, photos};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -13,12 +12,11 @@ use civic::build::acceptance::{
 use civic::build::project::Cover;
 use civic::id::{AcceptanceId, DefectId, FileId};
 use civic::people::standing::Post;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::refusal::Refuse;
 use civic::time::Day;
 use civic::token::Token;
-use store::build::{acceptance, project};
-use store::decide::matter;
+use store::build::acceptance;
 use store::files::FileKind;
 
 /// Rows for defects on the form.
@@ -62,7 +60,6 @@ fn options<T: Token>(w: &W) -> Vec<(String, String)> {
 
 fn new_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<NewPage> {
     let w = visit.w();
-    let brand = brand(&loaded.line);
     let lines = (1_usize..)
         .zip(&loaded.project.budget.lines)
         .map(|(n, line)| LineRow {
@@ -92,20 +89,13 @@ fn new_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<NewPage> {
         lines,
         defects,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     })
-}
-
-async fn own(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
-    let id = id_of(id)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
-    let post = visit.may(&loaded.path(), loaded.visibility())?;
-    Ok((loaded, post))
 }
 
 /// The form, with what was planned beside each field.
 pub(super) async fn new_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, post) = own(&visit, &id).await?;
+    let (loaded, post) = entered(&visit, &id).await?;
     let level = match post {
         Some(Post::County) => AcceptanceLevel::County,
         Some(Post::Township) => AcceptanceLevel::Town,
@@ -148,7 +138,7 @@ fn said<'a>(
 
 /// Enters it.
 pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let (loaded, post) = own(&visit, &id).await?;
+    let (loaded, post) = entered(&visit, &id).await?;
     let w = visit.w();
     let level = f.token::<AcceptanceLevel>("level", &w);
     let verdict = f.token::<Verdict>("verdict", &w);
@@ -163,38 +153,33 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
         let mut fresh = || DefectId::fresh(now, &mut chance);
         if let Err(faults) = law::enter(&loaded.project, &form, Vec::new(), &[], (id, by, now, visit.today), &mut fresh)
         {
-            for fault in faults {
-                let field = fault.field().unwrap_or("verdict");
-                f.wrong(field, w.refusal(&fault, &visit.today));
-            }
+            f.refuse_all(&faults, "verdict", &w, &visit.today);
         }
         let papers = photos(&visit, &mut f, "photo", (0, PHOTOS_MAX)).await?;
         if f.ok() {
-            let (actor, today, app, id) = (visit.actor(post), visit.today, visit.app.clone(), loaded.project.id);
+            let id = loaded.project.id;
             let typed = f.clone();
-            let written = once(&visit, &f, move |tx| {
-                let mut chance = app.chance();
-                let built = project::get(tx, id)?;
-                let before = acceptance::of_project(tx, id)?;
+            let written = once(&visit, post, &f, move |deed| {
+                let built = deed.get(id)?;
+                let before = acceptance::of_project(deed.tx, id)?;
                 let mut ids: Vec<FileId> = Vec::new();
                 for paper in &papers {
-                    ids.push(paper.put(tx, FileKind::Scan, now, &mut chance)?);
+                    ids.push(paper.put(deed.tx, FileKind::Scan, deed.now, deed.chance)?);
                 }
                 let form = said(&typed, built.budget.lines.len(), level, verdict, ids.len());
-                let with = (AcceptanceId::fresh(now, &mut chance), by, now, today);
-                let mut fresh = || DefectId::fresh(now, &mut chance);
-                let (one, defects) =
-                    law::enter(&built, &form, ids, &before, with, &mut fresh).map_err(|r| Error::faults(&r))?;
-                acceptance::put(tx, &one, &defects)?;
-                matter::moved(tx, one.matter, now)?;
-                let mut entries = vec![Entry::of(&one, Verb::Create, actor, now, &mut chance)];
-                entries.extend(defects.iter().map(|defect| Entry::of(defect, Verb::Create, actor, now, &mut chance)));
-                Ok(Once { entries, to: format!("/projects/{id}/acceptance#a-{}", one.id) })
+                let with = (deed.id(), by, deed.now, deed.today);
+                let mut fresh = || deed.id();
+                let (one, defects) = law::enter(&built, &form, ids, &before, with, &mut fresh)?;
+                deed.put(&one, Verb::Create)?;
+                for defect in &defects {
+                    deed.put(defect, Verb::Create)?;
+                }
+                deed.moved(one.matter)?;
+                Ok(format!("/projects/{id}/acceptance#a-{}", one.id))
             })
             .await;
-            match written {
-                Err(error) => f.take(error, "verdict", &w, &visit.today)?,
-                done => return done,
+            if let Some(done) = f.accepted(written, "verdict", &visit)? {
+                return Ok(done);
             }
         }
     }

@@ -2,57 +2,47 @@
 
 use super::pages::{found, show_page};
 use crate::build::project::load;
-use crate::frame::{Error, Fields, Once, OrRefuse, Result, Visit, once};
+use crate::frame::{Error, Fields, OrRefuse, Result, Visit, once};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::acceptance::{
     Acceptance, AcceptanceRefusal, AcceptanceState, Defect, DefectState, Verdict, accepted,
 };
 use civic::build::project::ProjectState;
-use civic::id::{Chance, DefectId, ProjectId};
-use civic::record::{Actor, Entry, Verb};
+use civic::id::{DefectId, ProjectId};
+use civic::record::Verb;
 use civic::stage::{Stage, StageState};
-use civic::time::{Day, Timestamp};
-use store::Tx;
+use store::Deed;
 use store::build::{acceptance, project};
 use store::decide::matter;
 
 /// Moves the project on after its acceptance changed, and ends the stage *build* of its matter once everything was accepted and nothing
 /// is left to be mended.
-fn follow(
-    tx: &mut Tx<'_>,
-    one: &Acceptance,
-    actor: Actor,
-    (now, today): (Timestamp, Day),
-    chance: &mut dyn Chance,
-) -> Result<Vec<Entry>> {
-    let mut entries = Vec::new();
-    let built = project::get(tx, one.project)?;
-    let living = matter::living(tx, one.matter)?;
+fn follow(deed: &mut Deed<'_, '_>, one: &Acceptance) -> Result<()> {
+    let built = deed.get(one.project)?;
+    let living = matter::living(deed.tx, one.matter)?;
     let moved = match (one.state, one.verdict, one.passed_on, built.state) {
         (AcceptanceState::Confirmed, _, Some(_), ProjectState::Built) => {
-            Some(built.accepted(one.held_on, today).refuse()?)
+            Some(built.accepted(one.held_on, deed.today).refuse()?)
         }
         (AcceptanceState::Confirmed, Verdict::Fail, None, ProjectState::Built) => Some(built.taken_up().refuse()?),
         _ => None,
     };
     if let Some(moved) = moved {
-        project::change(tx, &moved)?;
-        entries.push(Entry::of(&moved, Verb::Change, actor, now, chance));
+        deed.change(&moved, Verb::Change)?;
     }
-    let projects = project::of_matter(tx, living.id)?;
+    let projects = project::of_matter(deed.tx, living.id)?;
     let mut left = !accepted(&projects);
     for built in &projects {
-        left |= acceptance::defects(tx, built.id)?.iter().any(|defect| defect.state != DefectState::Rechecked);
+        left |= acceptance::defects(deed.tx, built.id)?.iter().any(|defect| defect.state != DefectState::Rechecked);
     }
     if !left && living.stages.get(Stage::Build) == StageState::Open {
         let done = living.done(Stage::Build).refuse()?;
-        matter::change(tx, &done, now)?;
-        entries.push(Entry::of(&done, Verb::Close, actor, now, chance));
+        deed.change(&done, Verb::Close)?;
     } else {
-        matter::moved(tx, living.id, now)?;
+        deed.moved(living.id)?;
     }
-    Ok(entries)
+    Ok(())
 }
 
 async fn judged<F>(visit: &Visit, id: &str, mut f: Fields, verb: Verb, step: F) -> Result<Response>
@@ -61,23 +51,17 @@ where
 {
     let (one, loaded) = found(visit, id).await?;
     let post = visit.may(&loaded.path(), loaded.visibility())?;
-    let (actor, now, today, app, id, of) =
-        (visit.actor(post), visit.now, visit.today, visit.app.clone(), one.id, one.project);
-    let written = once(visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let after = step(&acceptance::get(tx, id)?).refuse()?;
-        acceptance::change(tx, &after)?;
-        let mut entries = vec![Entry::of(&after, verb, actor, now, &mut chance)];
-        entries.extend(follow(tx, &after, actor, (now, today), &mut chance)?);
-        Ok(Once { entries, to: format!("/projects/{of}/acceptance#a-{id}") })
+    let (id, of) = (one.id, one.project);
+    let written = once(visit, post, &f, move |deed| {
+        let after = step(&deed.get(id)?).refuse()?;
+        deed.change(&after, verb)?;
+        follow(deed, &after)?;
+        Ok(format!("/projects/{of}/acceptance#a-{id}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "reason", &visit.w(), &visit.today)?;
-            show_page(visit, of, f).await
-        }
-        done => done,
+    match f.accepted(written, "reason", visit)? {
+        Some(done) => Ok(done),
+        None => show_page(visit, of, f).await,
     }
 }
 
@@ -99,42 +83,33 @@ where
 {
     let id = DefectId::parse(id).ok_or(Error::Hidden)?;
     let (loaded, of): (_, ProjectId) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let defect = acceptance::defect(tx, id)?;
-            Ok::<_, Error>((load(tx, defect.project)?, defect.project))
+        .read(move |tx| {
+            let defect = tx.get(id)?;
+            Ok((load(tx, defect.project)?, defect.project))
         })
         .await?;
     let post = visit.may(&loaded.path(), loaded.visibility())?;
-    let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-    let written = once(visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let before = acceptance::defect(tx, id)?;
-        let judged = acceptance::get(tx, before.acceptance)?;
+    let written = once(visit, post, &f, move |deed| {
+        let before = deed.get(id)?;
+        let judged = deed.get(before.acceptance)?;
         // What nobody confirmed binds nobody.
         if judged.state != AcceptanceState::Confirmed {
             return Err(AcceptanceRefusal::State { state: judged.state }).refuse();
         }
         let after = step(&before).refuse()?;
-        acceptance::change_defect(tx, &after)?;
-        let mut entries = vec![Entry::of(&after, verb, actor, now, &mut chance)];
-        let all = acceptance::defects(tx, after.project)?;
-        let passed = judged.after_recheck(&all, today);
+        deed.change(&after, verb)?;
+        let all = acceptance::defects(deed.tx, after.project)?;
+        let passed = judged.after_recheck(&all, deed.today);
         if passed != judged {
-            acceptance::change(tx, &passed)?;
-            entries.push(Entry::of(&passed, Verb::Change, actor, now, &mut chance));
+            deed.change(&passed, Verb::Change)?;
         }
-        entries.extend(follow(tx, &passed, actor, (now, today), &mut chance)?);
-        Ok(Once { entries, to: format!("/projects/{of}/acceptance#defect-{id}") })
+        follow(deed, &passed)?;
+        Ok(format!("/projects/{of}/acceptance#defect-{id}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "reason", &visit.w(), &visit.today)?;
-            show_page(visit, of, f).await
-        }
-        done => done,
+    match f.accepted(written, "reason", visit)? {
+        Some(done) => Ok(done),
+        None => show_page(visit, of, f).await,
     }
 }
 

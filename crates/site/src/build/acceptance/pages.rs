@@ -1,9 +1,9 @@
 //! The page of a project's acceptances, the form to sign on paper, and the signed paper.
 
-use crate::build::beside::{BesideView, Line, Measure, beside, planned};
+use crate::build::beside::{BesideView, Compared, Measure, beside, planned};
 use crate::build::project::{Loaded, id_of, load, size};
 use crate::frame::{Error, Fields, Page, Result, View, Visit, W, as_pdf, pdf, photo_file};
-use crate::people::place::{brand, organ};
+use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -65,7 +65,7 @@ struct ShowPage {
 fn tables(one: &Acceptance, w: &W) -> Vec<BesideView> {
     let table = |cover: Cover| {
         let own = one.lines.iter().filter(|line| line.planned.cover == cover);
-        let lines = own.map(|line| Line {
+        let lines = own.map(|line| Compared {
             name: line.planned.name.clone(),
             under: None,
             planned: planned(&line.planned),
@@ -129,11 +129,7 @@ fn opinion_words(one: &Acceptance, w: &W) -> String {
 
 pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields) -> Result<Response> {
     let (loaded, list, defects) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            Ok::<_, Error>((load(tx, id)?, acceptance::of_project(tx, id)?, acceptance::defects(tx, id)?))
-        })
+        .read(move |tx| Ok((load(tx, id)?, acceptance::of_project(tx, id)?, acceptance::defects(tx, id)?)))
         .await?;
     let (w, today, path) = (visit.w(), visit.today, loaded.path());
     let checks = visit.could(Action::ConfirmWorks, &path);
@@ -165,7 +161,6 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields) -> Result
             confirm: (checks && one.state == AcceptanceState::Entered).then(|| format!("/acceptances/{}", one.id)),
         }
     };
-    let brand = brand(&loaded.line);
     let ready = matches!(loaded.project.state, ProjectState::Built | ProjectState::Accepted);
     let again = !f.errors().is_empty();
     let page = ShowPage {
@@ -181,7 +176,7 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields) -> Result
             .collect(),
         enter: (ready && visit.could(Action::AcceptWorks, &path)).then(|| format!("/projects/{id}/acceptance/new")),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     };
     if again { Page(page).again() } else { Page(page).ok() }
 }
@@ -189,7 +184,7 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields) -> Result
 /// The acceptances of a project.
 pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = id_of(&id)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| load(tx, id)).await?;
     visit.may(&loaded.path(), loaded.visibility())?;
     let f = Fields::empty(&visit.app);
     show_page(&visit, id, f).await
@@ -199,12 +194,10 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Respons
 pub(super) async fn found(visit: &Visit, id: &str) -> Result<(Acceptance, Loaded)> {
     let id = AcceptanceId::parse(id).ok_or(Error::Hidden)?;
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = acceptance::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let loaded = load(tx, one.project)?;
-            Ok::<_, Error>((one, loaded))
+            Ok((one, loaded))
         })
         .await
 }
@@ -273,7 +266,7 @@ pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -
         return Err(Error::Hidden);
     }
     let (w, project) = (visit.w(), one.project);
-    let defects = visit.app.db().read(visit.county.id, move |tx| acceptance::defects(tx, project)).await?;
+    let defects = visit.read(move |tx| Ok(acceptance::defects(tx, project)?)).await?;
     let page = PrintPage {
         back: format!("/projects/{project}/acceptance"),
         organ: organ(&loaded.line),
@@ -309,6 +302,6 @@ pub(super) async fn paper(visit: Visit, Path((id, n)): Path<(String, usize)>) ->
     let (one, loaded) = found(&visit, &id).await?;
     visit.may(&loaded.path(), loaded.visibility())?;
     let file = *n.checked_sub(1).and_then(|at| one.papers.get(at)).ok_or(Error::Hidden)?;
-    let file = visit.app.db().read(visit.county.id, move |tx| files::get(tx, file)).await?;
+    let file = visit.read(move |tx| Ok(files::get(tx, file)?)).await?;
     photo_file(&visit, file).await
 }

@@ -1,158 +1,22 @@
-//! Claims: made by the village from the books, approved or refused by an office.
+//! The page of a claim, on which an office reviews, approves or refuses it.
 
-use super::known::{known, schemes, village, with_year};
-use super::pages::{name_of, scheme_view};
 use super::words::{formula, state_words};
-use crate::build::project::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, once, see_other};
-use crate::people::place::brand;
+use crate::build::project::{Loaded, load};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once};
 use crate::record::rule_href;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::award::{Known, reckon};
-use civic::build::claim::{
-    self as law, Claim, ClaimForm, ClaimRefusal, ClaimState, Payment, PaymentKind, PaymentState,
-};
-use civic::build::contribution::FundAccount;
+use civic::build::award::reckon;
+use civic::build::claim::{self as law, Claim, ClaimRefusal, ClaimState, Payment, PaymentKind, PaymentState};
 use civic::id::{AccountId, ClaimId};
 use civic::money::Fen;
 use civic::people::standing::{Action, Post};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::rules::award::AwardScheme;
-use civic::rules::{Ruled, Rules};
-use civic::text::count;
 use civic::time::Day;
 use civic::token::Token;
-use std::sync::Arc;
 use store::build::claim;
-use store::decide::matter;
-
-/// The most people that one project is for.
-const PEOPLE_MAX: u32 = 1_000_000;
-
-#[derive(Template)]
-#[template(path = "build/award/claim.html")]
-struct NewPage {
-    v: View,
-    f: Fields,
-    about: String,
-    title: String,
-    back: String,
-    action: String,
-    scheme: String,
-    would: String,
-    lines: Vec<String>,
-    gaps: Vec<String>,
-    accounts: Vec<(String, String)>,
-}
-
-struct Asked {
-    loaded: Loaded,
-    post: Option<Post>,
-    ruled: Ruled<AwardScheme>,
-    known: Known,
-    rules: Arc<Rules>,
-}
-
-/// What is asked for; `None` where no scheme of that name counts for the project.
-async fn asked(visit: &Visit, id: &str, f: &Fields) -> Result<Option<Asked>> {
-    let id = id_of(id)?;
-    let people = count(f.value("people"), PEOPLE_MAX).filter(|people| *people > 0);
-    let (rules, today, name) = (visit.app.rules(visit.county.id).await?, visit.today, f.value("scheme").to_owned());
-    let force = rules.clone();
-    let (loaded, found) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let loaded = load(tx, id)?;
-            let found = schemes(&force, &loaded, today).into_iter().find(|one| name_of(&one.rule) == name);
-            let found = match found {
-                Some(ruled) => {
-                    let base = known(tx, &loaded, people)?;
-                    let known = with_year(tx, &base, &ruled.rule, village(&loaded), today)?;
-                    Some((ruled, known))
-                }
-                None => None,
-            };
-            Ok::<_, Error>((loaded, found))
-        })
-        .await?;
-    let post = visit.may(&loaded.path(), loaded.visibility())?;
-    Ok(found.map(|(ruled, known)| Asked { loaded, post, ruled, known, rules }))
-}
-
-fn new_page(visit: &Visit, asked: &Asked, f: Fields) -> Page<NewPage> {
-    let w = visit.w();
-    let (loaded, brand) = (&asked.loaded, brand(&asked.loaded.line));
-    let shown = scheme_view(&w, &asked.rules, &asked.ruled, &asked.known);
-    let id = loaded.project.id;
-    Page(NewPage {
-        about: loaded.about(&w),
-        title: loaded.project.plan.title.clone(),
-        back: format!("/projects/{id}/award"),
-        action: format!("/projects/{id}/award/claim"),
-        scheme: name_of(&asked.ruled.rule),
-        would: shown.would,
-        lines: shown.formula,
-        gaps: shown.gaps,
-        accounts: FundAccount::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect(),
-        f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
-    })
-}
-
-/// The form: everything that the books know stands there already.
-pub(super) async fn new_form(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
-    let Some(asked) = asked(&visit, &id, &f).await? else {
-        return Ok(see_other(&format!("/projects/{}/award", id_of(&id)?)));
-    };
-    let people = f.value("people").to_owned();
-    let (mut known, project) = (Fields::empty(&visit.app).with_text("people", people), id_of(&id)?);
-    let last = visit.app.db().read(visit.county.id, move |tx| store::build::contribution::last_account(tx, project));
-    if let Some((kind, name)) = last.await? {
-        known = known.with("account", kind).with("account_name", name);
-    }
-    new_page(&visit, &asked, known).ok()
-}
-
-/// Claims.
-pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let asked = asked(&visit, &id, &f).await?.ok_or(Error::Hidden)?;
-    let people = count(f.value("people"), PEOPLE_MAX).filter(|people| *people > 0);
-    let (by, now, today, app) = (visit.account().ok(), visit.now, visit.today, visit.app.clone());
-    let (actor, of) = (visit.actor(asked.post), asked.loaded.project.id);
-    let (typed, ruled) = (f.clone(), asked.ruled.clone());
-    let written = once(&visit, &f, move |tx| {
-        let mut chance = app.chance();
-        // Read again in the same unit of work: two claims must not come to more than what is left of a cap.
-        let loaded = load(tx, of)?;
-        let village = village(&loaded);
-        let base = known(tx, &loaded, people)?;
-        let known = with_year(tx, &base, &ruled.rule, village, today)?;
-        let reckoned = reckon(&ruled.value, &known);
-        let form = ClaimForm {
-            account: FundAccount::parse(typed.value("account")),
-            account_name: typed.value("account_name"),
-        };
-        let before = claim::of_project(tx, of)?;
-        let with = (ClaimId::fresh(now, &mut chance), by, now, today);
-        let one = law::claim((&loaded.project, village), (&ruled.rule, &reckoned, &known), &form, &before, with)
-            .map_err(|r| Error::faults(&r))?;
-        claim::put(tx, &one)?;
-        matter::moved(tx, one.matter, now)?;
-        let entries = vec![Entry::of(&one, Verb::Create, actor, now, &mut chance)];
-        Ok(Once { entries, to: format!("/claims/{}", one.id) })
-    })
-    .await;
-    match written {
-        Err(error) => {
-            f.take(error, "scheme", &visit.w(), &visit.today)?;
-            new_page(&visit, &asked, f).again()
-        }
-        done => done,
-    }
-}
 
 /// A claim with its project and what was paid of it.
 pub(super) struct Found {
@@ -180,20 +44,13 @@ pub(super) async fn found(visit: &Visit, id: &str) -> Result<Found> {
     let id = ClaimId::parse(id).ok_or(Error::Hidden)?;
     let rules = visit.app.rules(visit.county.id).await?;
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = claim::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let scheme = rules.find(&one.scheme).and_then(|(_, rule)| match &rule.value {
                 civic::rules::Value::AwardScheme(scheme) => Some(scheme.as_ref().clone()),
                 _ => None,
             });
-            Ok::<_, Error>(Found {
-                payments: claim::payments(tx, id)?,
-                loaded: load(tx, one.project)?,
-                claim: one,
-                scheme,
-            })
+            Ok(Found { payments: claim::payments(tx, id)?, loaded: load(tx, one.project)?, claim: one, scheme })
         })
         .await
 }
@@ -283,7 +140,6 @@ pub(super) fn show_page(visit: &Visit, found: &Found, f: Fields) -> Result<Respo
     let approved = one.state == ClaimState::Approved;
     let lines = found.scheme.as_ref().map(|scheme| formula(&w, scheme, &reckon(scheme, &one.known)));
     let (paid, has) = (law::paid(&found.payments), law::entered(&found.payments));
-    let brand = brand(&found.loaded.line);
     let mut all = facts(found, &w, today);
     if let Some(seen) = &one.review {
         let said = seen.opinion.as_deref().unwrap_or_default();
@@ -335,7 +191,7 @@ pub(super) fn show_page(visit: &Visit, found: &Found, f: Fields) -> Result<Respo
             .map(|payment| (payment.position.to_string(), w.t1("payment-n", "n", payment.position)))
             .collect(),
         open: (f.err("reason").is_some(), f.err("because").is_some() || f.err("position").is_some()),
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &found.loaded.line),
         f,
     };
     if page.f.errors().is_empty() { Page(page).ok() } else { Page(page).again() }
@@ -356,22 +212,17 @@ where
     let found = found(visit, id).await?;
     let post = visit.may(&found.loaded.path(), found.loaded.visibility())?;
     let by = (visit.account()?, post.ok_or(Error::Forbidden)?);
-    let (actor, now, today, app, id) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), found.claim.id);
-    let written = once(visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let after = step(&claim::get(tx, id)?, by, today).refuse()?;
-        claim::change(tx, &after)?;
-        matter::moved(tx, after.matter, now)?;
-        let entries = vec![Entry::of(&after, verb, actor, now, &mut chance)];
-        Ok(Once { entries, to: format!("/claims/{id}") })
+    let id = found.claim.id;
+    let written = once(visit, post, &f, move |deed| {
+        let after = step(&deed.get(id)?, by, deed.today).refuse()?;
+        deed.change(&after, verb)?;
+        deed.moved(after.matter)?;
+        Ok(format!("/claims/{id}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "reason", &visit.w(), &visit.today)?;
-            show_page(visit, &found, f)
-        }
-        done => done,
+    match f.accepted(written, "reason", visit)? {
+        Some(done) => Ok(done),
+        None => show_page(visit, &found, f),
     }
 }
 

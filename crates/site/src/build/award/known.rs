@@ -15,7 +15,6 @@ use civic::rules::{RuleRef, Ruled, Rules};
 use civic::time::Day;
 use store::Tx;
 use store::build::{acceptance, claim, final_account, works};
-use store::decide::motion_count;
 
 /// The village whose year a claim counts in; above villages the project's own place.
 pub(super) fn village(loaded: &Loaded) -> PlaceId {
@@ -59,7 +58,7 @@ pub(super) fn known(tx: &mut Tx<'_>, loaded: &Loaded, people: Option<u32>) -> st
     let mut came = None;
     if let Some(cause) = loaded.cause.as_ref().filter(|cause| cause.state != ResolutionState::Void) {
         there.push(Requirement::Resolution);
-        let count = motion_count::get(tx, cause.count)?;
+        let count = tx.get(cause.count)?;
         came = Some((count.came.units, count.roll.units));
     }
     if one.state == ProjectState::Accepted {

@@ -1,6 +1,7 @@
 //! Awards in place of subsidy: what each scheme in force would give with every number of its formula shown, claims of awards, and what was
 //! paid of them. The program reckons and writes down; no money moves through it.
 
+mod apply;
 mod claim;
 mod known;
 mod pages;
@@ -17,8 +18,8 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/awards", Action::ReadPublic, pages::schemes),
         Route::get("/projects/{id}/award", Action::ReadPublic, pages::show),
-        Route::get("/projects/{id}/award/claim", Action::ClaimAward, claim::new_form),
-        Route::post("/projects/{id}/award/claim", Action::ClaimAward, claim::create),
+        Route::get("/projects/{id}/award/claim", Action::ClaimAward, apply::new_form),
+        Route::post("/projects/{id}/award/claim", Action::ClaimAward, apply::create),
         Route::get("/claims/{id}", Action::ReadPublic, claim::show),
         Route::post("/claims/{id}/review", Action::ReviewAward, claim::review),
         Route::post("/claims/{id}/approve", Action::DecideAward, claim::approve),

@@ -3,8 +3,7 @@
 use super::known::{by_books, known, schemes as schemes_of, village, with_year};
 use super::words::{conditions, formula, gap, scheme_words, state_words};
 use crate::build::project::{id_of, load};
-use crate::frame::{Error, Fields, Page, Result, View, Visit, W};
-use crate::people::place::brand;
+use crate::frame::{Fields, Page, Result, View, Visit, W};
 use crate::record::rule_href;
 use askama::Template;
 use axum::extract::Path;
@@ -40,7 +39,6 @@ pub(super) struct SchemeView {
     document: String,
     /// What it says, part by part.
     says: Vec<String>,
-    /// What it asks for.
     asks: Vec<String>,
     pub(super) formula: Vec<String>,
     pub(super) would: String,
@@ -111,9 +109,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let (rules, today) = (visit.app.rules(visit.county.id).await?, visit.today);
     let force = rules.clone();
     let (loaded, schemes, claims) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
             let base = known(tx, &loaded, people)?;
             let mut schemes = Vec::new();
@@ -121,12 +117,11 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
                 let known = with_year(tx, &base, &ruled.rule, village(&loaded), today)?;
                 schemes.push((ruled, known));
             }
-            Ok::<_, Error>((loaded, schemes, claim::of_project(tx, id)?))
+            Ok((loaded, schemes, claim::of_project(tx, id)?))
         })
         .await?;
     visit.may(&loaded.path(), loaded.visibility())?;
     let w = visit.w();
-    let brand = brand(&loaded.line);
     let claims_it = visit.could(Action::ClaimAward, &loaded.path());
     let taken = |rule: &RuleRef| {
         let same = |one: &&civic::build::claim::Claim| one.scheme.pack == rule.pack && one.scheme.id == rule.id;
@@ -156,7 +151,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
             })
             .collect(),
         f: asked,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.line),
     };
     Page(page).ok()
 }
@@ -174,9 +169,9 @@ struct SchemesPage {
 pub(super) async fn schemes(visit: Visit, mut asked: Fields) -> Result<Response> {
     let read = |tx: &mut Tx<'_>| {
         let root = place::root(tx)?;
-        place::line(tx, root.id)
+        Ok(place::line(tx, root.id)?)
     };
-    let line = visit.app.db().read(visit.county.id, read).await?;
+    let line = visit.read(read).await?;
     let path: Vec<_> = line.iter().map(|place| place.id).collect();
     visit.may(&path, Visibility::Public)?;
     let rules = visit.app.rules(visit.county.id).await?;
@@ -211,12 +206,11 @@ pub(super) async fn schemes(visit: Visit, mut asked: Fields) -> Result<Response>
     let reckoned = asked.errors().is_empty()
         && (cash.is_some() || cost.is_some() || planned.is_some() || labour.is_some() || known.people.is_some());
     let schemes = rules.on(&path, visit.today).award_schemes();
-    let brand = brand(&line);
     let page = SchemesPage {
         schemes: schemes.iter().map(|one| scheme_view(&w, &rules, one, &known)).collect(),
         reckoned,
         f: asked,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &line),
     };
     Page(page).ok()
 }

@@ -1,20 +1,18 @@
 //! What was paid of an award: written down by the office that paid, confirmed by the village that received it. Nothing is paid here.
 
 use super::claim::{Found, found, show_page};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::claim::{self as law, ClaimRefusal, Payment, PaymentForm, PaymentKind, PaymentState};
-use civic::id::{AccountId, PaymentId};
+use civic::id::AccountId;
 use civic::money::Fen;
 use civic::people::standing::Post;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::time::Day;
 use civic::token::Token;
 use store::build::claim;
-use store::decide::matter;
 
 #[derive(Template)]
 #[template(path = "build/award/pay.html")]
@@ -32,7 +30,6 @@ struct PayPage {
 
 fn pay_page(visit: &Visit, found: &Found, f: Fields) -> Page<PayPage> {
     let w = visit.w();
-    let brand = brand(&found.loaded.line);
     let id = found.claim.id;
     let left = found.due(visit.today).fen().saturating_sub(law::entered(&found.payments).fen()).max(0);
     let paid = |one: &&Payment| one.kind == PaymentKind::Paid && one.state == PaymentState::Confirmed;
@@ -53,7 +50,7 @@ fn pay_page(visit: &Visit, found: &Found, f: Fields) -> Page<PayPage> {
             })
             .collect(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &found.loaded.line),
     })
 }
 
@@ -71,12 +68,10 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
     let post = visit.may(&found.loaded.path(), found.loaded.visibility())?;
     let w = visit.w();
     if let Some(kind) = f.token::<PaymentKind>("kind", &w) {
-        let (by, now, today, app) = (visit.account().ok(), visit.now, visit.today, visit.app.clone());
-        let (actor, due, typed, id) = (visit.actor(post), found.due(visit.today), f.clone(), found.claim.id);
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let one = claim::get(tx, id)?;
-            let before = claim::payments(tx, id)?;
+        let (due, typed, id) = (found.due(visit.today), f.clone(), found.claim.id);
+        let written = once(&visit, post, &f, move |deed| {
+            let one = deed.get(id)?;
+            let before = claim::payments(deed.tx, id)?;
             let form = PaymentForm {
                 kind,
                 amount: typed.value("amount"),
@@ -86,17 +81,15 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
                 corrects: typed.value("corrects").parse().ok(),
                 reason: typed.value("reason"),
             };
-            let with = (PaymentId::fresh(now, &mut chance), by, now, today);
-            let made = law::pay(&one, &form, &before, due, with).map_err(|r| Error::faults(&r))?;
-            claim::put_payment(tx, &made)?;
-            matter::moved(tx, made.matter, now)?;
-            let entries = vec![Entry::of(&made, Verb::Create, actor, now, &mut chance)];
-            Ok(Once { entries, to: format!("/claims/{id}") })
+            let with = (deed.id(), deed.actor.account, deed.now, deed.today);
+            let made = law::pay(&one, &form, &before, due, with)?;
+            deed.put(&made, Verb::Create)?;
+            deed.moved(made.matter)?;
+            Ok(format!("/claims/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "amount", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "amount", &visit)? {
+            return Ok(done);
         }
     }
     pay_page(&visit, &found, f).again()
@@ -111,26 +104,18 @@ where
     let by = (visit.account()?, post.ok_or(Error::Forbidden)?);
     let position: Option<i64> = f.value("position").parse().ok();
     let entry = found.payments.iter().find(|one| Some(one.position) == position).map(|one| one.id);
-    let (actor, now, today, app, of) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), found.claim.id);
-    let written = once(visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let before = match entry {
-            Some(id) => claim::payment(tx, id)?,
-            None => return Err(ClaimRefusal::NoEntry).refuse(),
-        };
-        let after = step(&before, by, today).refuse()?;
-        claim::change_payment(tx, &after)?;
-        matter::moved(tx, after.matter, now)?;
-        let entries = vec![Entry::of(&after, verb, actor, now, &mut chance)];
-        Ok(Once { entries, to: format!("/claims/{of}") })
+    let of = found.claim.id;
+    let written = once(visit, post, &f, move |deed| {
+        let before = deed.get(entry.ok_or(ClaimRefusal::NoEntry).refuse()?)?;
+        let after = step(&before, by, deed.today).refuse()?;
+        deed.change(&after, verb)?;
+        deed.moved(after.matter)?;
+        Ok(format!("/claims/{of}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "because", &visit.w(), &visit.today)?;
-            show_page(visit, &found, f)
-        }
-        done => done,
+    match f.accepted(written, "because", visit)? {
+        Some(done) => Ok(done),
+        None => show_page(visit, &found, f),
     }
 }
 

@@ -4,7 +4,7 @@
 use super::words::{amount, giver, note, what};
 use crate::build::project::{LedgerRow, Loaded, id_of, load, size};
 use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, as_pdf, cut, pdf, whole_file};
-use crate::people::place::{brand, organ};
+use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -266,7 +266,7 @@ fn table(kind: GiftKind, rows: &[Shown], w: &W, today: Day) -> (Vec<String>, Vec
     (head, columns, rows.collect())
 }
 
-/// A ledger on paper, whole: who did what on which day, how much, and by whom it was confirmed (domain: F15 for labour). Names as on the
+/// A ledger on paper, whole: who did what on which day, how much, and by whom it was confirmed. Names as on the
 /// page.
 fn sheet(kind: GiftKind, rows: &[Shown], sums: &Sums, loaded: &Loaded, w: &W, today: Day) -> Sheet {
     let confirmed = sums.of(kind, ContributionState::Confirmed);
@@ -323,9 +323,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         (None, None) => FIRST_MAX,
     };
     let (loaded, mut read) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
             let kinds = GiftKind::ALL.iter().filter(|kind| only.is_none_or(|only| only == **kind));
             let mut pages = Vec::new();
@@ -335,7 +333,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
             }
             let award = paid(&claim::payments_of_project(tx, id)?);
             let read = Read { award, sums: contribution::sums(tx, id)?, meant: contribution::of_lines(tx, id)?, pages };
-            Ok::<_, Error>((loaded, read))
+            Ok((loaded, read))
         })
         .await?;
     let path = loaded.path();
@@ -384,7 +382,6 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         };
         (w.t(stamp), n, unit, w.t(&format!("book-three-{key}")))
     });
-    let brand = brand(&loaded.line);
     let page = BookPage {
         number: loaded.number(),
         title: w.t1("book-title", "title", &loaded.project.plan.title),
@@ -400,7 +397,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         keep: visit.could(Action::KeepBook, &path).then(|| format!("/projects/{id}/gifts")),
         first: only.map(|_| format!("/projects/{id}/book")),
         after,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.line),
     };
     Page(page).ok()
 }

@@ -9,7 +9,6 @@ use civic::token::Token;
 pub(super) struct Choices {
     /// `cash`, `labour` or `thing`.
     pub kind: &'static str,
-    /// What it is called.
     pub name: String,
     /// What it may be meant for; empty where the budget has no such line.
     pub lines: Vec<(String, String)>,

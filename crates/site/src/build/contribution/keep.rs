@@ -2,12 +2,11 @@
 
 use super::form::{Choices, typed};
 use super::words::{amount, giver_for_keepers, note, what};
-use crate::build::project::{Loaded, id_of, load};
+use crate::build::project::{Loaded, entered, load};
 use crate::frame::{
-    Error, Fields, ListFile, Once, OrRefuse, Page, Result, View, Visit, W, cut, list_file, once, rows_to_read,
+    Error, Fields, ListFile, OrRefuse, Page, Result, View, Visit, W, cut, list_file, once, rows_to_read,
 };
 use crate::people::notification::tell;
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -16,18 +15,17 @@ use civic::build::contribution::{
     GiftKind, Giver, GiverKind, Second, ThingKind, Written,
 };
 use civic::id::{AccountId, ContributionId, HouseholdId, ResidentId};
-use civic::people::notification::Deed;
+use civic::people::notification::Occasion;
 use civic::people::place::{Place, village_of};
 use civic::people::standing::{Action, Post};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::text;
 use civic::time::Day;
 use civic::token::Token;
-use store::Tx;
 use store::build::contribution::{self, Shown};
-use store::build::project;
 use store::decide::matter;
 use store::people::{account, household, membership, resident};
+use store::{Deed, Tx};
 
 /// Rows on the keepers' list.
 const ROWS_MAX: u32 = 100;
@@ -54,13 +52,6 @@ struct ListPage {
     full: bool,
 }
 
-async fn of_project(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
-    let id = id_of(id)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
-    let post = visit.may(&loaded.path(), loaded.visibility())?;
-    Ok((loaded, post))
-}
-
 fn item(shown: &Shown, w: &W, today: Day) -> ItemView {
     let one = &shown.contribution;
     let day = one.day().map(|day| w.day(&day, &today)).unwrap_or_default();
@@ -75,10 +66,10 @@ fn item(shown: &Shown, w: &W, today: Day) -> ItemView {
 
 /// What waits: promises that have not arrived, and entries that a second person has not seen.
 pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
-    let (loaded, _) = of_project(&visit, &id).await?;
+    let (loaded, _) = entered(&visit, &id).await?;
     let (id, file) = (loaded.project.id, ListFile::asked(&asked));
     let rows_max = rows_to_read(file, ROWS_MAX);
-    let mut rows = visit.app.db().read(visit.county.id, move |tx| contribution::waiting(tx, id, rows_max)).await?;
+    let mut rows = visit.read(move |tx| Ok(contribution::waiting(tx, id, rows_max)?)).await?;
     visit.opened(rows.iter().filter_map(|one| one.contribution.giver.on_roll()));
     let w = visit.w();
     if let Some(file) = file {
@@ -91,7 +82,6 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         return list_file(&w, file, "gifts", head, rows).await;
     }
     let full = cut(&mut rows, ROWS_MAX);
-    let brand = brand(&loaded.line);
     let page = ListPage {
         about: loaded.about(&w),
         title: loaded.project.plan.title.clone(),
@@ -104,7 +94,7 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
             .collect(),
         items: rows.iter().map(|one| item(one, &w, visit.today)).collect(),
         full,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.line),
     };
     Page(page).ok()
 }
@@ -130,7 +120,6 @@ fn accounts(w: &W) -> Vec<(String, String)> {
 
 fn enter_page(visit: &Visit, loaded: &Loaded, kind: GiftKind, f: Fields) -> Page<EnterPage> {
     let w = visit.w();
-    let brand = brand(&loaded.line);
     let id = loaded.project.id;
     Page(EnterPage {
         about: loaded.about(&w),
@@ -148,20 +137,20 @@ fn enter_page(visit: &Visit, loaded: &Loaded, kind: GiftKind, f: Fields) -> Page
             ("pledged".to_owned(), w.t("gift-only-pledged")),
         ],
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     })
 }
 
-/// A form with today and with the account that the project's money went to last time (domain: AF2).
+/// A form with today and with the account that the project's money went to last time (limit AF2).
 async fn known(visit: &Visit, project: civic::id::ProjectId) -> Result<Fields> {
-    let last = visit.app.db().read(visit.county.id, move |tx| contribution::last_account(tx, project)).await?;
+    let last = visit.read(move |tx| Ok(contribution::last_account(tx, project)?)).await?;
     let (kind, name) = last.unwrap_or_else(|| (FundAccount::Collective.as_str().to_owned(), String::new()));
     Ok(Fields::empty(&visit.app).with("day", visit.today.to_string()).with("account", kind).with("account_name", name))
 }
 
 /// The form for what came on paper or by word of mouth.
 pub(super) async fn enter_form(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
-    let (loaded, _) = of_project(&visit, &id).await?;
+    let (loaded, _) = entered(&visit, &id).await?;
     let kind = GiftKind::parse(asked.value("kind")).unwrap_or(GiftKind::Cash);
     let f = known(&visit, loaded.project.id).await?.with("kind", kind.as_str()).with("stage", "arrived");
     enter_page(&visit, &loaded, kind, f).ok()
@@ -205,7 +194,7 @@ fn arrival(f: &Fields, day: Option<Day>) -> ArrivalForm<'_> {
 
 /// Writes it down.
 pub(super) async fn enter(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let (loaded, post) = of_project(&visit, &id).await?;
+    let (loaded, post) = entered(&visit, &id).await?;
     let w = visit.w();
     let kind = GiftKind::parse(f.value("kind")).ok_or(Error::Malformed)?;
     let who = f.token::<GiverKind>("giver_kind", &w);
@@ -219,19 +208,18 @@ pub(super) async fn enter(visit: Visit, Path(id): Path<String>, mut f: Fields) -
     };
     let on = f.day_or_none("day", &w).flatten();
     if let (Some(who), true) = (who, f.ok()) {
-        let (own, id, sent, actor) = (visit.clone(), loaded.project.id, f.clone(), visit.actor(post));
+        let (own, id, sent) = (visit.clone(), loaded.project.id, f.clone());
         let line = loaded.line.clone();
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = own.app.chance();
-            let planned = project::get(tx, id)?;
-            let giver = giver(tx, &line, who, sent.value("giver"), own.today)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let planned = deed.get(id)?;
+            let giver = giver(deed.tx, &line, who, sent.value("giver"), deed.today)?;
             let named = sent.is("named", "1");
             let with = Written {
-                id: ContributionId::fresh(own.now, &mut chance),
-                by: actor.account,
+                id: deed.id(),
+                by: deed.actor.account,
                 channel: GiftChannel::Paper,
-                today: own.today,
-                now: own.now,
+                today: deed.today,
+                now: deed.now,
             };
             let form = typed(&sent, kind);
             let made = if arrived {
@@ -239,49 +227,45 @@ pub(super) async fn enter(visit: Visit, Path(id): Path<String>, mut f: Fields) -
             } else {
                 law::pledge(&planned, (giver, named), &form, &with)
             };
-            let made = made.map_err(|r| Error::faults(&r))?;
-            contribution::put(tx, &made)?;
+            let made = made?;
+            deed.put(&made, Verb::Create)?;
             if let Giver::Resident(who) = made.giver {
-                tell(tx, &own, who, Deed::Gift)?;
+                tell(deed.tx, &own, who, Occasion::Gift)?;
             }
-            matter::moved(tx, made.matter, own.now)?;
-            let entry = Entry::of(&made, Verb::Create, actor, own.now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/gifts/{}", made.id) })
+            deed.moved(made.matter)?;
+            Ok(format!("/gifts/{}", made.id))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "giver", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "giver", &visit)? {
+            return Ok(done);
         }
     }
     enter_page(&visit, &loaded, kind, f).again()
 }
 
-struct Case {
+struct Found {
     shown: Shown,
     loaded: Loaded,
     post: Option<Post>,
 }
 
-async fn case(visit: &Visit, id: &str) -> Result<Case> {
+async fn found(visit: &Visit, id: &str) -> Result<Found> {
     let id = ContributionId::parse(id).ok_or(Error::Hidden)?;
     let (shown, loaded) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let shown = contribution::shown(tx, id)?;
             let loaded = load(tx, shown.contribution.project)?;
-            Ok::<_, Error>((shown, loaded))
+            Ok((shown, loaded))
         })
         .await?;
     let post = visit.may(&loaded.path(), loaded.visibility())?;
     visit.opened(shown.contribution.giver.on_roll());
-    Ok(Case { shown, loaded, post })
+    Ok(Found { shown, loaded, post })
 }
 
 #[derive(Template)]
 #[template(path = "build/contribution/gift.html")]
-struct GiftPage {
+struct ContributionPage {
     v: View,
     f: Fields,
     about: String,
@@ -302,8 +286,8 @@ struct GiftPage {
     accounts: Vec<(String, String)>,
 }
 
-fn facts(case: &Case, w: &W, today: Day) -> Vec<(String, String)> {
-    let one = &case.shown.contribution;
+fn facts(found: &Found, w: &W, today: Day) -> Vec<(String, String)> {
+    let one = &found.shown.contribution;
     let mut facts = Vec::new();
     let mut fact = |key: &str, text: String| {
         if !text.is_empty() {
@@ -311,12 +295,12 @@ fn facts(case: &Case, w: &W, today: Day) -> Vec<(String, String)> {
         }
     };
     let day = |day: Option<Day>| day.map(|day| w.day(&day, &today)).unwrap_or_default();
-    fact("gift-giver", giver_for_keepers(&case.shown, w));
+    fact("gift-giver", giver_for_keepers(&found.shown, w));
     fact("gift-how", w.token(one.channel));
     fact("gift-note", note(one, w));
     // Its number is one of the edition of that day; after an order it may be another line's.
-    let budget = &case.loaded.project.budget;
-    let number = one.line.filter(|_| case.loaded.project.edition == 1).and_then(|n| usize::try_from(n - 1).ok());
+    let budget = &found.loaded.project.budget;
+    let number = one.line.filter(|_| found.loaded.project.edition == 1).and_then(|n| usize::try_from(n - 1).ok());
     let line = number.and_then(|n| budget.lines.get(n));
     fact("gift-line", line.map(|line| line.name.clone()).unwrap_or_default());
     fact("gift-conditions", one.conditions.clone().unwrap_or_default());
@@ -337,22 +321,21 @@ fn facts(case: &Case, w: &W, today: Day) -> Vec<(String, String)> {
     facts
 }
 
-fn gift_page(visit: &Visit, case: &Case, f: Fields) -> Page<GiftPage> {
+fn contribution_page(visit: &Visit, found: &Found, f: Fields) -> Page<ContributionPage> {
     let w = visit.w();
-    let brand = brand(&case.loaded.line);
-    let one = &case.shown.contribution;
+    let one = &found.shown.contribution;
     let at = |part: &str| format!("/gifts/{}/{part}", one.id);
     let entered = one.state == ContributionState::Entered;
     let mine = one.entered_by.is_some() && one.entered_by == visit.signed.as_deref().map(|signed| signed.account);
-    let confirms = visit.could(Action::ConfirmContribution, &case.loaded.path());
+    let confirms = visit.could(Action::ConfirmContribution, &found.loaded.path());
     let returnable = !matches!(one.gift, Gift::Labour { .. });
-    Page(GiftPage {
-        about: case.loaded.about(&w),
-        project: case.loaded.project.plan.title.clone(),
+    Page(ContributionPage {
+        about: found.loaded.about(&w),
+        project: found.loaded.project.plan.title.clone(),
         back: format!("/projects/{}/gifts", one.project),
         heading: w.list(&[&what(&one.gift, &w), &amount(&one.gift, &w)]),
         state: w.token(one.state),
-        facts: facts(case, &w, visit.today),
+        facts: facts(found, &w, visit.today),
         cash: matches!(one.gift, Gift::Cash(_)),
         land: matches!(one.gift, Gift::Thing { sort: ThingKind::Land, .. }),
         receive: (one.state == ContributionState::Pledged).then(|| at("receive")),
@@ -363,52 +346,44 @@ fn gift_page(visit: &Visit, case: &Case, f: Fields) -> Page<GiftPage> {
         unname: one.named.then(|| at("unname")),
         accounts: accounts(&w),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &found.loaded.line),
     })
 }
 
-/// One gift, for those who keep the book.
+/// One contribution, for those who keep the book.
 pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
-    let case = case(&visit, &id).await?;
-    let f = known(&visit, case.shown.contribution.project).await?;
-    gift_page(&visit, &case, f).ok()
+    let found = found(&visit, &id).await?;
+    let f = known(&visit, found.shown.contribution.project).await?;
+    contribution_page(&visit, &found, f).ok()
 }
 
-/// Runs a step on a gift and comes back to its page, or says there why not.
-async fn step<F>(visit: &Visit, id: &str, mut f: Fields, verb: Verb, fallback: &str, f_step: F) -> Result<Response>
+/// Runs a step on a contribution and comes back to its page, or says there why not.
+async fn step<F>(visit: &Visit, id: &str, f: Fields, verb: Verb, fallback: &str, f_step: F) -> Result<Response>
 where
-    F: Fn(&mut Tx<'_>, &Contribution, Option<AccountId>, Option<Post>) -> Result<Contribution> + Send + 'static,
+    F: Fn(&mut Deed<'_, '_>, &Contribution) -> Result<Contribution> + Send + 'static,
 {
-    let case = case(visit, id).await?;
-    let (own, id, post) = (visit.clone(), case.shown.contribution.id, case.post);
-    let actor = visit.actor(post);
-    let written = once(visit, &f, move |tx| {
-        let before = contribution::get(tx, id)?;
-        let after = f_step(tx, &before, actor.account, post)?;
-        contribution::change(tx, &after)?;
-        matter::moved(tx, after.matter, own.now)?;
-        let entry = Entry::of(&after, verb, actor, own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/gifts/{id}") })
+    let found = found(visit, id).await?;
+    let (id, post) = (found.shown.contribution.id, found.post);
+    let written = once(visit, post, &f, move |deed| {
+        let before = deed.get(id)?;
+        let after = f_step(deed, &before)?;
+        deed.change(&after, verb)?;
+        deed.moved(after.matter)?;
+        Ok(format!("/gifts/{id}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, fallback, &visit.w(), &visit.today)?;
-            gift_page(visit, &case, f).again()
-        }
-        done => done,
-    }
+    f.or_again(written, fallback, visit, async |f| Ok(contribution_page(visit, &found, f))).await
 }
 
 /// What was promised arrived.
 pub(super) async fn receive(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let on = f.day_or_none("day", &visit.w()).flatten();
     if !f.ok() {
-        return gift_page(&visit, &case(&visit, &id).await?, f).again();
+        return contribution_page(&visit, &found(&visit, &id).await?, f).again();
     }
-    let (sent, today) = (f.clone(), visit.today);
-    step(&visit, &id, f, Verb::Change, "day", move |_, before, by, _| {
-        before.received(&arrival(&sent, on), by, today).map_err(|r| Error::faults(&r))
+    let sent = f.clone();
+    step(&visit, &id, f, Verb::Change, "day", move |deed, before| {
+        Ok(before.received(&arrival(&sent, on), deed.actor.account, deed.today)?)
     })
     .await
 }
@@ -418,7 +393,7 @@ pub(super) async fn receive(visit: Visit, Path(id): Path<String>, mut f: Fields)
 fn own(tx: &mut Tx<'_>, id: AccountId, today: Day) -> Result<(Vec<ResidentId>, Vec<HouseholdId>)> {
     let mut residents: Vec<ResidentId> =
         account::links(tx, id)?.iter().filter(|link| link.holds_on(today)).map(|link| link.resident).collect();
-    let one = account::get(tx, id)?;
+    let one = tx.get(id)?;
     if let (Some(name), (_, Some(village))) = (&one.name, matter::levels(tx, one.place)?) {
         residents.extend(resident::of_name(tx, village, today, name)?);
     }
@@ -431,36 +406,32 @@ fn own(tx: &mut Tx<'_>, id: AccountId, today: Day) -> Result<(Vec<ResidentId>, V
 
 /// A second person confirms.
 pub(super) async fn confirm(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
-    let today = visit.today;
-    step(&visit, &id, f, Verb::Confirm, "confirm", move |tx, before, by, post| {
-        let (account, post) = by.zip(post).ok_or(Error::Forbidden)?;
-        let (residents, households) = own(tx, account, today)?;
+    step(&visit, &id, f, Verb::Confirm, "confirm", move |deed, before| {
+        let (account, post) = deed.actor.account.zip(deed.actor.post).ok_or(Error::Forbidden)?;
+        let (residents, households) = own(deed.tx, account, deed.today)?;
         let second = Second { account, post, residents: &residents, households: &households };
-        before.confirmed(&second, today).refuse()
+        before.confirmed(&second, deed.today).refuse()
     })
     .await
 }
 
 /// Strikes what was entered wrong or will not come.
 pub(super) async fn strike(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
-    let (reason, today) = (f.value("reason").to_owned(), visit.today);
-    step(&visit, &id, f, Verb::End, "reason", move |_, before, _, _| before.struck(&reason, today).refuse()).await
+    let reason = f.value("reason").to_owned();
+    step(&visit, &id, f, Verb::End, "reason", move |deed, before| before.struck(&reason, deed.today).refuse()).await
 }
 
 /// Money went back, or a lent thing did.
 pub(super) async fn give_back(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let on = f.day_or_none("day", &visit.w()).flatten();
     if !f.ok() {
-        return gift_page(&visit, &case(&visit, &id).await?, f).again();
+        return contribution_page(&visit, &found(&visit, &id).await?, f).again();
     }
-    let (reason, today) = (f.value("reason").to_owned(), visit.today);
-    step(&visit, &id, f, Verb::End, "reason", move |_, before, _, _| {
-        before.returned(&reason, on, today).map_err(|r| Error::faults(&r))
-    })
-    .await
+    let reason = f.value("reason").to_owned();
+    step(&visit, &id, f, Verb::End, "reason", move |deed, before| Ok(before.returned(&reason, on, deed.today)?)).await
 }
 
 /// Takes the name off at the giver's word, for whoever has no telephone.
 pub(super) async fn unname(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
-    step(&visit, &id, f, Verb::Change, "named", move |_, before, _, _| before.named(false).refuse()).await
+    step(&visit, &id, f, Verb::Change, "named", |_, before| before.named(false).refuse()).await
 }

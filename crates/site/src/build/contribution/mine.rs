@@ -1,22 +1,22 @@
 //! What somebody gave, for that person: a promise is taken back and a name is hidden again with one press.
 
 use super::words::{amount, note, what};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, cut, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, cut, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::contribution::{Contribution, ContributionState, Giver};
 use civic::id::ContributionId;
 use civic::people::standing::Visibility;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
+use store::Beside;
 use store::build::contribution;
 use store::decide::matter;
-use store::{Beside, Tx};
 
-/// Gifts on the page.
+/// Contributions on the page.
 const ROWS_MAX: u32 = 100;
 
-struct GiftView {
+struct ContributionView {
     what: String,
     project: String,
     href: String,
@@ -31,7 +31,7 @@ struct GiftView {
 struct MinePage {
     v: View,
     f: Fields,
-    gifts: Vec<GiftView>,
+    contributions: Vec<ContributionView>,
     full: bool,
 }
 
@@ -39,18 +39,15 @@ async fn page(visit: &Visit, f: Fields) -> Result<Page<MinePage>> {
     let who = visit.own_resident()?;
     let mut rows = match who {
         None => Vec::new(),
-        Some(who) => {
-            let read = move |tx: &mut Tx<'_>| contribution::of_resident(tx, who, None, ROWS_MAX + 1);
-            visit.app.db().read(visit.county.id, read).await?
-        }
+        Some(who) => visit.read(move |tx| Ok(contribution::of_resident(tx, who, None, ROWS_MAX + 1)?)).await?,
     };
     let full = cut(&mut rows, ROWS_MAX);
     let (w, today) = (visit.w(), visit.today);
-    let gifts = rows
+    let contributions = rows
         .into_iter()
         .map(|Beside(one, project)| {
             let day = one.day().map(|day| w.day(&day, &today)).unwrap_or_default();
-            GiftView {
+            ContributionView {
                 what: w.list(&[&day, &what(&one.gift, &w), &amount(&one.gift, &w)]),
                 href: format!("/projects/{}/book", one.project),
                 state: w.list(&[&w.token(one.state), &note(&one, &w)]),
@@ -62,7 +59,7 @@ async fn page(visit: &Visit, f: Fields) -> Result<Page<MinePage>> {
             }
         })
         .collect();
-    Ok(Page(MinePage { gifts, full, f, v: View::new(visit) }))
+    Ok(Page(MinePage { contributions, full, f, v: View::new(visit) }))
 }
 
 /// The list.
@@ -71,34 +68,26 @@ pub(super) async fn list(visit: Visit) -> Result<Response> {
     page(&visit, Fields::empty(&visit.app)).await?.ok()
 }
 
-async fn step<F>(visit: &Visit, id: &str, mut f: Fields, verb: Verb, move_on: F) -> Result<Response>
+async fn step<F>(visit: &Visit, id: &str, f: Fields, verb: Verb, move_on: F) -> Result<Response>
 where
     F: Fn(&Contribution) -> Result<Contribution> + Send + 'static,
 {
     visit.may(&[], Visibility::Public)?;
     let who = visit.own_resident()?.ok_or(Error::Hidden)?;
     let id = ContributionId::parse(id).ok_or(Error::Hidden)?;
-    let own = visit.clone();
-    let written = once(visit, &f, move |tx| {
-        let before = contribution::get(tx, id)?;
-        // That there is another person's gift of this id nobody learns here.
+    let written = once(visit, None, &f, move |deed| {
+        let before = deed.get(id)?;
+        // That there is another person's contribution of this id nobody learns here.
         if before.giver != Giver::Resident(who) {
             return Err(Error::Hidden);
         }
         let after = move_on(&before)?;
-        contribution::change(tx, &after)?;
-        matter::moved_by_resident(tx, after.matter, own.now)?;
-        let entry = Entry::of(&after, verb, own.actor(None), own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: "/mine/gifts".to_owned() })
+        deed.change(&after, verb)?;
+        matter::moved_by_resident(deed.tx, after.matter, deed.now)?;
+        Ok("/mine/gifts".to_owned())
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "gift", &visit.w(), &visit.today)?;
-            page(visit, f).await?.again()
-        }
-        done => done,
-    }
+    f.or_again(written, "gift", visit, |f| page(visit, f)).await
 }
 
 /// Takes a promise back.

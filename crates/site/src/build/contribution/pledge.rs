@@ -1,18 +1,16 @@
 //! A promise, made on the telephone by oneself, through a helper, or on the sheet that is printed for it.
 
 use super::form::{Choices, typed};
-use crate::build::project::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, as_pdf, once, pdf};
-use crate::people::place::{brand, organ};
+use crate::build::project::{Loaded, entered};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, as_pdf, once, pdf};
+use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::contribution::{self as law, GiftChannel, GiftKind, Giver, Written};
-use civic::id::ContributionId;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::token::Token;
 use paper::pdf::{Column, Part, Sheet};
-use store::build::{contribution, project};
 use store::decide::matter;
 use store::limit;
 
@@ -38,16 +36,8 @@ struct PledgePage {
     choices: Option<Choices>,
 }
 
-async fn loaded(visit: &Visit, id: &str) -> Result<Loaded> {
-    let id = id_of(id)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
-    visit.may(&loaded.path(), loaded.visibility())?;
-    Ok(loaded)
-}
-
 fn page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<PledgePage> {
     let w = visit.w();
-    let brand = brand(&loaded.line);
     let id = loaded.project.id;
     let resident = visit.signed.as_deref().and_then(|signed| signed.resident.as_ref());
     Page(PledgePage {
@@ -64,20 +54,20 @@ fn page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<PledgePage> {
             .collect(),
         choices: GiftKind::parse(f.value("kind")).map(|kind| Choices::of(&loaded.project, kind, &w)),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     })
 }
 
 /// The form: first what kind, then how much.
 pub(super) async fn form(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
-    let loaded = loaded(&visit, &id).await?;
+    let (loaded, _) = entered(&visit, &id).await?;
     let f = Fields::empty(&visit.app).with("kind", asked.value("kind"));
     page(&visit, &loaded, f).ok()
 }
 
 /// Takes the promise. Through a helper it is the resident's own.
 pub(super) async fn pledge(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let loaded = loaded(&visit, &id).await?;
+    let (loaded, _) = entered(&visit, &id).await?;
     let w = visit.w();
     let resident = visit.signed.as_deref().and_then(|signed| signed.resident.clone());
     let kind = GiftKind::parse(f.value("kind"));
@@ -87,34 +77,26 @@ pub(super) async fn pledge(visit: Visit, Path(id): Path<String>, mut f: Fields) 
         f.wrong("kind", w.t("field-choose"));
     }
     if let (Some(resident), Some(kind), true) = (resident, kind, f.ok()) {
-        let (own, id, sent) = (visit.clone(), loaded.project.id, f.clone());
+        let (id, sent) = (loaded.project.id, f.clone());
         let channel = if resident.own { GiftChannel::Web } else { GiftChannel::Helper };
-        let written = once(&visit, &f, move |tx| {
-            if let Some(subject) = own.limited("pledge")
-                && !limit::take(tx, &subject, own.now, HOUR_MS, TRIES_MAX)?
+        let limited = visit.limited("pledge");
+        let written = once(&visit, None, &f, move |deed| {
+            if let Some(subject) = &limited
+                && !limit::take(deed.tx, subject, deed.now, HOUR_MS, TRIES_MAX)?
             {
                 return Err(Error::TooMany);
             }
-            let mut chance = own.app.chance();
-            let planned = project::get(tx, id)?;
-            let with = Written {
-                id: ContributionId::fresh(own.now, &mut chance),
-                by: own.signed.as_ref().map(|signed| signed.account),
-                channel,
-                today: own.today,
-                now: own.now,
-            };
+            let planned = deed.get(id)?;
+            let with = Written { id: deed.id(), by: deed.actor.account, channel, today: deed.today, now: deed.now };
             let giver = (Giver::Resident(resident.id), sent.is("named", "1"));
-            let made = law::pledge(&planned, giver, &typed(&sent, kind), &with).map_err(|r| Error::faults(&r))?;
-            contribution::put(tx, &made)?;
-            matter::moved_by_resident(tx, made.matter, own.now)?;
-            let entry = Entry::of(&made, Verb::Create, own.actor(None), own.now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/projects/{id}/book?pledged=1") })
+            let made = law::pledge(&planned, giver, &typed(&sent, kind), &with)?;
+            deed.put(&made, Verb::Create)?;
+            matter::moved_by_resident(deed.tx, made.matter, deed.now)?;
+            Ok(format!("/projects/{id}/book?pledged=1"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "kind", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "kind", &visit)? {
+            return Ok(done);
         }
     }
     page(&visit, &loaded, f).again()
@@ -163,7 +145,7 @@ impl SheetPage {
 
 /// The sheet on which people without a telephone promise: same effect, same three ledgers.
 pub(super) async fn sheet(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
-    let loaded = loaded(&visit, &id).await?;
+    let (loaded, _) = entered(&visit, &id).await?;
     let page = SheetPage {
         organ: organ(&loaded.line),
         title: loaded.project.plan.title.clone(),

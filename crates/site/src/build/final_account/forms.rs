@@ -3,8 +3,7 @@
 use super::pages::{found, income_name, show_page};
 use crate::build::beside::{Measure, planned};
 use crate::build::project::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -14,11 +13,11 @@ use civic::build::final_account::{
 };
 use civic::build::project::Cover;
 use civic::decide::resolution::{Resolution, ResolutionState};
-use civic::id::{FinalAccountId, ResolutionId};
+use civic::id::ResolutionId;
 use civic::people::standing::Post;
-use civic::record::{Entry, Verb};
-use store::build::{acceptance, final_account, project};
-use store::decide::{matter, resolution};
+use civic::record::Verb;
+use store::build::{acceptance, final_account};
+use store::decide::resolution;
 
 struct LineRow {
     name: String,
@@ -66,9 +65,7 @@ struct Known {
 async fn known(visit: &Visit, id: &str) -> Result<(Known, Option<Post>)> {
     let id = id_of(id)?;
     let known = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
             let books = final_account::books(tx, id)?;
             let passed = acceptance::of_project(tx, id)?
@@ -79,7 +76,7 @@ async fn known(visit: &Visit, id: &str) -> Result<(Known, Option<Post>)> {
                 .into_iter()
                 .filter(|one| one.state != ResolutionState::Void)
                 .collect();
-            Ok::<_, Error>(Known { loaded, books, passed, resolutions })
+            Ok(Known { loaded, books, passed, resolutions })
         })
         .await?;
     let post = visit.may(&known.loaded.path(), known.loaded.visibility())?;
@@ -89,7 +86,6 @@ async fn known(visit: &Visit, id: &str) -> Result<(Known, Option<Post>)> {
 fn new_page(visit: &Visit, known: &Known, f: Fields) -> Page<NewPage> {
     let w = visit.w();
     let loaded = &known.loaded;
-    let brand = brand(&loaded.line);
     let budget = &loaded.project.budget;
     let rows = (1_usize..)
         .zip(income(budget, &known.books))
@@ -128,7 +124,7 @@ fn new_page(visit: &Visit, known: &Known, f: Fields) -> Page<NewPage> {
         lines,
         resolutions,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     })
 }
 
@@ -145,17 +141,15 @@ pub(super) async fn new_form(visit: Visit, Path(id): Path<String>) -> Result<Res
 }
 
 /// Writes it down.
-pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
+pub(super) async fn create(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (known, post) = known(&visit, &id).await?;
-    let (by, now, app) = (visit.account().ok(), visit.now, visit.app.clone());
-    let (actor, of, typed) = (visit.actor(post), known.loaded.project.id, f.clone());
+    let (of, typed) = (known.loaded.project.id, f.clone());
     let chosen = ResolutionId::parse(f.value("resolution"));
     let decided = known.resolutions.iter().find(|one| Some(one.id) == chosen).cloned();
-    let written = once(&visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let built = project::get(tx, of)?;
-        let books = final_account::books(tx, of)?;
-        let before = final_account::of_project(tx, of)?;
+    let written = once(&visit, post, &f, move |deed| {
+        let built = deed.get(of)?;
+        let books = final_account::books(deed.tx, of)?;
+        let before = final_account::of_project(deed.tx, of)?;
         let value = |name: String| typed.value(&name);
         let rows = income(&built.budget, &books).len();
         let form = FinalAccountForm {
@@ -169,21 +163,14 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
                 .collect(),
             rest_use: typed.value("rest_use"),
         };
-        let with = (FinalAccountId::fresh(now, &mut chance), by, now);
-        let one = law::enter(&built, &books, &form, decided.as_ref(), &before, with).map_err(|r| Error::faults(&r))?;
-        final_account::put(tx, &one)?;
-        matter::moved(tx, one.matter, now)?;
-        let entries = vec![Entry::of(&one, Verb::Create, actor, now, &mut chance)];
-        Ok(Once { entries, to: format!("/projects/{of}/account#a-{}", one.id) })
+        let with = (deed.id(), deed.actor.account, deed.now);
+        let one = law::enter(&built, &books, &form, decided.as_ref(), &before, with)?;
+        deed.put(&one, Verb::Create)?;
+        deed.moved(one.matter)?;
+        Ok(format!("/projects/{of}/account#a-{}", one.id))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "lines", &visit.w(), &visit.today)?;
-            new_page(&visit, &known, f).again()
-        }
-        done => done,
-    }
+    f.or_again(written, "lines", &visit, async |f| Ok(new_page(&visit, &known, f))).await
 }
 
 /// The supervision committee found it so: it hangs out, and takes the place of one before it.
@@ -196,32 +183,24 @@ pub(super) async fn check(visit: Visit, Path(id): Path<String>, mut f: Fields) -
         return show_page(&visit, one.project, f, &Fields::default()).await;
     }
     let rules = visit.app.rules(visit.county.id).await?;
-    let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
     let (id, of, path, opinion) = (one.id, one.project, loaded.path(), f.value("note").to_owned());
-    let written = once(&visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let force = rules.on(&path, today);
-        let after = final_account::get(tx, id)?.checked(by, &opinion, &force, today).refuse()?;
-        let mut entries = Vec::new();
+    let written = once(&visit, post, &f, move |deed| {
+        let force = rules.on(&path, deed.today);
+        let after = deed.get(id)?.checked(by, &opinion, &force, deed.today).refuse()?;
         let standing =
             |one: &FinalAccount| matches!(one.state, FinalAccountState::Checked | FinalAccountState::Disputed);
-        for before in final_account::of_project(tx, of)?.into_iter().filter(standing) {
+        for before in final_account::of_project(deed.tx, of)?.into_iter().filter(standing) {
             let replaced = before.replaced().refuse()?;
-            final_account::change(tx, &replaced)?;
-            entries.push(Entry::of(&replaced, Verb::End, actor, now, &mut chance));
+            deed.change(&replaced, Verb::End)?;
         }
-        final_account::change(tx, &after)?;
-        matter::moved(tx, after.matter, now)?;
-        entries.push(Entry::of(&after, Verb::Certify, actor, now, &mut chance));
-        Ok(Once { entries, to: format!("/projects/{of}/account#a-{id}") })
+        deed.change(&after, Verb::Certify)?;
+        deed.moved(after.matter)?;
+        Ok(format!("/projects/{of}/account#a-{id}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "note", &visit.w(), &visit.today)?;
-            show_page(&visit, of, f, &Fields::default()).await
-        }
-        done => done,
+    match f.accepted(written, "note", &visit)? {
+        Some(done) => Ok(done),
+        None => show_page(&visit, of, f, &Fields::default()).await,
     }
 }
 
@@ -230,22 +209,16 @@ pub(super) async fn refuse(visit: Visit, Path(id): Path<String>, mut f: Fields) 
     let (one, loaded) = found(&visit, &id).await?;
     let post = visit.may(&loaded.path(), loaded.visibility())?;
     let by = (visit.account()?, post.ok_or(Error::Forbidden)?);
-    let (actor, now, app) = (visit.actor(post), visit.now, visit.app.clone());
     let (id, of, reason) = (one.id, one.project, f.value("opinion").to_owned());
-    let written = once(&visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let after = final_account::get(tx, id)?.refused(by, &reason).refuse()?;
-        final_account::change(tx, &after)?;
-        matter::moved(tx, after.matter, now)?;
-        let entries = vec![Entry::of(&after, Verb::End, actor, now, &mut chance)];
-        Ok(Once { entries, to: format!("/projects/{of}/account#a-{id}") })
+    let written = once(&visit, post, &f, move |deed| {
+        let after = deed.get(id)?.refused(by, &reason).refuse()?;
+        deed.change(&after, Verb::End)?;
+        deed.moved(after.matter)?;
+        Ok(format!("/projects/{of}/account#a-{id}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "opinion", &visit.w(), &visit.today)?;
-            show_page(&visit, of, f, &Fields::default()).await
-        }
-        done => done,
+    match f.accepted(written, "opinion", &visit)? {
+        Some(done) => Ok(done),
+        None => show_page(&visit, of, f, &Fields::default()).await,
     }
 }

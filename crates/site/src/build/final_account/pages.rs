@@ -1,10 +1,10 @@
 //! The page of a project's final accounts, and the sheet to hang out.
 
-use crate::build::beside::{BesideView, Line, Measure, beside, planned};
+use crate::build::beside::{BesideView, Compared, Measure, beside, planned};
 use crate::build::project::{Loaded, id_of, load};
 use crate::decide::objection::{ObjectionView, arrived, objection_views};
 use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, as_pdf, list_file, pdf};
-use crate::people::place::{brand, organ};
+use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -50,7 +50,7 @@ struct AccountView {
 fn tables(one: &FinalAccount, w: &W) -> Vec<BesideView> {
     let income = |cover: Cover| {
         let own = one.income.iter().filter(move |row| row.kind.gives() == cover);
-        own.map(|row| Line {
+        own.map(|row| Compared {
             name: income_name(row, w),
             under: row.from_books.then(|| w.t("final-account-from-books")),
             planned: Measure { quantity: None, amount: row.planned, days: row.planned_days },
@@ -60,7 +60,7 @@ fn tables(one: &FinalAccount, w: &W) -> Vec<BesideView> {
     };
     let spent = |cover: Cover| {
         let own = one.lines.iter().filter(move |line| line.planned.cover == cover);
-        own.map(|line| Line {
+        own.map(|line| Compared {
             name: line.planned.name.clone(),
             under: line.voucher.as_ref().map(|n| w.t1("final-account-voucher-n", "n", n)),
             planned: planned(&line.planned),
@@ -136,16 +136,14 @@ fn shown(visit: &Visit, one: &FinalAccount, loaded: &Loaded) -> bool {
 
 pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields, asked: &Fields) -> Result<Response> {
     let (loaded, list, objections) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let (loaded, list) = (load(tx, id)?, final_account::of_project(tx, id)?);
             let all = objection::against_accounts(tx, id)?;
             let own = |one: &FinalAccount| {
                 all.iter().filter(|o| o.against == Against::FinalAccount(one.id)).cloned().collect::<Vec<Objection>>()
             };
             let objections: Vec<Vec<Objection>> = list.iter().map(own).collect();
-            Ok::<_, Error>((loaded, list, objections))
+            Ok((loaded, list, objections))
         })
         .await?;
     let (w, today, path) = (visit.w(), visit.today, loaded.path());
@@ -182,7 +180,6 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields, asked: &F
             .any(|one| one.state == ObjectionState::Answered)
             .then(|| format!("/final-accounts/{}/answers", one.id)),
     };
-    let brand = brand(&loaded.line);
     let again = !f.errors().is_empty();
     let waits = list.iter().any(|one| one.state == FinalAccountState::Entered);
     let ready = loaded.project.state == ProjectState::Accepted && !waits;
@@ -196,7 +193,7 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields, asked: &F
         enter: (ready && visit.could(Action::KeepAccount, &path)).then(|| format!("/projects/{id}/account/new")),
         open: f.err("opinion").is_some(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     };
     if again { Page(page).again() } else { Page(page).ok() }
 }
@@ -204,7 +201,7 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields, asked: &F
 /// The final accounts of a project.
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| load(tx, id)).await?;
     visit.may(&loaded.path(), loaded.visibility())?;
     let f = Fields::empty(&visit.app);
     show_page(&visit, id, f, &asked).await
@@ -214,12 +211,10 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
 pub(super) async fn found(visit: &Visit, id: &str) -> Result<(FinalAccount, Loaded)> {
     let id = FinalAccountId::parse(id).ok_or(Error::Hidden)?;
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = final_account::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let loaded = load(tx, one.project)?;
-            Ok::<_, Error>((one, loaded))
+            Ok((one, loaded))
         })
         .await
 }

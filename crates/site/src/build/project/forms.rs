@@ -1,9 +1,8 @@
 //! The forms of a project and of the orders that change its budget.
 
-use super::load::{Loaded, id_of, load};
+use super::load::{Loaded, entered};
 use super::rows::{Rows, budget, filled};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, once};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -11,14 +10,14 @@ use civic::build::project::{self as law, Nature, OrderForm, Plan, PlanForm, Proj
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
 use civic::decide::resolution::{Resolution, ResolutionState};
-use civic::id::{ChangeOrderId, PlaceId, ProjectId, ResolutionId};
+use civic::id::{PlaceId, ResolutionId};
 use civic::people::place::Place;
 use civic::people::standing::{Post, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::stage::{Condition, Stage, Waiver};
 use civic::time::Day;
 use civic::token::Token;
-use store::build::{change_order, project};
+use store::build::project;
 use store::decide::{matter, resolution};
 use store::people::place;
 
@@ -68,14 +67,12 @@ impl About {
 async fn about(visit: &Visit, number: &str) -> Result<(About, Option<Post>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::Hidden)?;
     let about = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let matter = matter::by_number(tx, &number)?;
             let line = place::line(tx, matter.place)?;
             let resolutions = resolution::of_matter(tx, matter.id)?;
             let waivers = store::stage::of_matter(tx, matter.id)?;
-            Ok::<_, Error>(About { matter, line, resolutions, waivers })
+            Ok(About { matter, line, resolutions, waivers })
         })
         .await?;
     let post = visit.may(&about.path(), Visibility::Public)?;
@@ -88,7 +85,6 @@ fn options<T: Token>(w: &W) -> Vec<(String, String)> {
 
 fn form_page(visit: &Visit, about: &About, f: Fields, draft: Option<&law::Project>) -> Page<FormPage> {
     let w = visit.w();
-    let brand = brand(&about.line);
     let number = about.number();
     let mut causes: Vec<(String, String)> = about
         .resolutions
@@ -116,7 +112,7 @@ fn form_page(visit: &Visit, about: &About, f: Fields, draft: Option<&law::Projec
         }),
         number,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &about.line),
     })
 }
 
@@ -180,40 +176,29 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
     let budget = budget(&mut f, &w, &visit.today);
     let cause = ResolutionId::parse(f.value("resolution"));
     if let (Some(plan), Some(budget), true) = (plan, budget, f.ok()) {
-        let (actor, now, app, id) = (visit.actor(post), visit.now, visit.app.clone(), about.matter.id);
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let own = matter::get(tx, id)?;
-            let made = resolution::of_matter(tx, id)?;
+        let id = about.matter.id;
+        let written = once(&visit, post, &f, move |deed| {
+            let own = deed.get(id)?;
+            let made = resolution::of_matter(deed.tx, id)?;
             // A resolution of another matter is none.
             let cause = made.iter().find(|one| Some(one.id) == cause);
-            let waivers = store::stage::of_matter(tx, id)?;
-            let with = (ProjectId::fresh(now, &mut chance), now);
+            let waivers = store::stage::of_matter(deed.tx, id)?;
+            let with = (deed.id(), deed.now);
             let draft = law::draft(&own, cause, &waivers, plan.clone(), budget.clone(), with).refuse()?;
-            project::put(tx, &draft)?;
-            let entry = Entry::of(&draft, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/projects/{}/edit?kept=1", draft.id) })
+            deed.put(&draft, Verb::Create)?;
+            Ok(format!("/projects/{}/edit?kept=1", draft.id))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "title", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "title", &visit)? {
+            return Ok(done);
         }
     }
     form_page(&visit, &about, f, None).again()
 }
 
-/// A project whose committee asks.
-async fn own(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
-    let id = id_of(id)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
-    let post = visit.may(&loaded.path(), loaded.visibility())?;
-    Ok((loaded, post))
-}
-
 /// The form of a draft.
 pub(super) async fn edit_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = own(&visit, &id).await?;
+    let (loaded, _) = entered(&visit, &id).await?;
     if loaded.project.state != ProjectState::Draft {
         return Ok(crate::frame::see_other(&format!("/projects/{}", loaded.project.id)));
     }
@@ -240,20 +225,15 @@ pub(super) async fn edit_form(visit: Visit, Path(id): Path<String>) -> Result<Re
 
 async fn edit_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Result<Page<FormPage>> {
     let matter = loaded.matter.id;
-    let (resolutions, waivers) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            Ok::<_, Error>((resolution::of_matter(tx, matter)?, store::stage::of_matter(tx, matter)?))
-        })
-        .await?;
+    let (resolutions, waivers) =
+        visit.read(move |tx| Ok((resolution::of_matter(tx, matter)?, store::stage::of_matter(tx, matter)?))).await?;
     let about = About { matter: loaded.matter.clone(), line: loaded.line.clone(), resolutions, waivers };
     Ok(form_page(visit, &about, f, Some(&loaded.project)))
 }
 
 /// Writes the draft anew.
 pub(super) async fn edit(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let (loaded, post) = own(&visit, &id).await?;
+    let (loaded, post) = entered(&visit, &id).await?;
     if !f.value("more").is_empty() {
         return edit_page(&visit, &loaded, f).await?.ok();
     }
@@ -262,23 +242,20 @@ pub(super) async fn edit(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
     let budget = budget(&mut f, &w, &visit.today);
     let cause = ResolutionId::parse(f.value("resolution"));
     if let (Some(plan), Some(budget), true) = (plan, budget, f.ok()) {
-        let (actor, now, app, id) = (visit.actor(post), visit.now, visit.app.clone(), loaded.project.id);
+        let id = loaded.project.id;
         let living = loaded.matter.id;
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let kept = project::get(tx, id)?;
-            let made = resolution::of_matter(tx, living)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let kept = deed.get(id)?;
+            let made = resolution::of_matter(deed.tx, living)?;
             let cause = made.iter().find(|one| Some(one.id) == cause);
-            let waivers = store::stage::of_matter(tx, living)?;
+            let waivers = store::stage::of_matter(deed.tx, living)?;
             let edited = kept.edited(cause, &waivers, plan.clone(), budget.clone()).refuse()?;
-            project::rewrite(tx, &edited)?;
-            let entry = Entry::of(&edited, Verb::Change, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/projects/{id}/edit?kept=1") })
+            project::rewrite(deed, &edited)?;
+            Ok(format!("/projects/{id}/edit?kept=1"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "title", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "title", &visit)? {
+            return Ok(done);
         }
     }
     edit_page(&visit, &loaded, f).await?.again()
@@ -297,7 +274,6 @@ struct OrderPage {
 }
 
 fn order_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<OrderPage> {
-    let brand = brand(&loaded.line);
     Page(OrderPage {
         rows: Rows::of(&f, &visit.w()),
         about: loaded.about(&visit.w()),
@@ -305,13 +281,13 @@ fn order_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<OrderPage> {
         back: format!("/projects/{}", loaded.project.id),
         action: format!("/projects/{}/change", loaded.project.id),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     })
 }
 
 /// The form of a change order: the budget as it stands, to be written over.
 pub(super) async fn order_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = own(&visit, &id).await?;
+    let (loaded, _) = entered(&visit, &id).await?;
     let f = Fields::empty(&visit.app)
         .with("day", visit.today.to_string())
         .with("until", loaded.project.plan.until.to_string());
@@ -321,7 +297,7 @@ pub(super) async fn order_form(visit: Visit, Path(id): Path<String>) -> Result<R
 
 /// Changes the budget of a published plan.
 pub(super) async fn order(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let (loaded, post) = own(&visit, &id).await?;
+    let (loaded, post) = entered(&visit, &id).await?;
     if !f.value("more").is_empty() {
         return order_page(&visit, &loaded, f).ok();
     }
@@ -329,33 +305,26 @@ pub(super) async fn order(visit: Visit, Path(id): Path<String>, mut f: Fields) -
     let budget = budget(&mut f, &w, &visit.today);
     let (approved_on, until) = (f.day_or_none("day", &w).flatten(), f.day_or_none("until", &w).flatten());
     if let (Some(budget), true) = (budget, f.ok()) {
-        let (actor, now, today, app, id) =
-            (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.project.id);
+        let id = loaded.project.id;
         let typed = f.clone();
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
+        let written = once(&visit, post, &f, move |deed| {
             let form = OrderForm {
                 reason: typed.value("reason"),
                 approved_by: typed.value("approved_by"),
                 approved_on,
                 until,
             };
-            let planned = project::get(tx, id)?;
-            let with = (ChangeOrderId::fresh(now, &mut chance), now, today);
-            let (changed, order) = planned.changed(&form, budget.clone(), with).map_err(|r| Error::faults(&r))?;
-            project::extend(tx, &changed)?;
-            change_order::put(tx, &order)?;
-            matter::moved(tx, changed.matter, now)?;
-            let entries = vec![
-                Entry::of(&order, Verb::Create, actor, now, &mut chance),
-                Entry::of(&changed, Verb::Change, actor, now, &mut chance),
-            ];
-            Ok(Once { entries, to: format!("/projects/{id}#order-{}", order.edition) })
+            let planned = deed.get(id)?;
+            let with = (deed.id(), deed.now, deed.today);
+            let (changed, order) = planned.changed(&form, budget.clone(), with)?;
+            deed.put(&order, Verb::Create)?;
+            project::extend(deed, &changed)?;
+            deed.moved(changed.matter)?;
+            Ok(format!("/projects/{id}#order-{}", order.edition))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "reason", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "reason", &visit)? {
+            return Ok(done);
         }
     }
     order_page(&visit, &loaded, f).again()

@@ -1,7 +1,7 @@
 //! The projects of a place: what is planned, built and done there.
 
 use crate::frame::{Fields, ItemView, ListFile, Page, Result, View, Visit, cut, list_file, rows_to_read};
-use crate::people::place::{brand, read_at};
+use crate::people::place::read_at;
 use askama::Template;
 use axum::response::Response;
 use civic::build::project::ProjectState;
@@ -58,7 +58,6 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         });
         return list_file(&w, file, "projects", head, rows).await;
     }
-    let brand = brand(&line);
     let at = line.first().map(|place| place.code.to_string()).unwrap_or_default();
     let state = state.map(Token::as_str).unwrap_or_default().to_owned();
     let here = format!("/projects?at={at}&state={state}");
@@ -82,7 +81,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         state,
         here,
         at,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &line),
     };
     Page(page).ok()
 }

@@ -1,20 +1,18 @@
 //! A project with what it rests on.
 
-use crate::frame::{Error, Result, W};
+use crate::frame::{Error, Result, Visit, W};
 use civic::build::project::Project;
 use civic::decide::matter::Matter;
 use civic::decide::resolution::Resolution;
 use civic::id::{PlaceId, ProjectId};
 use civic::people::place::Place;
-use civic::people::standing::Visibility;
+use civic::people::standing::{Post, Visibility};
 use store::Tx;
-use store::build::project;
-use store::decide::{matter, resolution};
+use store::decide::matter;
 use store::people::place;
 
 /// A project with its matter, its cause and its place.
 pub struct Loaded {
-    /// The project.
     pub project: Project,
     /// The matter that goes on with it.
     pub matter: Matter,
@@ -50,12 +48,17 @@ pub fn id_of(text: &str) -> Result<ProjectId> {
 
 /// Loads a project with what it rests on.
 pub fn load(tx: &mut Tx<'_>, id: ProjectId) -> Result<Loaded> {
-    let project = project::get(tx, id)?;
+    let project = tx.get(id)?;
     let living = matter::living(tx, project.matter)?;
-    let cause = match project.resolution {
-        Some(id) => Some(resolution::get(tx, id)?),
-        None => None,
-    };
+    let cause = project.resolution.map(|id| tx.get(id)).transpose()?;
     let line = place::line(tx, project.place)?;
     Ok(Loaded { project, matter: living, cause, line })
+}
+
+/// The project of an address, with the post in which the reader may do what the route declared.
+pub async fn entered(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
+    let id = id_of(id)?;
+    let loaded = visit.read(move |tx| load(tx, id)).await?;
+    let post = visit.may(&loaded.path(), loaded.visibility())?;
+    Ok((loaded, post))
 }

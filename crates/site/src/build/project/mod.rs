@@ -7,7 +7,7 @@ mod moves;
 mod pages;
 mod rows;
 
-pub use load::{Loaded, id_of, load};
+pub use load::{Loaded, entered, id_of, load};
 pub use pages::{LedgerRow, size};
 
 use crate::frame::Route;

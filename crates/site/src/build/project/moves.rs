@@ -1,26 +1,14 @@
 //! What moves a project on: published, begun, finished, given up.
 
-use super::load::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
-use crate::people::place::brand;
+use super::load::{Loaded, entered};
+use crate::frame::{Fields, OrRefuse, Page, Result, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::project::{Project, ProjectState};
 use civic::decide::matter::Matter;
-use civic::people::standing::Post;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::stage::{Stage, StageState};
-use civic::time::Day;
-use store::build::project;
-use store::decide::{matter, resolution};
-
-async fn own(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
-    let id = id_of(id)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
-    let post = visit.may(&loaded.path(), loaded.visibility())?;
-    Ok((loaded, post))
-}
 
 #[derive(Template)]
 #[template(path = "build/project/state.html")]
@@ -42,7 +30,6 @@ struct StatePage {
 
 fn state_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<StatePage> {
     let w = visit.w();
-    let brand = brand(&loaded.line);
     let one = &loaded.project;
     let at = |part: &str| format!("/projects/{}/{part}", one.id);
     let open = loaded.matter.stages.get(Stage::Build) == StageState::Open;
@@ -59,73 +46,58 @@ fn state_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<StatePage> {
             .then(|| at("stop")),
         edit: (one.state == ProjectState::Draft).then(|| at("edit")),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     })
 }
 
 /// Where the project stands, and what can come next.
 pub(super) async fn state_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = own(&visit, &id).await?;
+    let (loaded, _) = entered(&visit, &id).await?;
     let f = Fields::empty(&visit.app).with("day", visit.today.to_string());
     state_page(&visit, &loaded, f).ok()
 }
 
 /// Runs a move and comes back to the project's page, or says beside its form why not.
-async fn moved<F>(visit: &Visit, id: &str, mut f: Fields, verb: Verb, step: F) -> Result<Response>
+async fn moved<F>(visit: &Visit, id: &str, f: Fields, verb: Verb, step: F) -> Result<Response>
 where
     F: Fn(&mut store::Tx<'_>, &Project, &Matter) -> Result<Project> + Send + 'static,
 {
-    let (loaded, post) = own(visit, id).await?;
-    let (actor, now, app, id) = (visit.actor(post), visit.now, visit.app.clone(), loaded.project.id);
+    let (loaded, post) = entered(visit, id).await?;
+    let id = loaded.project.id;
     let living = loaded.matter.id;
-    let written = once(visit, &f, move |tx| {
-        let before = project::get(tx, id)?;
-        let own = matter::get(tx, living)?;
-        let after = step(tx, &before, &own)?;
-        project::change(tx, &after)?;
-        matter::moved(tx, living, now)?;
-        let entry = Entry::of(&after, verb, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/projects/{id}") })
+    let written = once(visit, post, &f, move |deed| {
+        let before = deed.get(id)?;
+        let own = deed.get(living)?;
+        let after = step(deed.tx, &before, &own)?;
+        deed.change(&after, verb)?;
+        deed.moved(living)?;
+        Ok(format!("/projects/{id}"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "day", &visit.w(), &visit.today)?;
-            state_page(visit, &loaded, f).again()
-        }
-        done => done,
-    }
+    f.or_again(written, "day", visit, async |f| Ok(state_page(visit, &loaded, f))).await
 }
 
 /// Publishes the plan.
 pub(super) async fn publish(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let today = visit.today;
     moved(&visit, &id, f, Verb::Post, move |tx, before, own| {
-        let cause = match before.resolution {
-            Some(id) => Some(resolution::get(tx, id)?),
-            None => None,
-        };
+        let cause = before.resolution.map(|id| tx.get(id)).transpose()?;
         let waivers = store::stage::of_matter(tx, own.id)?;
-        before.published(cause.as_ref(), &waivers, today).map_err(|r| Error::faults(&r))
+        Ok(before.published(cause.as_ref(), &waivers, today)?)
     })
     .await
 }
 
-/// The day of a form, or nothing with the reason beside it.
-fn day_of(visit: &Visit, f: &mut Fields) -> Option<Day> {
-    f.day("day", &visit.w())
-}
-
 /// Begins the works.
 pub(super) async fn begin(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let Some(on) = day_of(&visit, &mut f) else { return wrong(&visit, &id, f).await };
+    let Some(on) = f.day("day", &visit.w()) else { return wrong(&visit, &id, f).await };
     let today = visit.today;
     moved(&visit, &id, f, Verb::Open, move |_, before, own| before.begun(own, on, today).refuse()).await
 }
 
 /// Says that the works are finished.
 pub(super) async fn built(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let Some(on) = day_of(&visit, &mut f) else { return wrong(&visit, &id, f).await };
+    let Some(on) = f.day("day", &visit.w()) else { return wrong(&visit, &id, f).await };
     let today = visit.today;
     moved(&visit, &id, f, Verb::Close, move |_, before, _| before.finished(on, today).refuse()).await
 }
@@ -138,6 +110,6 @@ pub(super) async fn stop(visit: Visit, Path(id): Path<String>, f: Fields) -> Res
 }
 
 async fn wrong(visit: &Visit, id: &str, f: Fields) -> Result<Response> {
-    let (loaded, _) = own(visit, id).await?;
+    let (loaded, _) = entered(visit, id).await?;
     state_page(visit, &loaded, f).again()
 }

@@ -1,8 +1,7 @@
 //! The page of a project: what is built, where and by whom, what it costs and who pays, in three ledgers that are never added.
 
 use super::load::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, list_file, see_other};
-use crate::people::place::brand;
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, list_file, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -42,7 +41,6 @@ pub(super) fn funding_words(funding: &Funding, w: &W) -> Vec<String> {
 
 /// One row of a table: its name, what stands under it, and its number.
 pub struct LedgerRow {
-    /// Its name.
     pub name: String,
     /// A second line.
     pub note: String,
@@ -60,7 +58,6 @@ pub struct LedgerView {
     pub sources: Vec<LedgerRow>,
     /// The sum of the sources; empty for things.
     pub from: String,
-    /// What it is for.
     pub lines: Vec<LedgerRow>,
     /// The sum of the lines; empty for things.
     pub to: String,
@@ -305,11 +302,9 @@ fn cells(budget: &Budget, w: &W) -> Vec<[String; 4]> {
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
     let (loaded, orders, paid) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let paid = paid(&claim::payments_of_project(tx, id)?);
-            Ok::<_, Error>((load(tx, id)?, change_order::of_project(tx, id)?, paid))
+            Ok((load(tx, id)?, change_order::of_project(tx, id)?, paid))
         })
         .await?;
     let path = loaded.path();
@@ -321,7 +316,6 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     }
     visit.may(&path, loaded.visibility())?;
     let (w, today) = (visit.w(), visit.today);
-    let brand = brand(&loaded.line);
     let one = &loaded.project;
     if let Some(file) = ListFile::asked(&asked) {
         let head = ["list-kind", "list-name", "list-amount", "ledger-note"];
@@ -362,7 +356,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         change: (plans && one.is_at_work()).then(|| format!("/projects/{id}/change")),
         moves: (plans && !matches!(one.state, ProjectState::Accepted | ProjectState::Stopped))
             .then(|| format!("/projects/{id}/state")),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.line),
     };
     Page(page).ok()
 }

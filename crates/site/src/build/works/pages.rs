@@ -1,21 +1,19 @@
 //! The page of the diary and the form of a note.
 
-use crate::build::project::{Loaded, id_of, load};
+use crate::build::project::{Loaded, entered, id_of, load};
 use crate::frame::{
-    Error, Fields, ListFile, Once, Page, Result, View, Visit, W, cut, list_file, once, photo_file, photos, rows_to_read,
+    Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, once, photo_file, photos, rows_to_read,
 };
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::project::ProjectState;
 use civic::build::works::{self as law, PHOTOS_MAX, Works, WorksForm};
 use civic::id::WorksId;
-use civic::people::standing::{Action, Post};
-use civic::record::{Entry, Verb};
+use civic::people::standing::Action;
+use civic::record::Verb;
 use civic::time::Day;
-use store::build::{project, works};
-use store::decide::matter;
+use store::build::works;
 use store::files::{self, FileKind};
 
 /// Notes on one page.
@@ -77,11 +75,7 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let id = id_of(&id)?;
     let (before, file) = (WorksId::parse(asked.value("before")), ListFile::asked(&asked));
     let (loaded, mut notes) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            Ok::<_, Error>((load(tx, id)?, works::of_project(tx, id, before, rows_to_read(file, NOTES_MAX))?))
-        })
+        .read(move |tx| Ok((load(tx, id)?, works::of_project(tx, id, before, rows_to_read(file, NOTES_MAX))?)))
         .await?;
     visit.may(&loaded.path(), loaded.visibility())?;
     let w = visit.w();
@@ -105,7 +99,6 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     }
     let more = cut(&mut notes, NOTES_MAX);
     let here = format!("/projects/{id}/works");
-    let brand = brand(&loaded.line);
     let builds = matches!(loaded.project.state, ProjectState::Building | ProjectState::Built);
     let page = ListPage {
         number: loaded.number(),
@@ -116,7 +109,7 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         first: before.map(|_| here.clone()),
         here,
         notes: notes.iter().map(|note| note_view(note, &loaded, &w, visit.today)).collect(),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.line),
     };
     Page(page).ok()
 }
@@ -135,7 +128,6 @@ struct NewPage {
 
 fn new_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<NewPage> {
     let w = visit.w();
-    let brand = brand(&loaded.line);
     let mut lines = vec![(String::new(), w.t("works-line-none"))];
     lines.extend((1..).zip(&loaded.project.budget.lines).map(|(n, line): (i64, _)| (n.to_string(), line.name.clone())));
     Page(NewPage {
@@ -145,27 +137,20 @@ fn new_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<NewPage> {
         action: format!("/projects/{}/works/new", loaded.project.id),
         lines,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     })
-}
-
-async fn own(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
-    let id = id_of(id)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
-    let post = visit.may(&loaded.path(), loaded.visibility())?;
-    Ok((loaded, post))
 }
 
 /// The form of a note.
 pub(super) async fn new_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = own(&visit, &id).await?;
+    let (loaded, _) = entered(&visit, &id).await?;
     let f = Fields::empty(&visit.app).with("day", visit.today.to_string());
     new_page(&visit, &loaded, f).ok()
 }
 
 /// Writes a note.
 pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let (loaded, post) = own(&visit, &id).await?;
+    let (loaded, post) = entered(&visit, &id).await?;
     let w = visit.w();
     let on = f.day_or_none("day", &w).flatten();
     // A line that is no number is none that there is.
@@ -195,15 +180,13 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
     }
     let photos = photos(&visit, &mut f, "photo", (0, PHOTOS_MAX)).await?;
     if f.ok() {
-        let (actor, now, today, app, id) =
-            (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.project.id);
+        let id = loaded.project.id;
         let typed = f.clone();
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let built = project::get(tx, id)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let built = deed.get(id)?;
             let mut files = Vec::new();
             for photo in &photos {
-                files.push(photo.put(tx, FileKind::Photo, now, &mut chance)?);
+                files.push(photo.put(deed.tx, FileKind::Photo, deed.now, deed.chance)?);
             }
             let form = WorksForm {
                 on,
@@ -215,17 +198,15 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
                 seen: typed.value("seen"),
                 photos: files.len(),
             };
-            let with = (WorksId::fresh(now, &mut chance), now, today);
-            let note = law::note(&built, &form, files, with).map_err(|r| Error::faults(&r))?;
-            works::put(tx, &note)?;
-            matter::moved(tx, note.matter, now)?;
-            let entry = Entry::of(&note, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/projects/{id}/works#note-{}", note.id) })
+            let with = (deed.id(), deed.now, deed.today);
+            let note = law::note(&built, &form, files, with)?;
+            deed.put(&note, Verb::Create)?;
+            deed.moved(note.matter)?;
+            Ok(format!("/projects/{id}/works#note-{}", note.id))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "progress", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "progress", &visit)? {
+            return Ok(done);
         }
     }
     new_page(&visit, &loaded, f).again()
@@ -235,16 +216,14 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
 pub(super) async fn photo(visit: Visit, Path((id, n)): Path<(String, usize)>) -> Result<Response> {
     let id = WorksId::parse(&id).ok_or(Error::Hidden)?;
     let (loaded, file) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let note = works::get(tx, id)?;
+        .read(move |tx| {
+            let note = tx.get(id)?;
             let loaded = load(tx, note.project)?;
             let file = match n.checked_sub(1).and_then(|at| note.photos.get(at)) {
                 Some(file) => Some(files::get(tx, *file)?),
                 None => None,
             };
-            Ok::<_, Error>((loaded, file))
+            Ok((loaded, file))
         })
         .await?;
     visit.may(&loaded.path(), loaded.visibility())?;

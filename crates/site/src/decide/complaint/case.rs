@@ -3,7 +3,7 @@
 use super::pass::{self, DeskView};
 use super::{hand_over, office, sits_at};
 use crate::decide::need::{AnswerView, ClockView, answer_view, brought, clock_view, told, voice};
-use crate::frame::{Error, Fields, Lang, Once, OrRefuse, Page, Result, View, Visit, address, once};
+use crate::frame::{Error, Fields, Lang, OrRefuse, Page, Result, View, Visit, address, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::http::HeaderMap;
@@ -11,10 +11,11 @@ use axum::response::Response;
 use civic::decide::answer::{Answer, ReplyChannel, prepare};
 use civic::decide::complaint::answer as answered;
 use civic::decide::need::{Need, NeedState};
-use civic::id::{AnswerId, NeedId};
+use civic::id::NeedId;
 use civic::people::place::{Place, whole_name};
-use civic::record::{Entry, Verb};
-use store::decide::{answer, complaint, matter, need};
+use civic::record::Verb;
+use store::Deed;
+use store::decide::{answer, complaint};
 use store::people::place;
 use store::{Tx, files, messages};
 
@@ -53,7 +54,7 @@ async fn load(visit: &Visit, id: &str) -> Result<Loaded> {
             need,
         })
     };
-    visit.app.db().read(visit.county.id, read).await
+    visit.read(read).await
 }
 
 #[derive(Template)]
@@ -132,12 +133,13 @@ pub(super) async fn note(visit: Visit, Path(id): Path<String>) -> Result<Respons
 /// Runs one form of the page. The guard stands inside the write, since the case may move up at any moment.
 async fn act<F>(visit: &Visit, typed_id: &str, mut fields: Fields, write: F) -> Result<Response>
 where
-    F: Fn(&mut Tx<'_>, &Visit, &Need, &Fields) -> Result<Once> + Send + 'static,
+    F: Fn(&mut Deed<'_, '_>, &Visit, &Need, &Fields) -> Result<String> + Send + 'static,
 {
     let (id, own, typed) = (enter(visit, typed_id)?, visit.clone(), fields.clone());
-    let done = once(visit, &fields, move |tx| {
-        let need = held(tx, &own, id)?.ok_or(Error::Hidden)?;
-        write(tx, &own, &need, &typed)
+    let done = once(visit, None, &fields, move |deed| {
+        let need = held(deed.tx, &own, id)?.ok_or(Error::Hidden)?;
+        deed.actor.post = Some(need.desk.post());
+        write(deed, &own, &need, &typed)
     })
     .await;
     match done {
@@ -148,18 +150,18 @@ where
 }
 
 pub(super) async fn hand(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
-    act(&visit, &id, fields, |tx, visit, need, typed| {
-        let entries = hand_over::write(tx, visit, need, typed)?;
-        Ok(Once { entries, to: format!("/complaints/{}?done=handed", need.id) })
+    act(&visit, &id, fields, |deed, visit, need, typed| {
+        hand_over::write(deed, visit, need, typed)?;
+        Ok(format!("/complaints/{}?done=handed", need.id))
     })
     .await
 }
 
 pub(super) async fn pass_up(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
     let rules = visit.app.rules(visit.county.id).await?;
-    act(&visit, &id, fields, move |tx, visit, need, typed| {
-        let entries = pass::write(tx, visit, &rules, need, pass::chosen(typed)?, visit.actor(Some(need.desk.post())))?;
-        Ok(Once { entries, to: "/complaints?done=passed".to_owned() })
+    act(&visit, &id, fields, move |deed, _, need, typed| {
+        pass::write(deed, &rules, need, pass::chosen(typed)?)?;
+        Ok("/complaints?done=passed".to_owned())
     })
     .await
 }
@@ -174,44 +176,36 @@ fn message(visit: &Visit, need: &Need, line: &[Place]) -> String {
 }
 
 pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
-    act(&visit, &id, fields, |tx, visit, old, typed| {
-        let (actor, now, mut chance) = (visit.actor(Some(old.desk.post())), visit.now, visit.app.chance());
-        let before = matter::get(tx, old.matter)?;
-        let (new, after) = answered(old, &before, typed.value("reply"), visit.account()?, visit.today)
+    act(&visit, &id, fields, |deed, visit, old, typed| {
+        let before = deed.get(old.matter)?;
+        let (new, after) = answered(old, &before, typed.value("reply"), visit.account()?, deed.today)
             .map_err(|faults| told(&faults))?;
-        need::change(tx, &new)?;
-        let mut entries = vec![Entry::of(&new, Verb::Answer, actor, now, &mut chance)];
+        deed.change(&new, Verb::Answer)?;
         if after != before {
-            matter::change(tx, &after, now)?;
-            entries.push(Entry::of(&after, Verb::Answer, actor, now, &mut chance));
+            deed.change(&after, Verb::Answer)?;
         }
-        let mut one = prepare(AnswerId::fresh(now, &mut chance), &new).refuse()?;
+        let mut one = prepare(deed.id(), &new).refuse()?;
         // A need has one answer on its way. This one replaces that of the desk below.
-        let verb = if let Some(earlier) = answer::of_need(tx, new.id)? {
-            one = Answer { id: earlier.id, version: earlier.version, ..one };
-            answer::change(tx, &one)?;
-            Verb::Change
+        if let Some(earlier) = answer::of_need(deed.tx, new.id)? {
+            one = deed.change(&Answer { id: earlier.id, version: earlier.version, ..one }, Verb::Change)?;
         } else {
-            answer::put(tx, &one)?;
-            Verb::Create
-        };
-        entries.push(Entry::of(&one, verb, actor, now, &mut chance));
-        if let (ReplyChannel::Sms, Some(phone)) = (one.channel, &new.phone) {
-            let text = message(visit, &new, &place::line(tx, new.place)?);
-            messages::send_answer(tx, one.id, phone, &text, now, &mut chance)?;
+            deed.put(&one, Verb::Create)?;
         }
-        Ok(Once { entries, to: format!("/complaints/{}?done=answered", new.id) })
+        if let (ReplyChannel::Sms, Some(phone)) = (one.channel, &new.phone) {
+            let text = message(visit, &new, &place::line(deed.tx, new.place)?);
+            messages::send_answer(deed.tx, one.id, phone, &text, deed.now, deed.chance)?;
+        }
+        Ok(format!("/complaints/{}?done=answered", new.id))
     })
     .await
 }
 
 /// Notes that the officer told the answer today. The telephone number is erased.
 pub(super) async fn arrive(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
-    act(&visit, &id, fields, |tx, visit, need, _| {
-        let one = answer::of_need(tx, need.id)?.filter(|_| !need.waits()).ok_or(Error::Hidden)?;
-        let (by, actor, today) = (visit.account()?, visit.actor(Some(need.desk.post())), visit.today);
-        let entries = brought(tx, &one, false, by, today, today, actor, visit.now, &mut visit.app.chance())?;
-        Ok(Once { entries, to: format!("/complaints/{}?done=arrived", need.id) })
+    act(&visit, &id, fields, |deed, visit, need, _| {
+        let one = answer::of_need(deed.tx, need.id)?.filter(|_| !need.waits()).ok_or(Error::Hidden)?;
+        brought(deed, &one, false, visit.account()?, deed.today)?;
+        Ok(format!("/complaints/{}?done=arrived", need.id))
     })
     .await
 }

@@ -1,4 +1,4 @@
-//! Handing a private case to a body that mediates or investigates, and the printed note (domain: E14).
+//! Handing a private case to a body that mediates or investigates, and the printed note (limit E14).
 
 use super::office;
 use crate::decide::need::told;
@@ -8,11 +8,10 @@ use axum::response::Response;
 use civic::decide::complaint::{Desk, HandOver, hand_over};
 use civic::decide::need::{Need, NeedRefusal, Sorting};
 use civic::people::place::Place;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::time::Day;
 use civic::token::Token;
-use store::Tx;
-use store::decide::{matter, need};
+use store::Deed;
 
 /// The two ways that a private case can go.
 pub(crate) fn ways(w: &W) -> Vec<(String, String)> {
@@ -36,24 +35,22 @@ pub(crate) fn day(visit: &Visit, need: &Need, fields: &Fields) -> Result<Day> {
     Ok(typed.ok_or_else(|| Error::refused(&wrong))?.unwrap_or(visit.today))
 }
 
-/// Writes a hand-over and returns the entries to commit.
-pub(crate) fn write(tx: &mut Tx<'_>, visit: &Visit, old: &Need, fields: &Fields) -> Result<Vec<Entry>> {
+/// Writes a hand-over in the post of the desk that holds the need.
+pub(crate) fn write(deed: &mut Deed<'_, '_>, visit: &Visit, old: &Need, fields: &Fields) -> Result<()> {
     let form = HandOver {
         sorting: Sorting::parse(fields.value("sorting")).ok_or_else(|| Error::refused(&NeedRefusal::NeverPublic))?,
         body: fields.value("referred_to"),
         day: day(visit, old, fields)?,
         by: visit.account()?,
     };
-    let before = matter::get(tx, old.matter)?;
+    let before = deed.get(old.matter)?;
     let (new, after) = hand_over(old, &before, &form, visit.today).map_err(|faults| told(&faults))?;
-    let (actor, mut chance) = (visit.actor(Some(old.desk.post())), visit.app.chance());
-    need::change(tx, &new)?;
-    let mut entries = vec![Entry::of(&new, Verb::Change, actor, visit.now, &mut chance)];
+    deed.actor.post = Some(old.desk.post());
+    deed.change(&new, Verb::Change)?;
     if after != before {
-        matter::change(tx, &after, visit.now)?;
-        entries.push(Entry::of(&after, Verb::Sort, actor, visit.now, &mut chance));
+        deed.change(&after, Verb::Sort)?;
     }
-    Ok(entries)
+    Ok(())
 }
 
 #[derive(Template)]

@@ -2,15 +2,14 @@
 
 use super::office;
 use crate::decide::need::due;
-use crate::frame::{Error, Fields, OrRefuse, Result, Visit, W};
+use crate::frame::{Error, Fields, OrRefuse, Result, W};
 use civic::decide::complaint::{Desk, pass};
 use civic::decide::need::{Need, NeedRefusal};
 use civic::people::place::Place;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::rules::Rules;
 use civic::token::Token;
-use store::Tx;
-use store::decide::need;
+use store::Deed;
 use store::people::place;
 
 /// One answer to "is it about somebody who works for the village?".
@@ -39,17 +38,10 @@ pub(crate) fn chosen(fields: &Fields) -> Result<Desk> {
     Desk::parse(fields.value("desk")).ok_or_else(|| Error::refused(&NeedRefusal::DeskMissing))
 }
 
-/// Passes a need up and returns the entries to commit.
-pub(crate) fn write(
-    tx: &mut Tx<'_>,
-    visit: &Visit,
-    rules: &Rules,
-    old: &Need,
-    to: Desk,
-    actor: Actor,
-) -> Result<Vec<Entry>> {
-    let path = place::path(tx, old.place)?;
-    let new = pass(old, to, due(rules, &path, visit.today), visit.today).refuse()?;
-    need::change(tx, &new)?;
-    Ok(vec![Entry::of(&new, Verb::Change, actor, visit.now, &mut visit.app.chance())])
+/// Passes a need up.
+pub(crate) fn write(deed: &mut Deed<'_, '_>, rules: &Rules, old: &Need, to: Desk) -> Result<()> {
+    let path = place::path(deed.tx, old.place)?;
+    let new = pass(old, to, due(rules, &path, deed.today), deed.today).refuse()?;
+    deed.change(&new, Verb::Change)?;
+    Ok(())
 }

@@ -2,14 +2,14 @@
 
 use super::{hand_over, pass, sits_at};
 use crate::decide::need::{ClockView, clock_view};
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, cut, once};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, cut, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::complaint::Desk;
 use civic::id::NeedId;
 use civic::time::Day;
-use store::decide::complaint::{self, Line};
+use store::decide::complaint::{self, ListedComplaint};
 
 /// Cases on one page.
 const LINES_MAX: u32 = 50;
@@ -37,11 +37,11 @@ struct RegisterPage {
 }
 
 /// The reader's desk, if it may take the case over.
-fn taker(visit: &Visit, line: &Line) -> Option<Desk> {
+fn taker(visit: &Visit, line: &ListedComplaint) -> Option<Desk> {
     line.need.overseer().filter(|desk| sits_at(visit, *desk, &line.path))
 }
 
-fn row(visit: &Visit, line: &Line) -> RowView {
+fn row(visit: &Visit, line: &ListedComplaint) -> RowView {
     let (w, today, need) = (visit.w(), visit.today, &line.need);
     let holder = w.list(&[&w.token(need.desk), line.owner_name.as_deref().unwrap_or_default()]);
     let way = need.sorting.map(|sorting| w.token(sorting)).unwrap_or_default();
@@ -83,11 +83,12 @@ pub(super) async fn take(visit: Visit, Path(id): Path<String>, fields: Fields) -
     visit.may_anywhere()?;
     let id = NeedId::parse(&id).ok_or(Error::Hidden)?;
     let (own, rules) = (visit.clone(), visit.app.rules(visit.county.id).await?);
-    once(&visit, &fields, move |tx| {
-        let line = complaint::known(tx, own.account()?, own.today, id)?.ok_or(Error::Hidden)?;
+    once(&visit, None, &fields, move |deed| {
+        let line = complaint::known(deed.tx, own.account()?, own.today, id)?.ok_or(Error::Hidden)?;
         let to = taker(&own, &line).ok_or(Error::Forbidden)?;
-        let entries = pass::write(tx, &own, &rules, &line.need, to, own.actor(Some(to.post())))?;
-        Ok(Once { entries, to: "/complaints?done=taken".to_owned() })
+        deed.actor.post = Some(to.post());
+        pass::write(deed, &rules, &line.need, to)?;
+        Ok("/complaints?done=taken".to_owned())
     })
     .await
 }

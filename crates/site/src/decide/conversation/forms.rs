@@ -4,18 +4,15 @@ use super::{Loaded, loaded};
 use crate::decide::caster::Casting;
 use crate::evaluate::{About, days};
 use crate::few::{Circle, asking};
-use crate::frame::{ErrandGoesOn, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once, see_other};
-use crate::people::place::brand;
+use crate::frame::{ErrandGoesOn, Error, Fields, OrRefuse, Page, Result, View, Visit, once, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use civic::decide::conversation::{self as law, Say, StatementState};
 use civic::evaluate::survey::Frame;
-use civic::id::ConversationId;
 use civic::people::standing::Action;
-use civic::record::{Entry, Verb};
 use civic::token::Token;
-use store::decide::{conversation, matter};
+use store::decide::conversation;
 use store::evaluate::survey;
 use store::{Quiet, Tx};
 
@@ -33,13 +30,12 @@ struct NewPage {
 }
 
 async fn new_page(visit: &Visit, about: &About, f: Fields) -> Result<Page<NewPage>> {
-    let brand = brand(&about.line);
     Ok(Page(NewPage {
         circle: Circle::of(visit, about, Action::KeepConversation).await?,
         number: about.number(),
         title: about.title(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &about.line),
     }))
 }
 
@@ -56,25 +52,21 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
     let circle = crate::few::place(&about);
     let w = visit.w();
     if let Some([until]) = days(&mut f, ["until"], &w) {
-        let (actor, now, today, app, id) =
-            (visit.actor(post), visit.now, visit.today, visit.app.clone(), about.matter.id);
+        let id = about.matter.id;
         let sent = f.clone();
-        let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-            let mut chance = app.chance();
-            let own = matter::get(tx, id)?;
-            let with = (ConversationId::fresh(now, &mut chance), now, today);
+        let written = once(&visit, post, &f, move |deed| {
+            let own = deed.get(id)?;
+            let with = (deed.id(), deed.now, deed.today);
             let form = (sent.value("title"), sent.value("statements"), until);
-            let (made, statements) = law::make(&own, form, with).map_err(|r| Error::faults(&r))?;
+            let (made, statements) = law::make(&own, form, with)?;
             let made = law::Conversation { place: circle, ..made };
-            conversation::put(tx, &made, &statements)?;
-            matter::moved(tx, own.id, now)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/conversations/{}", made.id) })
+            conversation::put(deed, &made, &statements)?;
+            deed.moved(own.id)?;
+            Ok(format!("/conversations/{}", made.id))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "statements", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "statements", &visit)? {
+            return Ok(done);
         }
     }
     new_page(&visit, &about, f).await?.again()
@@ -101,7 +93,6 @@ fn answer_page(visit: &Visit, loaded: &Loaded, from: usize, f: Fields) -> Page<A
     let w = visit.w();
     let shown: Vec<_> = loaded.statements.iter().filter(|one| one.state == StatementState::Shown).collect();
     let some = shown.iter().skip(from).take(PAGE);
-    let brand = brand(&loaded.about.line);
     let here = loaded.here();
     Page(AnswerPage {
         title: loaded.one.title.clone(),
@@ -120,7 +111,7 @@ fn answer_page(visit: &Visit, loaded: &Loaded, from: usize, f: Fields) -> Page<A
         faults: law::Fault::ALL.iter().map(|fault| w.token(*fault)).collect(),
         here,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.about.line),
     })
 }
 
@@ -137,7 +128,7 @@ pub(super) async fn answer_form(visit: Visit, Path(id): Path<String>, asked: Fie
         let reads = Casting::of(tx, &reader, subject, who.uuid())?.reads();
         Ok::<_, Error>(if reads { conversation::answer(tx, own, who)? } else { Vec::new() })
     };
-    let said = visit.app.db().read(visit.county.id, read).await?;
+    let said = visit.read(read).await?;
     let f = said
         .iter()
         .fold(Fields::empty(&visit.app), |f, (position, say)| f.with(&format!("say-{position}"), say.as_str()));
@@ -160,7 +151,7 @@ pub(super) async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) 
         .app
         .db()
         .write(visit.county.id, move |tx| {
-            let one = conversation::get(tx, own)?;
+            let one = tx.get(own)?;
             let asked = survey::taker(tx, (one.place, Frame::Person), who, today)?.is_some();
             let before = conversation::answer(tx, own, who)?;
             let casting = Casting::of(tx, &sender, (own.uuid(), sender.zone.day(one.created_at)), who.uuid())?;
@@ -195,7 +186,7 @@ pub(super) async fn add(visit: Visit, Path(id): Path<String>, mut f: Fields) -> 
         .app
         .db()
         .write(visit.county.id, move |tx| {
-            let one = conversation::get(tx, own)?;
+            let one = tx.get(own)?;
             let asked = survey::taker(tx, (one.place, Frame::Person), who, today)?.is_some();
             let all = i64::try_from(conversation::statements(tx, own)?.len()).unwrap_or(i64::MAX);
             let with = (asked, all, conversation::own(tx, own, who)?);

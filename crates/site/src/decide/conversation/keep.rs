@@ -1,14 +1,14 @@
 //! What the keeper of a conversation does: looks at the statements that people added, by the rules on the page. It ends by itself.
 
 use super::{Loaded, load, loaded, map};
-use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
-use crate::people::place::brand;
+use crate::frame::{App, Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::conversation::{Fault, StatementState};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::token::Token;
+use store::Deed;
 use store::Tx;
 use store::decide::{conversation, matter};
 use store::people::county::County;
@@ -26,7 +26,6 @@ struct KeepPage {
 
 fn keep_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<KeepPage> {
     let w = visit.w();
-    let brand = brand(&loaded.about.line);
     let mut finds = vec![("show".to_owned(), w.t("conversation-show"))];
     finds.extend(Fault::ALL.iter().map(|fault| (fault.as_str().to_owned(), w.token(*fault))));
     let waiting = loaded.statements.iter().filter(|one| one.state == StatementState::Waiting);
@@ -36,7 +35,7 @@ fn keep_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<KeepPage> {
         waiting: waiting.map(|one| (one.position, one.text.clone())).collect(),
         finds,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.about.line),
     })
 }
 
@@ -50,7 +49,7 @@ pub(super) async fn form(visit: Visit, Path(id): Path<String>) -> Result<Respons
 /// Shows a statement, or says which rule it breaks.
 pub(super) async fn look(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, app, own) = (visit.actor(post), visit.now, visit.app.clone(), loaded.one.id);
+    let own = loaded.one.id;
     let position: i64 = f.value("position").parse().map_err(|_| Error::Malformed)?;
     let found = match f.value("find") {
         "show" => Some(None),
@@ -60,46 +59,42 @@ pub(super) async fn look(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
         f.wrong("find", visit.w().t("field-choose"));
         return keep_page(&visit, &loaded, f).again();
     };
-    let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-        let statements = conversation::statements(tx, own)?;
+    let written = once(&visit, post, &f, move |deed| {
+        let statements = conversation::statements(deed.tx, own)?;
         let one = statements.iter().find(|one| one.position == position).ok_or(Error::Hidden)?;
-        conversation::look(tx, own, &one.looked_at(found).refuse()?)?;
-        let of = conversation::get(tx, own)?;
-        let entry = Entry::of(&of, Verb::Sort, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/conversations/{own}/keep") })
+        conversation::look(deed.tx, own, &one.looked_at(found).refuse()?)?;
+        let of = deed.get(own)?;
+        deed.change(&of, Verb::Sort)?;
+        Ok(format!("/conversations/{own}/keep"))
     })
     .await;
-    match written {
-        Err(error) => {
-            f.take(error, "find", &visit.w(), &visit.today)?;
-            keep_page(&visit, &loaded, f).again()
-        }
-        done => done,
+    if let Some(done) = f.accepted(written, "find", &visit)? {
+        return Ok(done);
     }
+    keep_page(&visit, &loaded, f).again()
 }
 
 /// Ends conversations whose last day is over: only sums stay, and the map. Says of how many.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let now = app.now();
-    let today = App::zone(county).day(now);
+    let today = App::zone(county).day(app.now());
     let due = app.db().read_now(county.id, move |tx| conversation::to_close(tx, today).map_err(Error::from))?;
     let mut done = 0;
     for id in due {
         let read = move |tx: &mut Tx<'_>| Ok::<_, Error>((load(tx, id)?, conversation::answers(tx, id)?));
         let (loaded, answers) = app.db().read_now(county.id, read)?;
-        let (own, reckoned) = (app.clone(), map::reckon(&loaded.statements, &answers)?);
-        let step = move |tx: &mut Tx<'_>| {
-            let closed = loaded.one.closed(reckoned.people, reckoned.digest.clone(), today).refuse()?;
-            conversation::change(tx, &closed)?;
-            conversation::part(tx, id, &reckoned.sums)?;
+        let reckoned = map::reckon(&loaded.statements, &answers)?;
+        let step = move |deed: &mut Deed<'_, '_>| {
+            let closed = loaded.one.closed(reckoned.people, reckoned.digest.clone(), deed.today).refuse()?;
+            deed.change(&closed, Verb::Close)?;
+            conversation::part(deed.tx, id, &reckoned.sums)?;
             if !reckoned.result.is_empty() {
-                conversation::put_file(tx, id, &reckoned.result, &reckoned.picture)?;
+                conversation::put_file(deed.tx, id, &reckoned.result, &reckoned.picture)?;
             }
-            let living = matter::living(tx, closed.matter)?.id;
-            matter::moved(tx, living, now)?;
-            Ok(vec![Entry::of(&closed, Verb::Close, Actor::NOBODY, now, &mut own.chance())])
+            let living = matter::living(deed.tx, closed.matter)?.id;
+            deed.moved(living)?;
+            Ok(())
         };
-        done += usize::from(app.step(county.id, step)?);
+        done += usize::from(app.step(county, step)?);
     }
     Ok(done)
 }

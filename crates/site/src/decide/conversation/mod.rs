@@ -52,7 +52,7 @@ impl Loaded {
 }
 
 fn load(tx: &mut Tx<'_>, id: ConversationId) -> store::Result<Loaded> {
-    let one = conversation::get(tx, id)?;
+    let one = tx.get(id)?;
     let matter = matter::living(tx, one.matter)?;
     let line = place::line(tx, one.place)?;
     Ok(Loaded { statements: conversation::statements(tx, id)?, one, about: About { matter, line } })
@@ -61,7 +61,7 @@ fn load(tx: &mut Tx<'_>, id: ConversationId) -> store::Result<Loaded> {
 /// The conversation of an address, for whoever may do there what the route declared.
 async fn loaded(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
     let id = ConversationId::parse(id).ok_or(Error::Hidden)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| Ok(load(tx, id)?)).await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
     Ok((loaded, post))
 }

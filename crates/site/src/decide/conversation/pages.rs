@@ -2,7 +2,6 @@
 
 use super::{Loaded, loaded, map};
 use crate::frame::{Error, Fields, Page, Result, View, Visit, W, download};
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -106,7 +105,7 @@ async fn file(visit: &Visit, loaded: &Loaded) -> Result<Option<(String, String)>
         return Ok(None);
     }
     let id = loaded.one.id;
-    Ok(visit.app.db().read(visit.county.id, move |tx| conversation::file(tx, id)).await?)
+    Ok(visit.read(move |tx| Ok(conversation::file(tx, id)?)).await?)
 }
 
 /// The page.
@@ -121,7 +120,6 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         (n > 0).then(|| (w.token(*fault), n))
     };
     let (open, here) = (one.takes(today).is_ok(), loaded.here());
-    let brand = brand(&loaded.about.line);
     let page = ShowPage {
         number: loaded.about.number(),
         place: whole_name(&loaded.about.line),
@@ -146,7 +144,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         keep: visit.could(Action::KeepConversation, &path).then(|| format!("{here}/keep")),
         thanks: asked.is("said", "1"),
         added: asked.is("added", "1"),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.about.line),
     };
     Page(page).ok()
 }

@@ -17,12 +17,7 @@ pub enum Detail {
     /// A paragraph.
     Text(String),
     /// A link to another page.
-    Link {
-        /// Where.
-        href: String,
-        /// Its words.
-        text: String,
-    },
+    Link { href: String, text: String },
     /// A table with its caption, heads and rows.
     Table {
         /// What it shows, for readers aloud.

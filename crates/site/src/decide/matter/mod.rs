@@ -2,6 +2,8 @@
 
 pub mod chain;
 mod pages;
+mod progress;
 
 pub use pages::{LineView, line_views, matter_file, routes};
 pub(crate) use pages::{SETTLED, Told, told, told_in};
+pub(crate) use progress::{deliberated, move_on};

@@ -55,7 +55,6 @@ pub fn routes() -> Vec<Route> {
 pub struct LineView {
     /// The matter's page.
     pub href: String,
-    /// Its title.
     pub title: String,
     /// Its public number.
     pub number: String,
@@ -68,7 +67,7 @@ pub struct LineView {
 }
 
 /// Lines of a list in the reader's words.
-pub fn line_views(lines: &[matter::Line], visit: &Visit) -> Vec<LineView> {
+pub fn line_views(lines: &[matter::ListedMatter], visit: &Visit) -> Vec<LineView> {
     let w = visit.w();
     lines
         .iter()
@@ -87,7 +86,7 @@ pub fn line_views(lines: &[matter::Line], visit: &Visit) -> Vec<LineView> {
 }
 
 /// The same lines as a file.
-pub async fn matter_file(visit: &Visit, file: ListFile, lines: Vec<matter::Line>) -> Result<Response> {
+pub async fn matter_file(visit: &Visit, file: ListFile, lines: Vec<matter::ListedMatter>) -> Result<Response> {
     let w = visit.w();
     let head = ["list-number", "list-title", "list-state", "list-place", "list-moved"];
     let rows = lines.into_iter().map(|line| {
@@ -147,13 +146,11 @@ async fn list(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<
     let (today, file) = (visit.today, ListFile::asked(&fields));
     let rows_max = rows_to_read(file, LINES_MAX);
     let (line, mut rows) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let line = place::line(tx, own.id)?;
             let rows = matter::list(tx, Within::of(&line), far(&plans), category, after, rows_max)?;
-            Ok::<_, Error>((line, rows))
+            Ok((line, rows))
         })
         .await?;
     if let Some(file) = file {
@@ -183,7 +180,7 @@ async fn list(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<
         states,
         state,
         action,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(&visit).under(&brand),
     };
     Page(page).ok()
 }
@@ -252,7 +249,7 @@ async fn load(app: &App, county: CountyId, number: &str) -> Result<std::result::
             let matter = matter::by_number(tx, &number)?;
             // A merged matter's number stays valid: it leads on to the one that goes on.
             if let Some(survivor) = matter.merged_into {
-                let survivor = matter::get(tx, survivor)?;
+                let survivor = tx.get(survivor)?;
                 return Ok(Err((matter, survivor)));
             }
             let line = place::line(tx, matter.place)?;
@@ -300,7 +297,6 @@ async fn load(app: &App, county: CountyId, number: &str) -> Result<std::result::
 
 /// A public matter with everything that happened to it, by stage.
 pub(crate) struct Told {
-    /// The matter.
     pub matter: Matter,
     /// Its place and those above, innermost first.
     pub line: Vec<Place>,
@@ -354,7 +350,6 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
     let w = visit.w();
     let rules = visit.app.rules(visit.county.id).await?;
     let said = Say { w: &w, rules: &rules, today: visit.today, zone: &visit.zone };
-    let brand = brand(&loaded.line);
     let number = loaded.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
     let stages = Stage::ALL.iter().map(|stage| stage_view(&loaded, *stage, &number, said)).collect();
     let owed = loaded
@@ -390,7 +385,7 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
         merged_note,
         owed,
         number,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.line),
     };
     Page(page).ok()
 }

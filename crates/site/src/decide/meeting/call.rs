@@ -1,8 +1,7 @@
 //! Calling a meeting: which body, counted how, who calls, when people were told, when and where they meet.
 
 use super::load::{Loaded, cite, entered, minute};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, once, once_told};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once, once_told};
 use crate::record::{DutyView, duties};
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -10,18 +9,18 @@ use axum::response::Response;
 use civic::decide::code::PublicNumber;
 use civic::decide::convocation::{self as law, AGENDA_MAX, Call, Channel, ConvocationRefusal, Petition};
 use civic::decide::matter::{Matter, MatterRefusal, PlanState};
-use civic::decide::meeting::{self as meetings, Meeting, MeetingState, REASON_MAX, TITLE_MAX, VENUE_MAX};
+use civic::decide::meeting::{self as meeting_law, Meeting, MeetingState, REASON_MAX, TITLE_MAX, VENUE_MAX};
 use civic::id::{Chance, ConvocationId, MeetingId, PlaceId};
 use civic::people::place::{Level, Place, PlaceKind, village_of};
 use civic::people::standing::Visibility;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::rules::{Body, Concern, Convener, InForce, Mode, Petitioner, Rules};
 use civic::time::{Day, Timestamp};
 use civic::token::Token;
 use std::collections::HashMap;
 use std::sync::Arc;
 use store::Tx;
-use store::decide::{convocation, matter, meeting, topic};
+use store::decide::{matter, topic};
 use store::people::place;
 
 /// The most people that a petition can have.
@@ -178,7 +177,6 @@ async fn page(visit: &Visit, ground: Ground<'_>, f: Fields) -> Result<Page<CallP
     let ad_hoc = bodies.iter().any(|body| force.notice(*body).is_some_and(|notice| notice.value.ad_hoc));
     let earliest_parts: Vec<&str> = earliest.iter().map(String::as_str).collect();
     let earliest = w.t1("call-earliest", "list", w.list(&earliest_parts));
-    let brand = brand(ground.line);
     let word = |key: &str| (String::new(), w.t(key));
     let mut petitions = vec![word("call-petition-none")];
     petitions.extend(petitioners.into_iter().map(|by| (by.as_str().to_owned(), w.token(by))));
@@ -207,7 +205,7 @@ async fn page(visit: &Visit, ground: Ground<'_>, f: Fields) -> Result<Page<CallP
         earliest,
         duties: said.collect(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, ground.line),
     }))
 }
 
@@ -304,14 +302,12 @@ async fn heard(visit: &Visit, query: &HashMap<String, String>) -> Result<Heard> 
         return Err(Error::Hidden);
     };
     let heard = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let found = matter::by_number(tx, &number)?;
             let matter = matter::living(tx, found.id)?;
             let line = place::line(tx, matter.place)?;
             let topic = topic::of_matter(tx, matter.id)?.into_iter().rfind(|t| t.is_public()).map(|t| t.title);
-            Ok::<_, Error>(Heard { matter, line, topic })
+            Ok(Heard { matter, line, topic })
         })
         .await?;
     Ok(heard)
@@ -357,7 +353,7 @@ pub(super) async fn new_form(visit: Visit, Query(query): Query<HashMap<String, S
 /// Makes the meeting and its call in one act.
 pub(super) async fn new(visit: Visit, Query(query): Query<HashMap<String, String>>, mut f: Fields) -> Result<Response> {
     let heard = heard(&visit, &query).await?;
-    let actor = visit.actor(visit.may(&heard.path(), Visibility::Public)?);
+    let post = visit.may(&heard.path(), Visibility::Public)?;
     let w = visit.w();
     let rules = visit.app.rules(visit.county.id).await?;
     let choices = choices(&rules.on(&heard.path(), visit.today), &heard.line);
@@ -371,32 +367,30 @@ pub(super) async fn new(visit: Visit, Query(query): Query<HashMap<String, String
     let call = typed(&mut f, &w);
     if let (Some(choice), Some(title), Some(call)) = (choice, title, call) {
         let path: Vec<PlaceId> = heard.line.iter().skip_while(|p| p.id != choice.at.id).map(|p| p.id).collect();
-        let (app, now, today, id) = (visit.app.clone(), visit.now, visit.today, heard.matter.id);
+        let id = heard.matter.id;
         let rules = rules.clone();
         let stands = |tx: &mut Tx<'_>, to: &str| {
             let id = to.strip_prefix("/meetings/").and_then(|to| to.split('/').next()).and_then(MeetingId::parse);
             let Some(id) = id else { return Ok(false) };
-            Ok(meeting::get(tx, id)?.state != MeetingState::Cancelled)
+            Ok(tx.get(id)?.state != MeetingState::Cancelled)
         };
-        let written = once_told(&visit, true, &f, stands, move |tx| {
-            let mut chance = app.chance();
-            let own = matter::get(tx, id)?;
+        let written = once_told(&visit, post, true, &f, stands, move |deed| {
+            let own = deed.get(id)?;
             open_for_meeting(&own)?;
-            let fresh = MeetingId::fresh(now, &mut chance);
+            let fresh = deed.id();
             let sort = (choice.body, choice.mode);
-            let draft =
-                meetings::draft(fresh, choice.at.id, vec![own.id], sort, title.clone(), on_paper, now).refuse()?;
-            let made = ConvocationId::fresh(now, &mut chance);
-            let (called, made) = call_up(&draft, &call, &rules, &path, short, today, made, now)?;
-            meeting::put(tx, &called)?;
-            convocation::put(tx, &made)?;
-            matter::moved(tx, own.id, now)?;
-            Ok(Once { entries: entries(&called, &made, actor, now, &mut chance), to: onward(&called) })
+            let draft = meeting_law::draft(fresh, choice.at.id, vec![own.id], sort, title.clone(), on_paper, deed.now)
+                .refuse()?;
+            let made = deed.id();
+            let (called, made) = call_up(&draft, &call, &rules, &path, short, deed.today, made, deed.now)?;
+            deed.put(&called, verb(&called))?;
+            deed.put(&made, Verb::Convene)?;
+            deed.moved(own.id)?;
+            Ok(onward(&called))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "mode", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "mode", &visit)? {
+            return Ok(done);
         }
     }
     page(&visit, about_matter(&w, &heard, &choices), f).await?.again()
@@ -414,15 +408,9 @@ fn open_for_meeting(matter: &Matter) -> Result<()> {
     Ok(())
 }
 
-fn entries(
-    called: &Meeting,
-    made: &law::Convocation,
-    actor: Actor,
-    now: Timestamp,
-    chance: &mut dyn Chance,
-) -> Vec<Entry> {
-    let verb = if called.state == MeetingState::Convened { Verb::Convene } else { Verb::Close };
-    vec![Entry::of(called, verb, actor, now, chance), Entry::of(made, Verb::Convene, actor, now, chance)]
+/// A call with too short a notice closes the meeting at once.
+fn verb(called: &Meeting) -> Verb {
+    if called.state == MeetingState::Convened { Verb::Convene } else { Verb::Close }
 }
 
 /// After a call comes the roll; after a notice that was too short, nothing.
@@ -486,29 +474,25 @@ pub(super) async fn again_form(visit: Visit, Path(id): Path<String>) -> Result<R
 /// Calls it.
 pub(super) async fn again(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &id).await?;
-    let actor = visit.actor(post);
     let w = visit.w();
     let short = f.value("short") == "1";
     if let Some(call) = typed(&mut f, &w) {
         let rules: Arc<Rules> = visit.app.rules(visit.county.id).await?;
-        let (app, now, today) = (visit.app.clone(), visit.now, visit.today);
         let (id, path) = (loaded.meeting.id, loaded.path());
-        let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-            let mut chance = app.chance();
-            let draft = meeting::get(tx, id)?;
-            let made = ConvocationId::fresh(now, &mut chance);
-            let (called, made) = call_up(&draft, &call, &rules, &path, short, today, made, now)?;
-            convocation::put(tx, &made)?;
-            meeting::change(tx, &called)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let draft = deed.get(id)?;
+            let made = deed.id();
+            let (called, made) = call_up(&draft, &call, &rules, &path, short, deed.today, made, deed.now)?;
+            deed.change(&called, verb(&called))?;
+            deed.put(&made, Verb::Convene)?;
             for matter in &called.matters {
-                matter::moved(tx, *matter, now)?;
+                deed.moved(*matter)?;
             }
-            Ok(Once { entries: entries(&called, &made, actor, now, &mut chance), to: onward(&called) })
+            Ok(onward(&called))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "held_on", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "held_on", &visit)? {
+            return Ok(done);
         }
     }
     let choices = only(&loaded)?;

@@ -1,7 +1,7 @@
 //! The list of meetings: those to come and those that were, by place.
 
 use super::load::{clock, when};
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
 use crate::people::place::brand;
 use askama::Template;
 use axum::response::Response;
@@ -12,7 +12,7 @@ use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
 use store::Tx;
 use store::decide::matter::Within;
-use store::decide::meeting::{self, Line, When};
+use store::decide::meeting::{self, ListedMeeting, When};
 use store::people::place;
 
 /// Meetings on one page of the list.
@@ -33,14 +33,13 @@ pub struct LineView {
     pub when: String,
     /// Where people meet; the place where nobody said more.
     pub venue: String,
-    /// Where it stands.
     pub state: String,
     /// Whether it is on the reader's day.
     pub today: bool,
 }
 
 /// A line in the reader's words.
-pub fn line_view(line: &Line, w: &W, today: &Day) -> LineView {
+pub fn line_view(line: &ListedMeeting, w: &W, today: &Day) -> LineView {
     let meeting = &line.meeting;
     let (href, sort) = match meeting.sort {
         Sort::Talk(form) => (format!("/talks/{}", meeting.id), w.token(form)),
@@ -67,7 +66,7 @@ pub fn line_view(line: &Line, w: &W, today: &Day) -> LineView {
 }
 
 /// The next meetings of a place, for its page.
-pub fn near(tx: &mut Tx<'_>, within: Within, today: Day) -> Result<Vec<Line>> {
+pub fn near(tx: &mut Tx<'_>, within: Within, today: Day) -> Result<Vec<ListedMeeting>> {
     Ok(meeting::list(tx, within, When::ToCome(today), None, NEAR_MAX)?)
 }
 
@@ -99,9 +98,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
         fields.value("after").split_once('.').and_then(|(day, id)| Some((Day::parse(day)?, MeetingId::parse(id)?)));
     let (today, signed, file) = (visit.today, visit.clone(), ListFile::asked(&fields));
     let (line, mut rows, in_hand) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let id: PlaceId = match (asked, home) {
                 (Some(code), _) => place::by_code(tx, code, today)?.id,
                 (None, Some(home)) => home,
@@ -117,7 +114,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
                 Some(village) => meeting::in_hand(tx, village, None, LINES_MAX)?,
                 None => Vec::new(),
             };
-            Ok::<_, Error>((line, rows, in_hand))
+            Ok((line, rows, in_hand))
         })
         .await?;
     let w = visit.w();
@@ -150,7 +147,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
         to_come_href,
         past_href,
         place: brand.name.clone(),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(&visit).under(&brand),
     };
     Page(page).ok()
 }

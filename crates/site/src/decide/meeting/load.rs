@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 use store::Tx;
 use store::decide::attendance::Sums;
 use store::decide::roll::Named;
-use store::decide::{attendance, convocation, meeting, motion, motion_count, roll};
+use store::decide::{attendance, convocation, meeting, motion, motion_count};
 use store::people::place;
 use uuid::Uuid;
 
@@ -38,11 +38,11 @@ pub(super) struct Loaded {
 
 /// Loads a formal meeting. A talk has pages of its own.
 pub(super) fn load(tx: &mut Tx<'_>, id: MeetingId) -> Result<Loaded> {
-    let meeting = meeting::get(tx, id)?;
+    let meeting = tx.get(id)?;
     if matches!(meeting.sort, Sort::Talk(_)) {
         return Err(Error::Hidden);
     }
-    let roll = meeting.roll.map(|id| roll::get(tx, id)).transpose()?;
+    let roll = meeting.roll.map(|id| tx.get(id)).transpose()?;
     let sums = match &roll {
         Some(roll) => attendance::sums(tx, roll.id, roll.mode == Mode::Area)?,
         None => Sums::default(),
@@ -66,7 +66,7 @@ pub(super) async fn entered(visit: &Visit, id: &str) -> Result<(Loaded, Option<P
         visit.may(&[], Visibility::Draft)?;
         return Err(Error::Hidden);
     };
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| load(tx, id)).await?;
     let post = visit.may(&loaded.path(), loaded.visibility())?;
     Ok((loaded, post))
 }
@@ -75,11 +75,11 @@ pub(super) async fn entered(visit: &Visit, id: &str) -> Result<(Loaded, Option<P
 pub(super) async fn to_talk(visit: &Visit, id: &str) -> Result<Response> {
     let id = MeetingId::parse(id).ok_or(Error::Hidden)?;
     let read = move |tx: &mut Tx<'_>| {
-        let meeting = meeting::get(tx, id)?;
+        let meeting = tx.get(id)?;
         let path = place::path(tx, meeting.place)?;
         Ok::<_, Error>((meeting, path))
     };
-    let (meeting, path) = visit.app.db().read(visit.county.id, read).await?;
+    let (meeting, path) = visit.read(read).await?;
     if !matches!(meeting.sort, Sort::Talk(_)) {
         return Err(Error::Hidden);
     }
@@ -208,7 +208,6 @@ pub(crate) fn when(w: &W, meeting: &Meeting, today: &Day) -> Option<String> {
 
 /// A rule that something rests on, as a page cites it.
 pub(super) struct Cited {
-    /// What it says.
     pub say: String,
     /// Where that stands.
     pub source: String,

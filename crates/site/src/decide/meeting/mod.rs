@@ -5,6 +5,8 @@ pub mod chain;
 mod list;
 mod load;
 mod motion;
+mod motion_count;
+mod motion_page;
 mod off;
 mod pages;
 mod roll_freeze;

@@ -2,15 +2,12 @@
 //! failed.
 
 use super::load::{Loaded, entered};
-use crate::frame::{Fields, Once, OrRefuse, Page, Result, View, Visit, once};
-use crate::people::place::brand;
+use crate::frame::{Fields, OrRefuse, Page, Result, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::meeting::{self as law, MeetingState, REASON_MAX};
-use civic::id::MeetingId;
-use civic::record::{Entry, Verb};
-use store::decide::{matter, meeting};
+use civic::record::Verb;
 
 /// What becomes of a meeting that cannot be held as called.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,7 +61,6 @@ pub(super) fn back(loaded: &Loaded) -> String {
 
 fn page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<OffPage> {
     let w = visit.w();
-    let brand = brand(&loaded.line);
     Page(OffPage {
         action: format!("/meetings/{}/off", loaded.meeting.id),
         back: back(loaded),
@@ -75,7 +71,7 @@ fn page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<OffPage> {
             .map(|off| (off.words().0.to_owned(), w.t(off.words().1)))
             .collect(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     })
 }
 
@@ -95,28 +91,26 @@ pub(super) async fn off(visit: Visit, Path(id): Path<String>, mut f: Fields) -> 
     }
     let reason = f.line("reason", REASON_MAX, &w);
     if let (Some(way), Some(reason)) = (way, reason) {
-        let (actor, app, now, id) = (visit.actor(post), visit.app.clone(), visit.now, loaded.meeting.id);
+        let id = loaded.meeting.id;
         let told = !loaded.calls.is_empty();
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let before = meeting::get(tx, id)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let before = deed.get(id)?;
             let (after, verb) = match way {
                 Off::Postpone => (law::postpone(&before, reason.clone()).refuse()?, Verb::Postpone),
                 Off::Cancel => (law::cancel(&before, reason.clone()).refuse()?, Verb::Cancel),
                 Off::FailNotice => (law::fail_notice(&before, reason.clone()).refuse()?, Verb::Close),
             };
-            meeting::change(tx, &after)?;
+            deed.change(&after, verb)?;
             for matter in &after.matters {
-                matter::moved(tx, *matter, now)?;
+                deed.moved(*matter)?;
             }
             // What nobody was told of has no page that anybody could be sent to.
             let to = if told { format!("/meetings/{id}") } else { "/meetings".to_owned() };
-            Ok(Once { entries: vec![Entry::of(&after, verb, actor, now, &mut chance)], to })
+            Ok(to)
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "way", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "way", &visit)? {
+            return Ok(done);
         }
     }
     page(&visit, &loaded, f).again()
@@ -125,16 +119,12 @@ pub(super) async fn off(visit: Visit, Path(id): Path<String>, mut f: Fields) -> 
 /// Takes up a meeting that failed: a new draft about the same, which needs its own notice and its own roll.
 pub(super) async fn reconvene(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &id).await?;
-    let (actor, app, now, id) = (visit.actor(post), visit.app.clone(), visit.now, loaded.meeting.id);
-    once(&visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let failed = meeting::get(tx, id)?;
-        let draft = law::reconvene(&failed, MeetingId::fresh(now, &mut chance), now).refuse()?;
-        meeting::put(tx, &draft)?;
-        Ok(Once {
-            entries: vec![Entry::of(&draft, Verb::Create, actor, now, &mut chance)],
-            to: format!("/meetings/{}/call", draft.id),
-        })
+    let id = loaded.meeting.id;
+    once(&visit, post, &f, move |deed| {
+        let failed = deed.get(id)?;
+        let draft = law::reconvene(&failed, deed.id(), deed.now).refuse()?;
+        deed.put(&draft, Verb::Create)?;
+        Ok(format!("/meetings/{}/call", draft.id))
     })
     .await
 }

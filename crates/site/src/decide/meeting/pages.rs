@@ -3,7 +3,6 @@
 use super::load::{Cited, Loaded, cite, entered, to_talk, when, who_comes};
 use crate::decide::resolution::why::Why;
 use crate::frame::{Error, Fields, Page, Result, View, Visit, W, drawn};
-use crate::people::place::brand;
 use crate::record::units;
 use askama::Template;
 use axum::extract::Path;
@@ -208,7 +207,6 @@ fn page(visit: &Visit, loaded: &Loaded, all: &Rules) -> Result<Page<MeetingPage>
         (Some(chair), Some(recorder)) => Some(w.t2("meeting-kept-by", "chair", chair, "recorder", recorder)),
         _ => None,
     };
-    let brand = brand(&loaded.line);
     let soon = (meeting.state == MeetingState::Convened).then_some(meeting.held_on).flatten().map(|day| {
         match today.until(day) {
             0 => w.t("meeting-today"),
@@ -253,7 +251,7 @@ fn page(visit: &Visit, loaded: &Loaded, all: &Rules) -> Result<Page<MeetingPage>
         steps: steps(visit, loaded, &w),
         reconvene: reconvene(visit, loaded).map(|f| (format!("/meetings/{id}/reconvene"), f)),
         soon,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     };
     Ok(Page(page))
 }

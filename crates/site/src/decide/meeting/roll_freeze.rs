@@ -1,8 +1,7 @@
 //! Freezing the roll: who counts on the day of the meeting. Whoever freezes it sees first whom it leaves out and why.
 
 use super::load::{Loaded, counts_as, entered};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use crate::record::units;
 use askama::Template;
 use axum::extract::Path;
@@ -12,13 +11,13 @@ use civic::decide::roll::{self as law, Frozen, LeftOut, RollRefusal};
 use civic::id::{PlaceId, RollId};
 use civic::people::membership::MembershipKind;
 use civic::people::place::village_of;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::rules::Mode;
 use civic::time::Timestamp;
 use civic::token::Token;
 use store::Tx;
+use store::decide::roll;
 use store::decide::roll::CANDIDATES_MAX;
-use store::decide::{meeting, roll};
 
 /// Units left out that are shown by name.
 const LEFT_OUT_MAX: usize = 50;
@@ -80,18 +79,15 @@ async fn page(visit: &Visit, loaded: &Loaded, f: Fields, refused: Option<String>
     let (kind, (_, mode)) = (kind_of(loaded)?, loaded.sort()?);
     let (called, now, place): (Meeting, Timestamp, PlaceId) = (loaded.meeting.clone(), visit.now, loaded.meeting.place);
     let (seen, labels) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let seen = frozen(tx, &called, kind, RollId::from(uuid::Uuid::nil()), now)?;
             let labels = match mode {
                 Mode::Household => roll::labels(tx, place)?,
                 Mode::Person | Mode::Area => Vec::new(),
             };
-            Ok::<_, Error>((seen, labels))
+            Ok((seen, labels))
         })
         .await?;
-    let brand = brand(&loaded.line);
     let (size, left, refused) = match seen {
         Ok((_, frozen)) => (units(&w, mode, frozen.roll.size.units), frozen.left_out, refused),
         Err(refusal) => (units(&w, mode, 0), Vec::new(), Some(w.refusal(&refusal, &visit.today))),
@@ -121,7 +117,7 @@ async fn page(visit: &Visit, loaded: &Loaded, f: Fields, refused: Option<String>
         mend: mend(loaded)?,
         before: loaded.roll.is_some(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     }))
 }
 
@@ -135,19 +131,15 @@ pub(super) async fn form(visit: Visit, Path(id): Path<String>) -> Result<Respons
 /// Freezes it.
 pub(super) async fn freeze(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &id).await?;
-    let (actor, kind) = (visit.actor(post), kind_of(&loaded)?);
-    let (app, now, id) = (visit.app.clone(), visit.now, loaded.meeting.id);
-    let written = once(&visit, &f, move |tx| {
-        let mut chance = app.chance();
-        let called = meeting::get(tx, id)?;
-        let (called, frozen) = frozen(tx, &called, kind, RollId::fresh(now, &mut chance), now)?.refuse()?;
-        roll::put(tx, &frozen)?;
-        meeting::change(tx, &called)?;
-        let entries = vec![
-            Entry::of(&called, Verb::Change, actor, now, &mut chance),
-            Entry::of(&frozen.roll, Verb::Freeze, actor, now, &mut chance),
-        ];
-        Ok(Once { entries, to: format!("/meetings/{id}") })
+    let kind = kind_of(&loaded)?;
+    let id = loaded.meeting.id;
+    let written = once(&visit, post, &f, move |deed| {
+        let called = deed.get(id)?;
+        let fresh = deed.id();
+        let (called, frozen) = frozen(deed.tx, &called, kind, fresh, deed.now)?.refuse()?;
+        deed.change(&called, Verb::Change)?;
+        roll::put(deed, &frozen)?;
+        Ok(format!("/meetings/{id}"))
     })
     .await;
     match written {

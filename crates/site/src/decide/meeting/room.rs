@@ -1,23 +1,22 @@
 //! The room: who came for which unit of the roll, opening and closing. Names are for who keeps the meeting, and for nobody else.
 
 use super::load::{Loaded, counts_as, entered, listed};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, drawn, once};
-use crate::people::place::brand;
+use crate::decide::matter::deliberated;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, drawn, once};
 use crate::record::units;
 use askama::Template;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::Response;
-use civic::decide::attendance::{self as attendances, Attendance, AttendanceState, Comer, Presence, Room, Seat};
-use civic::decide::meeting::{self as meetings, MeetingState, NAME_MAX};
+use civic::decide::attendance::{self as attendance_law, Attendance, AttendanceState, Comer, Presence, Room, Seat};
+use civic::decide::meeting::{self as law, MeetingState, NAME_MAX};
 use civic::id::{AttendanceId, HouseholdId, ResidentId, RollId};
 use civic::people::standing::Action;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::rules::Mode;
 use std::collections::BTreeMap;
-use store::Tx;
 use store::decide::roll::{Adult, Named};
-use store::decide::{attendance, matter, meeting, motion, roll};
+use store::decide::{attendance, meeting, motion, roll};
 use uuid::Uuid;
 
 /// Units on one page of the roll.
@@ -133,13 +132,11 @@ async fn page(
         Some(own) => {
             let (id, day, place, kind) = (own.id, own.day, loaded.meeting.place, counts_as(body));
             visit
-                .app
-                .db()
-                .read(visit.county.id, move |tx| {
+                .read(move |tx| {
                     let people = roll::people(tx, place, kind, day)?;
                     let named = listed(roll::named(tx, id, mode)?);
                     let attendances = attendance::of_roll(tx, id)?;
-                    Ok::<_, Error>(Names { named, people, attendances })
+                    Ok(Names { named, people, attendances })
                 })
                 .await?
         }
@@ -248,7 +245,6 @@ async fn page(
         ),
         None => (String::new(), w.t("room-no-roll"), false, (0, 0, 0)),
     };
-    let brand = brand(&loaded.line);
     let again = wrong.is_some() || open_form.is_some();
     let (fault, said) = match wrong {
         Some(Wrong::Unit(unit, sentence)) => (Some((unit, sentence)), None),
@@ -283,7 +279,7 @@ async fn page(
         open_form,
         fault,
         said,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     };
     if again { Page(page).again() } else { Page(page).ok() }
 }
@@ -291,42 +287,31 @@ async fn page(
 /// Opens the meeting: who chairs, who writes.
 async fn open(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &id).await?;
-    let actor = visit.actor(post);
     let w = visit.w();
     let chair = fields.line("chair", NAME_MAX, &w);
     let recorder = fields.line("recorder", NAME_MAX, &w);
     let (Some(chair), Some(recorder)) = (chair, recorder) else {
         return page(&visit, loaded, &Fields::default(), Some(fields), None).await;
     };
-    let (app, now, today, own) = (visit.app.clone(), visit.now, visit.today, loaded.meeting.id);
-    let done = once(&visit, &fields, move |tx| {
-        let opened = meetings::open(&meeting::get(tx, own)?, chair.clone(), recorder.clone(), today, now).refuse()?;
-        meeting::change(tx, &opened)?;
-        moved(tx, &opened, now)?;
-        let entry = Entry::of(&opened, Verb::Open, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/meetings/{own}/roll") })
+    let own = loaded.meeting.id;
+    let done = once(&visit, post, &fields, move |deed| {
+        let opened = law::open(&deed.get(own)?, chair.clone(), recorder.clone(), deed.today, deed.now).refuse()?;
+        deed.change(&opened, Verb::Open)?;
+        for matter in &opened.matters {
+            deed.moved(*matter)?;
+        }
+        Ok(format!("/meetings/{own}/roll"))
     })
     .await;
-    match done {
-        Ok(response) => Ok(response),
-        Err(error) => {
-            fields.take(error, "chair", &w, &visit.today)?;
-            page(&visit, loaded, &Fields::default(), Some(fields), None).await
-        }
+    if let Some(done) = fields.accepted(done, "chair", &visit)? {
+        return Ok(done);
     }
-}
-
-fn moved(tx: &mut Tx<'_>, meeting: &meetings::Meeting, now: civic::time::Timestamp) -> Result<()> {
-    for id in &meeting.matters {
-        matter::moved(tx, *id, now)?;
-    }
-    Ok(())
+    page(&visit, loaded, &Fields::default(), Some(fields), None).await
 }
 
 /// Marks that somebody came for a unit: a household's adult, or the person.
 async fn attend(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &id).await?;
-    let actor = visit.actor(post);
     let w = visit.w();
     let unit = Uuid::try_parse(fields.value("unit")).map_err(|_| Error::Malformed)?;
     let (body, mode) = loaded.sort()?;
@@ -338,19 +323,19 @@ async fn attend(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<
     let mandate = fields.is("mandate", "1");
     let rules = visit.app.rules(visit.county.id).await?;
     let (path, day) = (loaded.path(), loaded.day(visit.today));
-    let (app, now, meeting_id) = (visit.app.clone(), visit.now, loaded.meeting.id);
+    let meeting_id = loaded.meeting.id;
     let stay = stay(&fields);
-    let done = once(&visit, &fields, move |tx| {
-        let held = meeting::get(tx, meeting_id)?;
+    let done = once(&visit, post, &fields, move |deed| {
+        let held = deed.get(meeting_id)?;
         // Two people at two doors write at the same time; closing the meeting must not slip in between.
-        meeting::while_open(tx, meeting_id)?;
-        let seat = roll::row(tx, own_roll.id, unit)?;
-        let person = roll::person(tx, resident, kind, own_roll.day)?.ok_or(Error::Hidden)?;
+        meeting::while_open(deed.tx, meeting_id)?;
+        let seat = roll::row(deed.tx, own_roll.id, unit)?;
+        let person = roll::person(deed.tx, resident, kind, own_roll.day)?.ok_or(Error::Hidden)?;
         let unit_household = match mode {
             Mode::Household => Some(HouseholdId::from(unit)),
-            _ => roll::person(tx, ResidentId::from(unit), kind, own_roll.day)?.and_then(|p| p.household),
+            _ => roll::person(deed.tx, ResidentId::from(unit), kind, own_roll.day)?.and_then(|p| p.household),
         };
-        let before = attendance::of_unit(tx, own_roll.id, unit)?;
+        let before = attendance::of_unit(deed.tx, own_roll.id, unit)?;
         let comer = Comer {
             resident,
             household: person.household,
@@ -360,17 +345,15 @@ async fn attend(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<
         };
         let seat = seat.map(|row| Seat { row, household: unit_household });
         let in_force = rules.on(&path, day);
-        let mut chance = app.chance();
-        let fresh = AttendanceId::fresh(now, &mut chance);
-        let came =
-            attendances::attend(&held, &own_roll, seat, comer, before.as_ref(), &in_force, fresh, now).refuse()?;
+        let fresh = deed.id();
+        let came = attendance_law::attend(&held, &own_roll, seat, comer, before.as_ref(), &in_force, fresh, deed.now)
+            .refuse()?;
         if before.is_some() {
-            attendance::change(tx, &came)?;
+            deed.change(&came, Verb::Attend)?;
         } else {
-            attendance::put(tx, &came)?;
+            deed.put(&came, Verb::Attend)?;
         }
-        let entry = Entry::of(&came, Verb::Attend, actor, now, &mut chance);
-        Ok(Once { entries: vec![entry], to: format!("/meetings/{meeting_id}/roll{stay}#u-{unit}") })
+        Ok(format!("/meetings/{meeting_id}/roll{stay}#u-{unit}"))
     })
     .await;
     refused(&visit, loaded, &fields, unit, done).await
@@ -396,7 +379,6 @@ async fn refused(
 /// Somebody left early, or was marked by mistake.
 async fn change(visit: Visit, Path((id, attendance_id)): Path<(String, String)>, fields: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &id).await?;
-    let actor = visit.actor(post);
     let attendance_id = AttendanceId::parse(&attendance_id).ok_or(Error::Hidden)?;
     let left = match fields.value("what") {
         "left" => true,
@@ -404,25 +386,23 @@ async fn change(visit: Visit, Path((id, attendance_id)): Path<(String, String)>,
         _ => return Err(Error::Malformed),
     };
     let own_roll: RollId = loaded.roll.as_ref().map(|r| r.id).ok_or(Error::Hidden)?;
-    let (app, now, meeting_id) = (visit.app.clone(), visit.now, loaded.meeting.id);
-    let known =
-        visit.app.db().read(visit.county.id, move |tx| attendance::get(tx, attendance_id).map_err(Error::from)).await?;
+    let meeting_id = loaded.meeting.id;
+    let known = visit.read(move |tx| Ok(tx.get(attendance_id)?)).await?;
     if known.roll != own_roll {
         return Err(Error::Hidden);
     }
     let (unit, stay) = (known.unit, stay(&fields));
-    let done = once(&visit, &fields, move |tx| {
-        let held = meeting::get(tx, meeting_id)?;
-        meeting::while_open(tx, meeting_id)?;
-        let before = attendance::get(tx, attendance_id)?;
+    let done = once(&visit, post, &fields, move |deed| {
+        let held = deed.get(meeting_id)?;
+        meeting::while_open(deed.tx, meeting_id)?;
+        let before = deed.get(attendance_id)?;
         let after = if left {
-            attendances::leave(&held, &before, now).refuse()?
+            attendance_law::leave(&held, &before, deed.now).refuse()?
         } else {
-            attendances::mistaken(&held, &before).refuse()?
+            attendance_law::mistaken(&held, &before).refuse()?
         };
-        attendance::change(tx, &after)?;
-        let entry = Entry::of(&after, Verb::Attend, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/meetings/{meeting_id}/roll{stay}#u-{unit}") })
+        deed.change(&after, Verb::Attend)?;
+        Ok(format!("/meetings/{meeting_id}/roll{stay}#u-{unit}"))
     })
     .await;
     refused(&visit, loaded, &fields, unit, done).await
@@ -431,24 +411,27 @@ async fn change(visit: Visit, Path((id, attendance_id)): Path<(String, String)>,
 /// Closes the meeting. Where too few came it is a meeting that failed its quorum, and says so.
 async fn close(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &id).await?;
-    let actor = visit.actor(post);
     let (body, mode) = loaded.sort()?;
     let own_roll = loaded.roll.clone().ok_or(Error::Hidden)?;
     let rules = visit.app.rules(visit.county.id).await?;
     let (path, day) = (loaded.path(), loaded.day(visit.today));
-    let (app, now, meeting_id) = (visit.app.clone(), visit.now, loaded.meeting.id);
-    let done = once(&visit, &fields, move |tx| {
-        let held = meeting::get(tx, meeting_id)?;
+    let meeting_id = loaded.meeting.id;
+    let done = once(&visit, post, &fields, move |deed| {
+        let held = deed.get(meeting_id)?;
         let quorum = rules.on(&path, day).quorum(body, mode).refuse()?;
-        let sums = attendance::sums(tx, own_roll.id, mode == Mode::Area)?;
+        let sums = attendance::sums(deed.tx, own_roll.id, mode == Mode::Area)?;
         let room = Room::new(own_roll.size, sums.came, sums.there, quorum);
-        let on_table = motion::on_table(tx, meeting_id)?;
-        let closed = meetings::close(&held, &room, on_table, now).refuse()?;
-        meeting::change(tx, &closed)?;
-        let mut chance = app.chance();
-        let mut entries = vec![Entry::of(&closed, Verb::Close, actor, now, &mut chance)];
-        super::motion::after_close(tx, &closed, actor, now, &mut chance, &mut entries)?;
-        Ok(Once { entries, to: format!("/meetings/{meeting_id}") })
+        let on_table = motion::on_table(deed.tx, meeting_id)?;
+        let closed = law::close(&held, &room, on_table, deed.now).refuse()?;
+        deed.change(&closed, Verb::Close)?;
+        for matter in &closed.matters {
+            if closed.state == MeetingState::Closed {
+                deliberated(deed, *matter)?;
+            } else {
+                deed.moved(*matter)?;
+            }
+        }
+        Ok(format!("/meetings/{meeting_id}"))
     })
     .await;
     match done {

@@ -145,12 +145,11 @@ pub(super) async fn notice(visit: Visit, Path(id): Path<String>, asked: Fields) 
 async fn names(visit: &Visit, frozen: Option<&Roll>) -> Result<Vec<Named>> {
     let Some(frozen) = frozen else { return Ok(Vec::new()) };
     let (id, mode) = (frozen.id, frozen.mode);
-    visit.app.db().read(visit.county.id, move |tx| Ok::<_, Error>(listed(roll::named(tx, id, mode)?))).await
+    visit.read(move |tx| Ok(listed(roll::named(tx, id, mode)?))).await
 }
 
 /// Head of a sheet that is filled in by hand.
 struct Head {
-    /// Which sheet it is.
     sheet: String,
     back: String,
     organ: String,

@@ -2,7 +2,7 @@
 
 use super::handle::brought;
 use super::work::{Ground, ground};
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, W, cut, once};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, W, cut, once};
 use crate::people::place::brand;
 use askama::Template;
 use axum::response::Response;
@@ -31,7 +31,7 @@ struct RowView {
 }
 
 /// One line. `calls` says whether the reader makes the calls; a sheet that is carried round never shows a number.
-fn row(line: &answer::Line, calls: bool, w: &W, today: Day) -> RowView {
+fn row(line: &answer::ListedAnswer, calls: bool, w: &W, today: Day) -> RowView {
     let need = &line.need;
     // What is nobody else's business is told face to face and stands on no paper that is carried round.
     let open = need.sorting.is_none_or(|sorting| sorting.is_public());
@@ -70,14 +70,10 @@ struct AnswersPage {
     ticks: bool,
 }
 
-async fn load(visit: &Visit, ground: &Ground, after: Option<AnswerId>) -> Result<(Vec<answer::Line>, bool)> {
+async fn load(visit: &Visit, ground: &Ground, after: Option<AnswerId>) -> Result<(Vec<answer::ListedAnswer>, bool)> {
     let place = ground.line.first().ok_or(Error::Hidden)?.id;
     let private = ground.private;
-    let mut lines = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| Ok::<_, Error>(answer::waiting(tx, place, after, LINES_MAX + 1)?))
-        .await?;
+    let mut lines = visit.read(move |tx| Ok(answer::waiting(tx, place, after, LINES_MAX + 1)?)).await?;
     let more = cut(&mut lines, LINES_MAX);
     lines.retain(|line| private || line.need.sorting.is_none_or(|sorting| sorting.is_public()));
     visit.opened(lines.iter().map(|line| line.need.id.uuid()));
@@ -106,7 +102,7 @@ async fn page(
         ticks: ground.private,
         place: code,
         places: ground.places,
-        v: View::new(visit).dense().at(&brand.name, &brand.above, &brand.href),
+        v: View::new(visit).dense().under(&brand),
     }))
 }
 
@@ -134,7 +130,7 @@ pub(super) async fn paper(visit: Visit, fields: Fields) -> Result<Response> {
     let (w, today) = (visit.w(), visit.today);
     let brand = brand(&ground.line);
     let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
-    let v = View::new(&visit).at(&brand.name, &brand.above, &brand.href).sheet("sheet rows");
+    let v = View::new(&visit).under(&brand).sheet("sheet rows");
     let page = PaperPage {
         back: format!("/needs/answers?v={code}"),
         place: brand.name.clone(),
@@ -161,22 +157,20 @@ pub(super) async fn tick(visit: Visit, fields: Fields) -> Result<Response> {
     }
     let Some(day) = day.filter(|_| f.ok()) else { return page(&visit, ground, None, f, None).await?.again() };
     let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
-    let (by, actor) = (visit.account()?, visit.actor(post));
-    let (own, app, now, today) = (visit.clone(), visit.app.clone(), visit.now, visit.today);
+    let by = visit.account()?;
+    let own = visit.clone();
     let handed = fields.is("how", "handed");
-    let done = once(&visit, &fields, move |tx| {
-        let mut chance = app.chance();
-        let mut entries = Vec::new();
+    let done = once(&visit, post, &fields, move |deed| {
         for id in &ids {
-            let one = answer::get(tx, *id)?;
-            let raised_at = need::at_village(tx, one.need)?.place;
-            let path = place::path(tx, raised_at)?;
+            let one = deed.get(*id)?;
+            let raised_at = need::at_village(deed.tx, one.need)?.place;
+            let path = place::path(deed.tx, raised_at)?;
             if !own.could(Action::HandleNeeds, &path) {
                 return Err(Error::Hidden);
             }
-            entries.extend(brought(tx, &one, handed, by, day, today, actor, now, &mut chance)?);
+            brought(deed, &one, handed, by, day)?;
         }
-        Ok(Once { entries, to: format!("/needs/answers?v={code}&done=1") })
+        Ok(format!("/needs/answers?v={code}&done=1"))
     })
     .await;
     match done {

@@ -1,14 +1,11 @@
 //! One need before those who handle it: its raiser's own words, and what the committee makes of it - sort, merge, answer.
 
-use super::intake::{Alike, living_by_number, look_alikes};
+use super::alike::{Alike, living_by_number, look_alikes};
 use super::slip::{AnswerView, ClockView, answer_view, clock_view, rule_view};
 use super::voice;
 use crate::decide::complaint::hand_over;
 use crate::decide::complaint::pass::{self, DeskView};
-use crate::frame::{
-    Answer as Refused, Error, Fields, Lang, Once, OrRefuse, Page, Result, View, Visit, W, address, once,
-};
-use crate::people::place::brand;
+use crate::frame::{Answer as Refused, Error, Fields, Lang, OrRefuse, Page, Result, View, Visit, W, address, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode};
@@ -19,15 +16,17 @@ use civic::decide::matter::{Category, Matter, PlanState, merge as merged};
 use civic::decide::need::{
     Adoption, AnswerForm, Need, NeedRefusal, NeedState, Pressing, SortForm, Sorting, answer as answered, sort as sorted,
 };
-use civic::id::{AccountId, AnswerId, Chance, MatterId, NeedId, PlaceId};
+use civic::id::{AccountId, Chance, MatterId, NeedId, PlaceId};
 use civic::people::place::{Place, village_of, whole_name};
 use civic::people::standing::{Action, Post, Visibility};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::refusal::{Kind, Refuse};
-use civic::time::{Day, Timestamp};
+use civic::time::Day;
 use civic::token::Token;
+use store::Deed;
+use store::Kept;
 use store::decide::{answer, matter, need};
-use store::people::{account, place};
+use store::people::place;
 use store::{Tx, files, messages, search};
 
 /// Characters of an answer that go into a text message; the rest stands under the code.
@@ -58,7 +57,7 @@ impl Loaded {
 /// Whether an account still says who it is: a closed one says no more.
 fn called(tx: &mut Tx<'_>, id: Option<AccountId>) -> Result<Option<String>> {
     match id {
-        Some(id) => Ok(account::get(tx, id)?.name),
+        Some(id) => Ok(tx.get(id)?.name),
         None => Ok(None),
     }
 }
@@ -76,11 +75,9 @@ fn targets(tx: &mut Tx<'_>, need: &Need, living: &Matter) -> Result<Vec<Need>> {
 async fn load(visit: &Visit, id: NeedId) -> Result<Loaded> {
     let today = visit.today;
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let need = need::at_village(tx, id)?;
-            let own = matter::get(tx, need.matter)?;
+            let own = tx.get(need.matter)?;
             let living = matter::living(tx, need.matter)?;
             let line = place::line(tx, need.place)?;
             let media_type = match need.audio {
@@ -88,13 +85,13 @@ async fn load(visit: &Visit, id: NeedId) -> Result<Loaded> {
                 None => None,
             };
             let same = match need.same_as {
-                Some(same) => Some(matter::get(tx, same)?),
+                Some(same) => Some(tx.get(same)?),
                 None => None,
             };
             let text = own.title.clone().or_else(|| need.what.clone()).unwrap_or_default();
             let mut alikes = if can_merge(&own) { look_alikes(tx, &line, &text, today)? } else { Vec::new() };
             alikes.retain(|one| one.id != living.id && same.as_ref().is_none_or(|same| same.id != one.id));
-            Ok::<_, Error>(Loaded {
+            Ok(Loaded {
                 answer: answer::of_need(tx, need.id)?,
                 helper: called(tx, need.helper)?,
                 owner: called(tx, need.owner)?,
@@ -253,7 +250,6 @@ fn page(visit: &Visit, loaded: &Loaded, shown: Option<(Part, Fields)>, note: Opt
         number: number.to_string(),
     });
     let waits = loaded.answer.as_ref().filter(|one| !one.arrived());
-    let brand = brand(line);
     let alike = |matter: &Matter| Alike::new(matter, &w, false);
     let village = village_of(line).map(|p| p.code.to_string());
     Ok(Page(NeedPage {
@@ -300,7 +296,7 @@ fn page(visit: &Visit, loaded: &Loaded, shown: Option<(Part, Fields)>, note: Opt
         categories: boxes::<Category>(&w),
         pressings: boxes::<Pressing>(&w),
         adoptions: options::<Adoption>(&w),
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, line),
     }))
 }
 
@@ -396,13 +392,12 @@ pub(super) async fn sort(visit: Visit, Path(id): Path<String>, fields: Fields) -
         };
     };
     let owner = visit.account()?;
-    let (app, actor, now, today) = (visit.app.clone(), visit.actor(post), visit.now, visit.today);
     let (typed, handed) = (fields.clone(), hand_over::day(&visit, &loaded.need, &fields));
-    let done = once(&visit, &fields, move |tx| {
-        let need = need::at_village(tx, id)?;
-        let own = matter::get(tx, need.matter)?;
-        let line = place::line(tx, need.place)?;
-        let number = if sorting.is_public() { fresh_number(tx, &line, today)? } else { None };
+    let done = once(&visit, post, &fields, move |deed| {
+        let need = need::at_village(deed.tx, id)?;
+        let own = deed.get(need.matter)?;
+        let line = place::line(deed.tx, need.place)?;
+        let number = if sorting.is_public() { fresh_number(deed.tx, &line, deed.today)? } else { None };
         let (categories, pressing) = (ticked::<Category>(&typed, "category"), ticked::<Pressing>(&typed, "pressing"));
         let form = SortForm {
             sorting,
@@ -414,18 +409,13 @@ pub(super) async fn sort(visit: Visit, Path(id): Path<String>, fields: Fields) -
             referred_to: typed.value("referred_to"),
             handed: Some(handed.clone()?),
         };
-        let (need, own) = sorted(&need, &own, &form, number, today).map_err(|faults| told(&faults))?;
-        need::change(tx, &need)?;
-        matter::change(tx, &own, now)?;
+        let (need, own) = sorted(&need, &own, &form, number, deed.today).map_err(|faults| told(&faults))?;
+        deed.change(&own, Verb::Sort)?;
+        deed.change(&need, Verb::Sort)?;
         if let (Some(title), Some(text)) = (&own.title, &need.public_text) {
-            search::index(tx, own.id, own.place, &format!("{title}\n{text}"))?;
+            search::index(deed.tx, own.id, own.place, &format!("{title}\n{text}"))?;
         }
-        let mut chance = app.chance();
-        let entries = vec![
-            Entry::of(&own, Verb::Sort, actor, now, &mut chance),
-            Entry::of(&need, Verb::Sort, actor, now, &mut chance),
-        ];
-        Ok(Once { entries, to: format!("/needs/{id}?done=sorted") })
+        Ok(format!("/needs/{id}?done=sorted"))
     })
     .await;
     match done {
@@ -437,17 +427,16 @@ pub(super) async fn sort(visit: Visit, Path(id): Path<String>, fields: Fields) -
 /// Passes a need to the township or the county. The desk is checked inside the write, so that a form sent twice gets its first answer.
 pub(super) async fn pass_up(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
     let id = id_of(&id)?;
-    let read = move |tx: &mut Tx<'_>| need::get(tx, id).and_then(|need| place::path(tx, need.place));
-    let path = visit.app.db().read(visit.county.id, read).await?;
-    let actor = visit.actor(visit.may(&path, Visibility::Draft)?);
+    let path = visit.read(move |tx| Ok(tx.get(id).and_then(|need| place::path(tx, need.place))?)).await?;
+    let post = visit.may(&path, Visibility::Draft)?;
     let (own, typed, rules) = (visit.clone(), fields.clone(), visit.app.rules(visit.county.id).await?);
-    let done = once(&visit, &fields, move |tx| {
-        let need = need::at_village(tx, id)?;
+    let done = once(&visit, post, &fields, move |deed| {
+        let need = need::at_village(deed.tx, id)?;
         if need.is_private() && !own.could(Action::HandleNeeds, &path) {
             return Err(Error::Hidden);
         }
-        let entries = pass::write(tx, &own, &rules, &need, pass::chosen(&typed)?, actor)?;
-        Ok(Once { entries, to: "/needs?done=passed".to_owned() })
+        pass::write(deed, &rules, &need, pass::chosen(&typed)?)?;
+        Ok("/needs?done=passed".to_owned())
     })
     .await;
     match done {
@@ -459,11 +448,12 @@ pub(super) async fn pass_up(visit: Visit, Path(id): Path<String>, fields: Fields
 /// Notes a further hand-over of a private case, or the one that an old case lacks.
 pub(super) async fn hand(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
     let id = id_of(&id)?;
-    guard(&visit, &load(&visit, id).await?)?;
+    let post = guard(&visit, &load(&visit, id).await?)?;
     let (own, typed) = (visit.clone(), fields.clone());
-    let done = once(&visit, &fields, move |tx| {
-        let need = need::at_village(tx, id)?;
-        Ok(Once { entries: hand_over::write(tx, &own, &need, &typed)?, to: format!("/needs/{id}?done=handed") })
+    let done = once(&visit, post, &fields, move |deed| {
+        let need = need::at_village(deed.tx, id)?;
+        hand_over::write(deed, &own, &need, &typed)?;
+        Ok(format!("/needs/{id}?done=handed"))
     })
     .await;
     match done {
@@ -480,38 +470,28 @@ pub(super) async fn note(visit: Visit, Path(id): Path<String>) -> Result<Respons
     hand_over::note(&visit, &loaded.need, &loaded.line, format!("/needs/{}", loaded.need.id))
 }
 
-/// Puts a matter and everything under it under another one, and writes it. Answers the entries.
-fn put_under(
-    tx: &mut Tx<'_>,
-    from: MatterId,
-    into: &Matter,
-    actor: Actor,
-    now: Timestamp,
-    chance: &mut dyn Chance,
-) -> Result<Vec<Entry>> {
-    let from = matter::get(tx, from)?;
-    let under = matter::under(tx, from.id)?;
+/// Puts a matter and everything under it under another one.
+fn put_under(deed: &mut Deed<'_, '_>, from: MatterId, into: &Matter) -> Result<()> {
+    let from = deed.get(from)?;
+    let under = matter::under(deed.tx, from.id)?;
     let done = merged(&from, into, &under).refuse()?;
-    let mut entries = Vec::new();
     for moved in std::iter::once(&done.merged).chain(&done.moved) {
-        matter::change(tx, moved, now)?;
-        entries.push(Entry::of(moved, Verb::Merge, actor, now, chance));
+        deed.change(moved, Verb::Merge)?;
     }
     // The survivor's row says the same as before; its version is raised, so that of two who merge the same two in opposite directions
     // at the same instant one is told.
-    matter::change(tx, &done.survivor, now)?;
-    search::index(tx, from.id, from.place, "")?;
-    for old in need::raised_with(tx, from.id)? {
+    done.survivor.change(deed.tx, deed.now)?;
+    search::index(deed.tx, from.id, from.place, "")?;
+    for old in need::raised_with(deed.tx, from.id)? {
         if old.state == NeedState::Withdrawn {
             continue;
         }
         let new = old.merged().refuse()?;
         if new != old {
-            need::change(tx, &new)?;
-            entries.push(Entry::of(&new, Verb::Merge, actor, now, chance));
+            deed.change(&new, Verb::Merge)?;
         }
     }
-    Ok(entries)
+    Ok(())
 }
 
 /// Merges a need's matter into a public one. Both raisers stay credited, both codes stay valid.
@@ -525,17 +505,17 @@ pub(super) async fn merge(visit: Visit, Path(id): Path<String>, fields: Fields) 
         Some(Err(refusal)) => return again(&visit, id, Part::Merge, &fields, not_there(refusal.key())).await,
         None => return again(&visit, id, Part::Merge, &fields, not_there("field-choose")).await,
     };
-    let (own, app, actor, now) = (visit.clone(), visit.app.clone(), visit.actor(post), visit.now);
-    let done = once(&visit, &fields, move |tx| {
-        let need = need::at_village(tx, id)?;
-        let into = living_by_number(tx, &number)?.ok_or_else(|| not_there("need-number-unknown"))?;
+    let own = visit.clone();
+    let done = once(&visit, post, &fields, move |deed| {
+        let need = need::at_village(deed.tx, id)?;
+        let into = living_by_number(deed.tx, &number)?.ok_or_else(|| not_there("need-number-unknown"))?;
         // Who handles needs in one village puts nothing into another's.
-        let there = place::path(tx, into.place)?;
+        let there = place::path(deed.tx, into.place)?;
         if !own.could(Action::HandleNeeds, &there) {
             return Err(Error::Forbidden);
         }
-        let entries = put_under(tx, need.matter, &into, actor, now, &mut app.chance())?;
-        Ok(Once { entries, to: format!("/needs/{id}?done=merged") })
+        put_under(deed, need.matter, &into)?;
+        Ok(format!("/needs/{id}?done=merged"))
     })
     .await;
     match done {
@@ -571,44 +551,39 @@ pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) 
     let id = id_of(&id)?;
     let loaded = load(&visit, id).await?;
     let post = guard(&visit, &loaded)?;
-    let (app, actor, now, today) = (visit.app.clone(), visit.actor(post), visit.now, visit.today);
+    let app = visit.app.clone();
     // A message is read by somebody whose language nobody has asked for.
     let zh = visit.app.words(Lang::Zh);
     let typed = fields.clone();
-    let done = once(&visit, &fields, move |tx| {
-        let asked = need::at_village(tx, id)?;
-        let mut matter = matter::living(tx, asked.matter)?;
+    let done = once(&visit, post, &fields, move |deed| {
+        let asked = need::at_village(deed.tx, id)?;
+        let mut matter = matter::living(deed.tx, asked.matter)?;
         let before = matter.plan;
         let form = AnswerForm {
             reply: typed.value("reply"),
             adoption: Adoption::parse(typed.value("adoption")),
             reason: typed.value("reason"),
         };
-        let mut chance = app.chance();
-        let mut entries = Vec::new();
-        for old in targets(tx, &asked, &matter)? {
-            let (need, after) = answered(&old, &matter, &form, today).map_err(|faults| told(&faults))?;
+        for old in targets(deed.tx, &asked, &matter)? {
+            let (need, after) = answered(&old, &matter, &form, deed.today).map_err(|faults| told(&faults))?;
             matter = after;
-            need::change(tx, &need)?;
-            entries.push(Entry::of(&need, Verb::Answer, actor, now, &mut chance));
-            let one = prepare(AnswerId::fresh(now, &mut chance), &need).refuse()?;
-            answer::put(tx, &one)?;
-            entries.push(Entry::of(&one, Verb::Create, actor, now, &mut chance));
+            deed.change(&need, Verb::Answer)?;
+            let one = prepare(deed.id(), &need).refuse()?;
+            deed.put(&one, Verb::Create)?;
             if let (ReplyChannel::Sms, Some(phone)) = (one.channel, &need.phone) {
-                let line = place::line(tx, need.place)?;
+                let line = place::line(deed.tx, need.place)?;
                 let village = village_of(&line).map(|p| p.name.as_str()).unwrap_or_default();
                 let to = address(&app, &format!("/s/{}", need.code.digits()));
-                let text = message(&need, &matter, village, &zh, &to, today);
-                messages::send_answer(tx, one.id, phone, &text, now, &mut chance)?;
+                let text = message(&need, &matter, village, &zh, &to, deed.today);
+                messages::send_answer(deed.tx, one.id, phone, &text, deed.now, deed.chance)?;
             }
         }
         if matter.plan == before {
-            matter::moved(tx, matter.id, now)?;
+            deed.moved(matter.id)?;
         } else {
-            matter::change(tx, &matter, now)?;
-            entries.push(Entry::of(&matter, Verb::Answer, actor, now, &mut chance));
+            deed.change(&matter, Verb::Answer)?;
         }
-        Ok(Once { entries, to: format!("/needs/{id}?done=answered") })
+        Ok(format!("/needs/{id}?done=answered"))
     })
     .await;
     match done {
@@ -627,13 +602,13 @@ pub(super) async fn arrive(visit: Visit, Path(id): Path<String>, fields: Fields)
     let Some(day) = day else {
         return whole(&visit, &loaded, Some((Part::Arrive, f)), None, StatusCode::UNPROCESSABLE_ENTITY).await;
     };
-    let (by, actor) = (visit.account()?, visit.actor(post));
-    let (app, now, today, handed) = (visit.app.clone(), visit.now, visit.today, fields.is("how", "handed"));
-    let done = once(&visit, &fields, move |tx| {
-        need::at_village(tx, id)?;
-        let one = answer::of_need(tx, id)?.ok_or(Error::Hidden)?;
-        let entries = brought(tx, &one, handed, by, day, today, actor, now, &mut app.chance())?;
-        Ok(Once { entries, to: format!("/needs/{id}?done=arrived") })
+    let by = visit.account()?;
+    let handed = fields.is("how", "handed");
+    let done = once(&visit, post, &fields, move |deed| {
+        need::at_village(deed.tx, id)?;
+        let one = answer::of_need(deed.tx, id)?.ok_or(Error::Hidden)?;
+        brought(deed, &one, handed, by, day)?;
+        Ok(format!("/needs/{id}?done=arrived"))
     })
     .await;
     match done {
@@ -643,21 +618,8 @@ pub(super) async fn arrive(visit: Visit, Path(id): Path<String>, fields: Fields)
 }
 
 /// Writes that somebody told or handed over an answer. The phone number has done its service with it.
-#[expect(clippy::too_many_arguments, reason = "who, how, when and by which clock: each is another thing")]
-pub(crate) fn brought(
-    tx: &mut Tx<'_>,
-    one: &Answer,
-    handed: bool,
-    by: AccountId,
-    day: Day,
-    today: Day,
-    actor: Actor,
-    now: Timestamp,
-    chance: &mut dyn Chance,
-) -> Result<Vec<Entry>> {
-    let new = if handed { one.handed(by, day, today) } else { one.told(by, day, today) }.refuse()?;
-    answer::change(tx, &new)?;
-    let mut entries = vec![Entry::of(&new, Verb::Deliver, actor, now, chance)];
-    entries.extend(answer::drop_phone(tx, one.need, actor, now, chance)?);
-    Ok(entries)
+pub(crate) fn brought(deed: &mut Deed<'_, '_>, one: &Answer, handed: bool, by: AccountId, day: Day) -> Result<()> {
+    let new = if handed { one.handed(by, day, deed.today) } else { one.told(by, day, deed.today) }.refuse()?;
+    deed.change(&new, Verb::Deliver)?;
+    Ok(answer::drop_phone(deed, one.need)?)
 }

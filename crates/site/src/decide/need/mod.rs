@@ -1,14 +1,21 @@
 //! Needs: raised by anybody, looked up by the slip, handled by the committee.
 
+mod alike;
 mod arrive;
+mod choose;
+mod form;
+mod ground;
 mod handle;
 mod intake;
+mod opinion;
+mod raiser;
 mod slip;
 pub(super) mod voice;
 mod work;
 
+pub(crate) use ground::due;
 pub(crate) use handle::{brought, fresh_number, told};
-pub(crate) use intake::{due, opinion_link};
+pub(crate) use opinion::opinion_link;
 pub(crate) use slip::{AnswerView, ClockView, Whose, answer_view, clock_view, whose};
 
 use crate::frame::Route;
@@ -17,11 +24,11 @@ use civic::people::standing::Action;
 /// The routes of needs.
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/need", Action::RaiseNeed, intake::form).returns(),
+        Route::get("/need", Action::RaiseNeed, form::form).returns(),
         Route::post("/need", Action::RaiseNeed, intake::send).with_files(),
-        Route::get("/need/help", Action::HelpRaise, intake::help_form),
+        Route::get("/need/help", Action::HelpRaise, form::help_form),
         Route::post("/need/help", Action::HelpRaise, intake::help_send).with_files(),
-        Route::post("/needs/alike", Action::ReadPublic, intake::alike),
+        Route::post("/needs/alike", Action::ReadPublic, alike::alike),
         Route::get("/needs", Action::ReadNeeds, work::list),
         Route::get("/needs/answers", Action::ReadNeeds, arrive::list),
         Route::get("/needs/answers/print", Action::ReadNeeds, arrive::paper),

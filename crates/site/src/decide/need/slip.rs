@@ -1,9 +1,9 @@
 //! What who holds a slip sees and may do, and the way there by typing its code.
 
-use super::intake::{Alike, living_by_number};
+use super::alike::{Alike, living_by_number};
 use crate::decide::complaint::pass::{self, DeskView};
 use crate::decide::complaint::{hand_over, held, office};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, address, once, see_other};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, address, once, see_other};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
@@ -15,13 +15,13 @@ use civic::decide::matter::Matter;
 use civic::decide::need::{Clock, Need, NeedState};
 use civic::people::place::{Level, Place};
 use civic::people::standing::Visibility;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::rules::{RuleRef, Rules};
 use civic::text::plain_digits;
 use civic::time::Day;
 use store::decide::{answer, matter, need};
 use store::manage::inspection;
-use store::people::erasure::{self, Deed};
+use store::people::erasure;
 use store::people::place;
 use store::programme::question;
 use store::{Quiet, Tx, limit};
@@ -102,15 +102,13 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
     }
     let own = visit.clone();
     let loaded = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let need = need::by_code(tx, code)?;
             let living = matter::living(tx, need.matter)?;
             let line = place::line(tx, need.place)?;
             let answer = answer::of_need(tx, need.id)?;
             let same = match need.same_as {
-                Some(id) => Some(matter::get(tx, id)?),
+                Some(id) => Some(tx.get(id)?),
                 None => None,
             };
             let mut like = Vec::new();
@@ -119,15 +117,7 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
                     like.extend(living_by_number(tx, number)?);
                 }
             }
-            Ok::<_, Error>(Loaded {
-                receipt_only: receipt_only(tx, &own, &need)?,
-                need,
-                living,
-                line,
-                answer,
-                same,
-                alikes: like,
-            })
+            Ok(Loaded { receipt_only: receipt_only(tx, &own, &need)?, need, living, line, answer, same, alikes: like })
         })
         .await?;
     Ok(Some(loaded))
@@ -301,11 +291,7 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
     let open = !receipt_only;
     let raised = open && need.state == NeedState::Raised;
     let (id, own) = (need.id, visit.clone());
-    let case = if need.is_complaint() {
-        visit.app.db().read(visit.county.id, move |tx| held(tx, &own, id)).await?
-    } else {
-        None
-    };
+    let case = if need.is_complaint() { visit.read(move |tx| held(tx, &own, id)).await? } else { None };
     let text = if !open {
         w.t1("complaint-slip-receipt", "office", office(need.desk, &line, &w))
     } else if need.is_complaint() && need.waits() {
@@ -314,7 +300,6 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
         w.t(&format!("need-slip-{}", civic::token::Token::as_str(need.state)))
     };
     // Who finds a slip learns from it which village it is of, and no more than that.
-    let brand = brand(village_of(&line));
     let status = if back.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let page = SlipPage {
         sent: fields.is("sent", "1"),
@@ -338,7 +323,7 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
         alikes: alikes.iter().filter_map(|matter| Alike::new(matter, &w, false)).collect(),
         form: Fields::empty(&visit.app),
         back: back.unwrap_or_else(|| Fields::empty(&visit.app)),
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, village_of(&line)),
     };
     Page(page).with_status(status)
 }
@@ -383,7 +368,7 @@ pub(super) async fn paper(visit: Visit, Path(code): Path<String>) -> Result<Resp
     } else {
         w.t1("need-slip-how", "site", site)
     };
-    let v = View::new(&visit).at(&brand.name, &brand.above, &brand.href).sheet("sheet ticket");
+    let v = View::new(&visit).under(&brand).sheet("sheet ticket");
     let page = PaperPage {
         back: format!("/s/{}", code.digits()),
         qr: qr(&visit, code, &w)?,
@@ -403,15 +388,12 @@ pub(super) async fn same(visit: Visit, Path(code): Path<String>, fields: Fields)
     let Ok(number) = PublicNumber::parse(fields.value("same")) else {
         return Ok(see_other(&format!("/s/{}", code.digits())));
     };
-    let (app, now) = (visit.app.clone(), visit.now);
-    once(&visit.nobody(), &fields, move |tx| {
-        let old = to_change(tx, &visit, code)?;
-        let other = living_by_number(tx, &number)?.ok_or(Error::Hidden)?;
+    once(&visit.nobody(), None, &fields, move |deed| {
+        let old = to_change(deed.tx, &visit, code)?;
+        let other = living_by_number(deed.tx, &number)?.ok_or(Error::Hidden)?;
         let said = old.taken_for(&other).refuse()?;
-        need::change(tx, &said)?;
-        // Whoever holds the slip does it; who that is, nobody asks.
-        let entries = vec![Entry::of(&said, Verb::Change, Actor::NOBODY, now, &mut app.chance())];
-        Ok(Once { entries, to: format!("/s/{}?same=1", code.digits()) })
+        deed.change(&said, Verb::Change)?;
+        Ok(format!("/s/{}?same=1", code.digits()))
     })
     .await
 }
@@ -423,10 +405,10 @@ pub(super) async fn pass_up(visit: Visit, Path(code): Path<String>, mut fields: 
         return page(&visit, code, &Fields::default(), Some(fields)).await;
     };
     let rules = visit.app.rules(visit.county.id).await?;
-    once(&visit.nobody(), &fields, move |tx| {
-        let old = to_change(tx, &visit, code)?;
-        let entries = pass::write(tx, &visit, &rules, &old, to, Actor::NOBODY)?;
-        Ok(Once { entries, to: format!("/s/{}?passed=1", code.digits()) })
+    once(&visit.nobody(), None, &fields, move |deed| {
+        let old = to_change(deed.tx, &visit, code)?;
+        pass::write(deed, &rules, &old, to)?;
+        Ok(format!("/s/{}?passed=1", code.digits()))
     })
     .await
 }
@@ -439,14 +421,11 @@ pub(super) async fn withdraw(visit: Visit, Path(code): Path<String>, fields: Fie
         f.wrong("sure", visit.w().t("need-withdraw-unsure"));
         return page(&visit, code, &Fields::default(), Some(f)).await;
     }
-    let (app, now, today) = (visit.app.clone(), visit.now, visit.today);
-    once(&visit.nobody(), &fields, move |tx| {
-        let old = to_change(tx, &visit, code)?;
+    once(&visit.nobody(), None, &fields, move |deed| {
+        let old = to_change(deed.tx, &visit, code)?;
         old.withdrawn().refuse()?;
-        let mut chance = app.chance();
-        let mut deed = Deed { today, now, actor: Actor::NOBODY, chance: &mut chance };
-        let entries = erasure::need(tx, &old, &mut deed)?;
-        Ok(Once { entries, to: format!("/s/{}?gone=1", code.digits()) })
+        erasure::need(deed, &old)?;
+        Ok(format!("/s/{}?gone=1", code.digits()))
     })
     .await
 }
@@ -479,18 +458,16 @@ pub(super) async fn look(visit: Visit, fields: Fields) -> Result<Response> {
             Err(refusal) => w.refusal(&refusal, &today),
             Ok(number) => {
                 let asked = number.clone();
-                let found = visit.app.db().read(visit.county.id, move |tx| living_by_number(tx, &asked)).await?;
+                let found = visit.read(move |tx| living_by_number(tx, &asked)).await?;
                 if found.is_some() {
                     return Ok(see_other(&format!("/m/{number}")));
                 }
                 // Facilities have numbers of the same series.
                 let asked = number.clone();
-                let there = visit.app.db().read(visit.county.id, move |tx| {
-                    match store::manage::facility::by_number(tx, &asked) {
-                        Ok(_) => Ok(true),
-                        Err(store::Error::Missing) => Ok(false),
-                        Err(error) => Err(Error::from(error)),
-                    }
+                let there = visit.read(move |tx| match store::manage::facility::by_number(tx, &asked) {
+                    Ok(_) => Ok(true),
+                    Err(store::Error::Missing) => Ok(false),
+                    Err(error) => Err(Error::from(error)),
                 });
                 if there.await? {
                     return Ok(see_other(&format!("/f/{number}")));

@@ -95,7 +95,7 @@ pub(crate) fn plays(media_type: &str) -> bool {
 /// Sends the voice note of a need. The caller has asked the guard.
 pub(crate) async fn serve(visit: &Visit, audio: Option<FileId>, headers: &HeaderMap) -> Result<Response> {
     let audio = audio.ok_or(Error::Hidden)?;
-    let file = visit.app.db().read(visit.county.id, move |tx| Ok::<_, Error>(files::get(tx, audio)?)).await?;
+    let file = visit.read(move |tx| Ok(files::get(tx, audio)?)).await?;
     let folder = visit.app.setup().files.clone();
     let bytes = offload(move || folder.read(&file.digest)).await?;
     Ok(answer(headers, &file.media_type, bytes))

@@ -11,7 +11,7 @@ use civic::people::place::{Level, Place, PlaceCode};
 use civic::people::standing::{Action, Visibility, posts};
 use civic::time::Day;
 use civic::token::Token;
-use store::decide::need::{self, Line, Tally, Which};
+use store::decide::need::{self, ListedNeed, Tally, Which};
 use store::people::place;
 
 /// Needs on one page of a list.
@@ -41,9 +41,7 @@ pub(super) async fn ground(visit: &Visit, typed: &str) -> Result<Ground> {
     let first = own.first().copied();
     let today = visit.today;
     let (line, places) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let chosen = match (asked, first) {
                 (Some(code), _) => place::by_code(tx, code, today)?.id,
                 (None, Some(first)) => first,
@@ -51,10 +49,10 @@ pub(super) async fn ground(visit: &Visit, typed: &str) -> Result<Ground> {
             };
             let mut places = Vec::new();
             for id in &own {
-                places.push(place::get(tx, *id)?);
+                places.push(tx.get(*id)?);
                 places.extend(place::children(tx, *id, today, "", PLACES_MAX)?);
             }
-            Ok::<_, Error>((place::line(tx, chosen)?, places))
+            Ok((place::line(tx, chosen)?, places))
         })
         .await?;
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
@@ -144,7 +142,7 @@ struct ListPage {
 }
 
 /// What stands for a need in a list: its public title, else the beginning of its own words.
-pub(super) fn title(line: &Line, w: &W) -> String {
+pub(super) fn title(line: &ListedNeed, w: &W) -> String {
     line.title.clone().unwrap_or_else(|| match &line.need.what {
         Some(what) => {
             let short: String = what.chars().take(WORDS_MAX).collect();
@@ -155,7 +153,7 @@ pub(super) fn title(line: &Line, w: &W) -> String {
     })
 }
 
-fn row(line: &Line, w: &W, today: Day) -> RowView {
+fn row(line: &ListedNeed, w: &W, today: Day) -> RowView {
     let need = &line.need;
     let clock = clock_view(need, w, today);
     let ended = need.answered.or(need.sorted).unwrap_or(need.raised);
@@ -189,9 +187,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
     let (place, code, private, today) = (own.id, own.code, ground.private, visit.today);
     let rows_max = rows_to_read(file, LINES_MAX);
     let (mut lines, tally) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let which = Which { place, states: tab.states(), sorting, private };
             let lines = if tab.waits() {
                 let after = match after {
@@ -202,7 +198,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
             } else {
                 need::ended(tx, &which, after, rows_max)?
             };
-            Ok::<_, Error>((lines, need::tally(tx, place, private, today)?))
+            Ok((lines, need::tally(tx, place, private, today)?))
         })
         .await?;
     let w = visit.w();
@@ -248,7 +244,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
             Level::Village | Level::Hamlet => format!("/need/help?at={code}"),
             _ => format!("/need/help?under={code}"),
         }),
-        v: View::new(&visit).dense().at(&brand.name, &brand.above, &brand.href),
+        v: View::new(&visit).dense().under(&brand),
     };
     Page(page).ok()
 }
@@ -272,7 +268,7 @@ const HEAD: [&str; 11] = [
     "needs-csv-adoption",
 ];
 
-fn cells(line: &Line, w: &W, today: Day) -> [String; HEAD.len()] {
+fn cells(line: &ListedNeed, w: &W, today: Day) -> [String; HEAD.len()] {
     let need = &line.need;
     let day = |day: Option<Day>| day.map(|day| day.to_string()).unwrap_or_default();
     let over = need.due.as_ref().filter(|due| need.waits() && due.day < today).map(|due| due.day.until(today));

@@ -2,7 +2,7 @@
 //! later is refused with both days, and what was typed stays (docs/decisions/0020-who-may-object.md).
 
 use super::hung::{Hangs, Hung, found, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once, once_told};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once, once_told};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -13,12 +13,11 @@ use civic::decide::objection::{
 use civic::decide::resolution::sent_back;
 use civic::id::{FinalAccountId, ObjectionId, ResidentId};
 use civic::people::standing::Post;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::{Actor, Verb};
 use civic::rules::Rules;
 use civic::token::Token;
-use store::Tx;
-use store::build::final_account;
-use store::decide::{matter, objection, topic};
+use store::Deed;
+use store::decide::{matter, topic};
 use store::limit;
 use store::people::resident;
 
@@ -76,25 +75,16 @@ pub(super) async fn object_form<T: Hangs>(visit: Visit, Path(id): Path<String>) 
     object_page(&visit, &hung, Fields::empty(&visit.app)).ok()
 }
 
-/// Writes an objection and answers its entry.
-fn take(
-    tx: &mut Tx<'_>,
-    visit: &Visit,
-    rules: &Rules,
-    what: Against,
-    objected: Objected,
-    actor: Actor,
-) -> Result<(Objection, Entry)> {
-    let mut chance = visit.app.chance();
-    let hung = load(tx, what)?;
+/// Writes an objection.
+fn take(deed: &mut Deed<'_, '_>, rules: &Rules, what: Against, objected: Objected) -> Result<Objection> {
+    let hung = load(deed.tx, what)?;
     let path = hung.path();
     let in_force = rules.on(&path, objected.received_on);
-    let new = ObjectionId::fresh(visit.now, &mut chance);
-    let made = law::object(hung.hanging, objected, &in_force, visit.today, new, visit.now).refuse()?;
-    objection::put(tx, &made)?;
-    matter::moved_by_resident(tx, made.matter, visit.now)?;
-    let entry = Entry::of(&made, Verb::Object, actor, visit.now, &mut chance);
-    Ok((made, entry))
+    let new = deed.id();
+    let made = law::object(hung.hanging, objected, &in_force, deed.today, new, deed.now).refuse()?;
+    deed.put(&made, Verb::Object)?;
+    matter::moved_by_resident(deed.tx, made.matter, deed.now)?;
+    Ok(made)
 }
 
 /// Takes an objection on the site, today, by whoever it is; through a helper it is the resident's own.
@@ -124,23 +114,25 @@ pub(super) async fn object<T: Hangs>(visit: Visit, Path(id): Path<String>, mut f
         let actor =
             if resident.is_some() || channel == ObjectionChannel::Helper { visit.actor(None) } else { Actor::NOBODY };
         let rules = visit.app.rules(visit.county.id).await?;
-        let (own, what, page) = (visit.clone(), hung.hanging.what, hung.page());
+        let (subject, what, page) = (visit.limited("object"), hung.hanging.what, hung.page());
         // A form's key that knows the account would lead, by its moment alone, from there to an objection without a name.
         let written = once_told(
             &visit,
+            None,
             resident.is_some(),
             &f,
             |_, _| Ok(true),
-            move |tx| {
-                if let Some(subject) = own.limited("object")
-                    && !limit::take(tx, &subject, own.now, HOUR_MS, TRIES_MAX)?
+            move |deed| {
+                if let Some(subject) = &subject
+                    && !limit::take(deed.tx, subject, deed.now, HOUR_MS, TRIES_MAX)?
                 {
                     return Err(Error::TooMany);
                 }
-                let (made, entry) = take(tx, &own, &rules, what, objected.clone(), actor)?;
+                deed.actor = actor;
+                let made = take(deed, &rules, what, objected.clone())?;
                 // The address is kept beside the form's key, which knows the account: it must not lead from there to an unnamed objection.
                 let mark = if made.resident.is_some() { made.id.to_string() } else { "yes".to_owned() };
-                Ok(Once { entries: vec![entry], to: format!("{page}?objected={mark}") })
+                Ok(format!("{page}?objected={mark}"))
             },
         )
         .await;
@@ -214,15 +206,14 @@ pub(super) async fn record<T: Hangs>(visit: Visit, Path(id): Path<String>, mut f
     if let (Some(text), Some(received_on), Some(channel), true) = (text, received_on, channel, f.ok()) {
         let objected = Objected { resident: None, channel, received_on, text };
         let rules = visit.app.rules(visit.county.id).await?;
-        let (own, what, page, actor) = (visit.clone(), hung.hanging.what, hung.page(), visit.actor(post));
-        let written = once(&visit, &f, move |tx| {
-            let (made, entry) = take(tx, &own, &rules, what, objected.clone(), actor)?;
-            Ok(Once { entries: vec![entry], to: format!("{page}?objected={}", made.id) })
+        let (what, page) = (hung.hanging.what, hung.page());
+        let written = once(&visit, post, &f, move |deed| {
+            let made = take(deed, &rules, what, objected.clone())?;
+            Ok(format!("{page}?objected={}", made.id))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "text", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "text", &visit)? {
+            return Ok(done);
         }
     }
     record_page(&visit, &hung, f).again()
@@ -246,45 +237,43 @@ struct AnswerPage {
     outcomes: Vec<(String, String)>,
 }
 
-struct Case {
+struct Answering {
     objection: Objection,
     hung: Hung,
     name: Option<String>,
     post: Option<Post>,
 }
 
-async fn load_case(visit: &Visit, id: &str) -> Result<Case> {
+async fn load_answering(visit: &Visit, id: &str) -> Result<Answering> {
     let id = ObjectionId::parse(id).ok_or(Error::Hidden)?;
     let (objection, hung, name) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let objection = objection::get(tx, id)?;
+        .read(move |tx| {
+            let objection = tx.get(id)?;
             let hung = load(tx, objection.against)?;
             let name = match objection.resident {
                 // Whoever was erased meanwhile has no name any more.
-                Some(id) if !resident::erased(tx, id)? => Some(resident::get(tx, id)?.name),
+                Some(id) if !resident::erased(tx, id)? => Some(tx.get(id)?.name),
                 _ => None,
             };
-            Ok::<_, Error>((objection, hung, name))
+            Ok((objection, hung, name))
         })
         .await?;
     // That there is an objection everybody knows; its words and who wrote them are for those who answer.
     let post = hung.may(visit)?;
-    Ok(Case { objection, hung, name, post })
+    Ok(Answering { objection, hung, name, post })
 }
 
-fn answer_page(visit: &Visit, case: &Case, f: Fields) -> Page<AnswerPage> {
+fn answer_page(visit: &Visit, answering: &Answering, f: Fields) -> Page<AnswerPage> {
     let w = visit.w();
-    let one = &case.objection;
+    let one = &answering.objection;
     let over = one.overdue(visit.today);
     Page(AnswerPage {
-        about: case.hung.about(&w),
+        about: answering.hung.about(&w),
         action: format!("/objections/{}", one.id),
-        back: case.hung.page(),
+        back: answering.hung.page(),
         text: one.text.clone(),
         came: w.t2("objection-came", "day", w.day(&one.received_on, &visit.today), "channel", w.token(one.channel)),
-        who: case.name.clone(),
+        who: answering.name.clone(),
         due: one.due_on.map(|due| w.t1("objection-owed-by", "day", w.day(&due, &visit.today))),
         left: one.due_on.map(|due| {
             let days = visit.today.until(due);
@@ -294,61 +283,54 @@ fn answer_page(visit: &Visit, case: &Case, f: Fields) -> Page<AnswerPage> {
         answered: one.state == ObjectionState::Answered,
         outcomes: one.against.outcomes().iter().map(|o| (o.as_str().to_owned(), w.token(*o))).collect(),
         f,
-        v: case.hung.view(visit),
+        v: answering.hung.view(visit),
     })
 }
 
 /// The words of the objection, for those who answer, and the form for the answer.
 pub(super) async fn answer_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
-    let case = load_case(&visit, &id).await?;
+    let answering = load_answering(&visit, &id).await?;
     let f = Fields::empty(&visit.app).with("answered_on", visit.today.to_string());
-    answer_page(&visit, &case, f).ok()
+    answer_page(&visit, &answering, f).ok()
 }
 
-/// The final account that turned out to be wrong, with its entry. One that a later one has replaced meanwhile needs no word any more.
-fn disputed(tx: &mut Tx<'_>, id: FinalAccountId, (actor, visit): (Actor, &Visit)) -> Result<Option<Entry>> {
-    let before = final_account::get(tx, id)?;
-    if before.state != FinalAccountState::Checked {
-        return Ok(None);
+/// Marks a final account that turned out to be wrong, unless a later one has replaced it.
+fn disputed(deed: &mut Deed<'_, '_>, id: FinalAccountId) -> Result<()> {
+    let before = deed.get(id)?;
+    if before.state == FinalAccountState::Checked {
+        deed.change(&before.disputed().refuse()?, Verb::Change)?;
     }
-    let after = before.disputed().refuse()?;
-    final_account::change(tx, &after)?;
-    Ok(Some(Entry::of(&after, Verb::Change, actor, visit.now, &mut visit.app.chance())))
+    Ok(())
 }
 
 /// Answers. What goes to a meeting again sends its matter back; what was changed leads on to the correction of the sheet, or to a further
 /// final account.
 pub(super) async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let case = load_case(&visit, &id).await?;
+    let answering = load_answering(&visit, &id).await?;
     let w = visit.w();
     let text = f.block("answer", OBJECTION_MAX, &w);
     let outcome = f.token::<ObjectionOutcome>("outcome", &w);
     let on = f.day("answered_on", &w);
     if let (Some(text), Some(outcome), Some(on)) = (text, outcome, on) {
-        let (actor, now, today, app) = (visit.actor(case.post), visit.now, visit.today, visit.app.clone());
-        let (id, own, base, page, project) =
-            (case.objection.id, visit.clone(), case.hung.base(), case.hung.page(), case.hung.project());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let waiting = objection::get(tx, id)?;
-            let answered = law::answer(&waiting, text.clone(), outcome, on, today).refuse()?;
-            objection::change(tx, &answered)?;
-            let mut entries = vec![Entry::of(&answered, Verb::Answer, actor, now, &mut chance)];
+        let (id, base, page, project) =
+            (answering.objection.id, answering.hung.base(), answering.hung.page(), answering.hung.project());
+        let written = once(&visit, answering.post, &f, move |deed| {
+            let waiting = deed.get(id)?;
+            let answered = law::answer(&waiting, text.clone(), outcome, on, deed.today).refuse()?;
+            deed.change(&answered, Verb::Answer)?;
             if let (Against::FinalAccount(account), ObjectionOutcome::Changed) = (answered.against, outcome) {
-                entries.extend(disputed(tx, account, (actor, &own))?);
+                disputed(deed, account)?;
             }
-            let living = matter::living(tx, answered.matter)?;
+            let living = matter::living(deed.tx, answered.matter)?;
             let back =
                 if outcome == ObjectionOutcome::ToMeeting { sent_back(&living).refuse()? } else { living.clone() };
             if back == living {
-                matter::moved(tx, living.id, now)?;
+                deed.moved(living.id)?;
             } else {
-                matter::change(tx, &back, now)?;
-                entries.push(Entry::of(&back, Verb::Change, actor, now, &mut chance));
-                for decided in topic::of_matter(tx, living.id)? {
+                deed.change(&back, Verb::Change)?;
+                for decided in topic::of_matter(deed.tx, living.id)? {
                     if let Ok(reopened) = decided.reopened() {
-                        topic::change(tx, &reopened)?;
-                        entries.push(Entry::of(&reopened, Verb::Change, actor, now, &mut chance));
+                        deed.change(&reopened, Verb::Change)?;
                     }
                 }
             }
@@ -357,13 +339,12 @@ pub(super) async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) 
                 (ObjectionOutcome::Changed, None) => format!("{base}/correct"),
                 _ => format!("{page}#o-{}", id.alias()),
             };
-            Ok(Once { entries, to })
+            Ok(to)
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "answer", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "answer", &visit)? {
+            return Ok(done);
         }
     }
-    answer_page(&visit, &case, f).again()
+    answer_page(&visit, &answering, f).again()
 }

@@ -12,7 +12,6 @@ use civic::id::{FinalAccountId, PlaceId, PostingId, ProjectId};
 use civic::people::place::Place;
 use civic::people::standing::{Post, Visibility};
 use store::Tx;
-use store::build::final_account;
 
 /// The id of something that hangs out, as it stands in an address.
 pub trait Hangs: Send + 'static {
@@ -60,7 +59,7 @@ pub(super) fn load(tx: &mut Tx<'_>, what: Against) -> Result<Hung> {
             Ok(Hung { hanging, matter: loaded.matter, line: loaded.line, visibility, sheet })
         }
         Against::FinalAccount(id) => {
-            let one = final_account::get(tx, id)?;
+            let one = tx.get(id)?;
             let hanging = one.hanging().ok_or(Error::Hidden)?;
             let loaded = project::load(tx, one.project)?;
             let visibility = loaded.visibility();
@@ -73,7 +72,7 @@ pub(super) fn load(tx: &mut Tx<'_>, what: Against) -> Result<Hung> {
 /// The thing of an address, for whoever may do there what the route declares, and the post in which it is done.
 pub(super) async fn found<T: Hangs>(visit: &Visit, id: &str) -> Result<(Hung, Option<Post>)> {
     let what = T::read(id).ok_or(Error::Hidden)?;
-    let hung = visit.app.db().read(visit.county.id, move |tx| load(tx, what)).await?;
+    let hung = visit.read(move |tx| load(tx, what)).await?;
     let post = hung.may(visit)?;
     Ok((hung, post))
 }
@@ -90,7 +89,7 @@ impl Hung {
     /// The page in its place.
     pub(super) fn view(&self, visit: &Visit) -> View {
         let brand = brand(&self.line);
-        View::new(visit).at(&brand.name, &brand.above, &brand.href)
+        View::new(visit).under(&brand)
     }
     /// The public number of its matter.
     pub(super) fn number(&self) -> String {

@@ -119,7 +119,7 @@ struct AnswersPage {
 pub(super) async fn answers<T: Hangs>(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (hung, _) = found::<T>(&visit, &id).await?;
     let what = hung.hanging.what;
-    let objections = visit.app.db().read(visit.county.id, move |tx| objection::against(tx, what)).await?;
+    let objections = visit.read(move |tx| Ok(objection::against(tx, what)?)).await?;
     let w = visit.w();
     // The numbers are those of the page, so the unanswered are left out only after they were counted.
     let views = objection_views(&objections, &w, visit.today, false);

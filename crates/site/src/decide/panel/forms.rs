@@ -3,16 +3,14 @@
 use super::keep::drop_out;
 use super::{loaded, reader};
 use crate::evaluate::{About, about, days};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once, see_other};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::panel::{self as law, PanelForm, PanelRefusal, PanelState, SEATS};
 use civic::evaluate::survey::Frame;
-use civic::id::PanelId;
-use civic::record::{Actor, Entry, Verb};
-use store::decide::{matter, panel};
+use civic::record::{Actor, Verb};
+use store::decide::panel;
 use store::evaluate::survey;
 use store::{Quiet, Tx};
 
@@ -26,13 +24,7 @@ struct NewPage {
 }
 
 fn new_page(visit: &Visit, about: &About, f: Fields) -> Page<NewPage> {
-    let brand = brand(&about.line);
-    Page(NewPage {
-        number: about.number(),
-        title: about.title(),
-        f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
-    })
+    Page(NewPage { number: about.number(), title: about.title(), f, v: View::of(visit, &about.line) })
 }
 
 /// The form of a new panel.
@@ -52,25 +44,21 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
     let w = visit.w();
     let (seats, given) = (f.count("seats", SEATS.1.into(), &w), days(&mut f, ["until", "draw_on"], &w));
     if let (Some(seats), Some([until, draw_on])) = (seats, given) {
-        let (actor, now, today, app, id) =
-            (visit.actor(post), visit.now, visit.today, visit.app.clone(), about.matter.id);
+        let id = about.matter.id;
         let (sent, seats) = (f.clone(), u16::try_from(seats).unwrap_or(u16::MAX));
-        let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-            let mut chance = app.chance();
-            let own = matter::get(tx, id)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let own = deed.get(id)?;
             let (title, task, draw_by) = (sent.value("title"), sent.value("task"), sent.value("draw_by"));
             let form = PanelForm { title, task, seats, until, draw_on, draw_by };
-            let with = (PanelId::fresh(now, &mut chance), now, today);
-            let made = law::make(&own, &form, with).map_err(|r| Error::faults(&r))?;
-            panel::put(tx, &made)?;
-            matter::moved(tx, own.id, now)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/panels/{}", made.id) })
+            let with = (deed.id(), deed.now, deed.today);
+            let made = law::make(&own, &form, with)?;
+            deed.put(&made, Verb::Create)?;
+            deed.moved(own.id)?;
+            Ok(format!("/panels/{}", made.id))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "until", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "until", &visit)? {
+            return Ok(done);
         }
     }
     new_page(&visit, &about, f).again()
@@ -81,7 +69,7 @@ pub(super) async fn join(visit: Visit, Path(id): Path<String>, _: Fields) -> Res
     let (loaded, _) = loaded(&visit, &id).await?;
     let (own, today, who) = (loaded.panel.id, visit.today, reader(&visit).ok_or(Error::Forbidden)?);
     let act = move |tx: &mut Tx<'_>| {
-        let one = panel::get(tx, own)?;
+        let one = tx.get(own)?;
         let asked = survey::taker(tx, (one.place, Frame::Person), who, today)?.is_some();
         // A second tap on the button says nothing new.
         match one.join((asked, panel::volunteer(tx, own, who)?.is_some()), today) {
@@ -103,17 +91,16 @@ pub(super) async fn leave(visit: Visit, Path(id): Path<String>, f: Fields) -> Re
     let (loaded, _) = loaded(&visit, &id).await?;
     let (own, today, who) = (loaded.panel.id, visit.today, reader(&visit).ok_or(Error::Forbidden)?);
     if loaded.panel.state == PanelState::Drawn {
-        let (now, app) = (visit.now, visit.app.clone());
-        return once(&visit, &f, move |tx: &mut Tx<'_>| {
-            let number = panel::volunteer(tx, own, who)?.and_then(|one| one.number).unwrap_or(0);
-            let changed = drop_out(tx, own, number, today)?;
-            let entry = Entry::of(&changed, Verb::Change, Actor::NOBODY, now, &mut app.chance());
-            Ok(Once { entries: vec![entry], to: format!("/panels/{own}?done=leave") })
+        return once(&visit, None, &f, move |deed| {
+            let number = panel::volunteer(deed.tx, own, who)?.and_then(|one| one.number).unwrap_or(0);
+            deed.actor = Actor::NOBODY;
+            drop_out(deed, own, number)?;
+            Ok(format!("/panels/{own}?done=leave"))
         })
         .await;
     }
     let act = move |tx: &mut Tx<'_>| {
-        let one = panel::get(tx, own)?;
+        let one = tx.get(own)?;
         one.leave(today).refuse()?;
         panel::leave(tx, own, who)?;
         Ok::<_, Error>(tx.commit_quiet(Quiet::Turn, ()))

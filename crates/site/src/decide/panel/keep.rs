@@ -2,23 +2,21 @@
 
 use super::lottery::{self, Book};
 use super::{Loaded, loaded};
-use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, offload, once};
+use crate::frame::{App, Error, Fields, OrRefuse, Page, Result, View, Visit, offload, once};
 use crate::people::find::{self, FoundView};
 use crate::people::notification::tell;
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::panel::{Booked, Change, KEPT_DAYS, Panel, PanelRefusal, PanelState};
+use civic::decide::panel::{Booked, Change, KEPT_DAYS, PanelRefusal, PanelState};
 use civic::evaluate::survey::Frame;
 use civic::hex::hex;
 use civic::id::{PanelId, PlaceId, ResidentId};
-use civic::people::notification::Deed;
-use civic::record::{Actor, Entry, Verb};
-use civic::time::Day;
+use civic::people::notification::Occasion;
+use civic::record::Verb;
 use sha2::{Digest, Sha256};
 use std::collections::HashMap;
-use store::Tx;
+use store::Deed;
 use store::decide::{matter, panel};
 use store::evaluate::survey;
 use store::people::county::County;
@@ -57,15 +55,13 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, asked: &str, f: Fields) -> Re
     let searched = !text.is_empty();
     let ticket = one.drawn.map(|(ticket, _)| ticket);
     let (people, found, named, book) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let found = find::people(tx, at, today, &text)?;
             let (mut named, mut book) = (Vec::new(), None);
             if state == PanelState::Drawn {
                 (named, book) = (panel::named(tx, id)?, panel::file(tx, id)?);
             }
-            Ok::<_, Error>((panel::people(tx, id)?, found, named, book))
+            Ok((panel::people(tx, id)?, found, named, book))
         })
         .await?;
     let list = match (ticket, &book) {
@@ -77,7 +73,6 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, asked: &str, f: Fields) -> Re
     visit.opened(found.iter().map(|one| one.id).chain(drawn.iter().map(|(_, who, ..)| *who)).map(|id| id.uuid()));
     let erased = |name: Option<String>| name.unwrap_or_else(|| w.t("meeting-name-erased"));
     let drawn: Vec<_> = drawn.into_iter().map(|(number, _, name, home)| (number, erased(name), home)).collect();
-    let brand = brand(&loaded.about.line);
     let running = one.state == PanelState::Open;
     Ok(Page(KeepPage {
         title: one.title.clone(),
@@ -95,7 +90,7 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, asked: &str, f: Fields) -> Re
         drawn,
         done: f.is("done", "1"),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.about.line),
     }))
 }
 
@@ -111,33 +106,27 @@ pub(super) async fn form(visit: Visit, Path(id): Path<String>, asked: Fields) ->
 async fn answered(
     visit: &Visit,
     loaded: &Loaded,
-    mut f: Fields,
+    f: Fields,
     (written, field): (Result<Response>, &str),
 ) -> Result<Response> {
-    match written {
-        Ok(done) => Ok(done),
-        Err(error) => {
-            f.take(error, field, &visit.w(), &visit.today)?;
-            keep_page(visit, loaded, "", f).await?.again()
-        }
-    }
+    f.or_again(written, field, visit, |f| keep_page(visit, loaded, "", f)).await
 }
 
 /// Notes that somebody said yes by telephone, on paper or at the door.
 pub(super) async fn volunteer(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, today, app, own) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.panel.id);
+    let own = loaded.panel.id;
     let keeper = visit.clone();
     let who = ResidentId::parse(f.value("resident")).ok_or(Error::Malformed)?;
-    let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-        let one = panel::get(tx, own)?;
-        let asked = survey::taker(tx, (one.place, Frame::Person), who, today)?.is_some();
-        one.join((asked, panel::volunteer(tx, own, who)?.is_some()), today).refuse()?;
-        panel::join(tx, own, who)?;
-        tell(tx, &keeper, who, Deed::Panel)?;
+    let written = once(&visit, post, &f, move |deed| {
+        let one = deed.get(own)?;
+        let asked = survey::taker(deed.tx, (one.place, Frame::Person), who, deed.today)?.is_some();
+        one.join((asked, panel::volunteer(deed.tx, own, who)?.is_some()), deed.today).refuse()?;
+        panel::join(deed.tx, own, who)?;
+        tell(deed.tx, &keeper, who, Occasion::Panel)?;
         // The entry says that somebody was noted, and not whom.
-        let entry = Entry::of(&one, Verb::Change, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/panels/{own}/keep?done=1") })
+        deed.change(&one, Verb::Change)?;
+        Ok(format!("/panels/{own}/keep?done=1"))
     })
     .await;
     answered(&visit, &loaded, f, (written, "resident")).await
@@ -150,12 +139,11 @@ pub(super) async fn put_off(visit: Visit, Path(id): Path<String>, mut f: Fields)
     let Some([until, draw_on]) = crate::evaluate::days(&mut f, ["until", "draw_on"], &w) else {
         return keep_page(&visit, &loaded, "", f).await?.again();
     };
-    let (actor, now, today, app, own) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.panel.id);
-    let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-        let later = panel::get(tx, own)?.put_off(until, draw_on, today).refuse()?;
-        panel::change(tx, &later)?;
-        let entry = Entry::of(&later, Verb::Postpone, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/panels/{own}/keep?done=1") })
+    let own = loaded.panel.id;
+    let written = once(&visit, post, &f, move |deed| {
+        let later = deed.get(own)?.put_off(until, draw_on, deed.today).refuse()?;
+        deed.change(&later, Verb::Postpone)?;
+        Ok(format!("/panels/{own}/keep?done=1"))
     })
     .await;
     answered(&visit, &loaded, f, (written, "until")).await
@@ -164,26 +152,24 @@ pub(super) async fn put_off(visit: Visit, Path(id): Path<String>, mut f: Fields)
 /// Makes the numbered lists and publishes them.
 pub(super) async fn lists(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
+    let today = visit.today;
     let (one, own) = (loaded.panel.clone(), loaded.panel.id);
     let read = one.clone();
     let (candidates, adults, names) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let mut names: HashMap<PlaceId, String> = HashMap::new();
-            let home = place::get(tx, read.place)?;
+            let home = tx.get(read.place)?;
             names.insert(home.id, home.name);
             names.extend(place::children(tx, read.place, today, "", PARTS_MAX)?.into_iter().map(|p| (p.id, p.name)));
             let adults = panel::adults(tx, read.place, today)?;
-            Ok::<_, Error>((panel::candidates(tx, &read, today)?, adults, names))
+            Ok((panel::candidates(tx, &read, today)?, adults, names))
         })
         .await?;
     let people = i64::try_from(candidates.len()).unwrap_or(i64::MAX);
     let written = match one.bookable(people, today) {
         Err(refusal) => Err(Error::refused(&refusal)),
         Ok(()) => {
-            let (made, own_app) = (one.clone(), app.clone());
+            let (made, own_app) = (one.clone(), visit.app.clone());
             let count = move || {
                 let name = |id: PlaceId| names.get(&id).cloned().unwrap_or_else(|| id.to_string());
                 lottery::make(&made, candidates, &adults, &name, &mut own_app.chance())
@@ -192,16 +178,15 @@ pub(super) async fn lists(visit: Visit, Path(id): Path<String>, f: Fields) -> Re
                 // Enough people and too few households, for instance.
                 None => Err(Error::refused(&PanelRefusal::TooFew { people, seats: one.seats })),
                 Some(made) => {
-                    once(&visit, &f, move |tx: &mut Tx<'_>| {
+                    once(&visit, post, &f, move |deed| {
                         let [categories, respondents, book] = &made.files;
                         let digest = hex(&Sha256::digest(book.as_bytes()));
-                        let booked = Booked { people, book: digest, relaxed: made.relaxed, on: today };
+                        let booked = Booked { people, book: digest, relaxed: made.relaxed, on: deed.today };
                         let booked = one.booked(booked).refuse()?;
-                        panel::change(tx, &booked)?;
-                        panel::number(tx, own, &made.numbers)?;
-                        panel::put_file(tx, own, [categories, respondents, book])?;
-                        let entry = Entry::of(&booked, Verb::Post, actor, now, &mut app.chance());
-                        Ok(Once { entries: vec![entry], to: format!("/panels/{own}") })
+                        deed.change(&booked, Verb::Post)?;
+                        panel::number(deed.tx, own, &made.numbers)?;
+                        panel::put_file(deed.tx, own, [categories, respondents, book])?;
+                        Ok(format!("/panels/{own}"))
                     })
                     .await
                 }
@@ -214,32 +199,32 @@ pub(super) async fn lists(visit: Visit, Path(id): Path<String>, f: Fields) -> Re
 /// Writes down the number that was drawn.
 pub(super) async fn draw(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, today, app, own) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.panel.id);
+    let own = loaded.panel.id;
     let typed = f.value("number").to_owned();
-    let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-        let drawn = panel::get(tx, own)?.drawn(&typed, today).refuse()?;
-        panel::change(tx, &drawn)?;
-        let living = matter::living(tx, drawn.matter)?.id;
-        matter::moved(tx, living, now)?;
-        let entry = Entry::of(&drawn, Verb::Close, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/panels/{own}") })
+    let written = once(&visit, post, &f, move |deed| {
+        let drawn = deed.get(own)?.drawn(&typed, deed.today).refuse()?;
+        deed.change(&drawn, Verb::Close)?;
+        let living = matter::living(deed.tx, drawn.matter)?.id;
+        deed.moved(living)?;
+        Ok(format!("/panels/{own}"))
     })
     .await;
     answered(&visit, &loaded, f, (written, "number")).await
 }
 
 /// A member drops out, and the next by the lists has the seat.
-pub(super) fn drop_out(tx: &mut Tx<'_>, id: PanelId, gone: i64, today: Day) -> Result<Panel> {
-    let one = panel::get(tx, id)?;
-    let (Some(files), Some((ticket, _))) = (panel::file(tx, id)?, one.drawn) else {
+pub(super) fn drop_out(deed: &mut Deed<'_, '_>, id: PanelId, gone: i64) -> Result<()> {
+    let one = deed.get(id)?;
+    let (Some(files), Some((ticket, _))) = (panel::file(deed.tx, id)?, one.drawn) else {
         return Err(Error::refused(&PanelRefusal::State { state: one.state }));
     };
     let list = Book::read(&files[2])?.list(ticket);
     // Whether the person has a seat at all comes first: the count knows no plain word for it.
-    one.changed(&list, Change { gone, comes: None, on: today }).refuse()?;
-    let changed = one.changed(&list, Change { gone, comes: lottery::next(&one, &files, gone)?, on: today }).refuse()?;
-    panel::change(tx, &changed)?;
-    Ok(changed)
+    one.changed(&list, Change { gone, comes: None, on: deed.today }).refuse()?;
+    let changed =
+        one.changed(&list, Change { gone, comes: lottery::next(&one, &files, gone)?, on: deed.today }).refuse()?;
+    deed.change(&changed, Verb::Change)?;
+    Ok(())
 }
 
 /// Notes that a member said they cannot come.
@@ -249,16 +234,15 @@ pub(super) async fn gone(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
         f.wrong("asked", visit.w().t("panel-gone-ask"));
         return keep_page(&visit, &loaded, "", f).await?.again();
     }
-    let (actor, now, today, app, own) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), loaded.panel.id);
+    let own = loaded.panel.id;
     let keeper = visit.clone();
     let number = f.value("gone").parse().unwrap_or(0);
-    let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-        let changed = drop_out(tx, own, number, today)?;
-        if let Some((_, member, ..)) = panel::named(tx, own)?.iter().find(|(listed, ..)| *listed == number) {
-            tell(tx, &keeper, *member, Deed::Panel)?;
+    let written = once(&visit, post, &f, move |deed| {
+        drop_out(deed, own, number)?;
+        if let Some((_, member, ..)) = panel::named(deed.tx, own)?.iter().find(|(listed, ..)| *listed == number) {
+            tell(deed.tx, &keeper, *member, Occasion::Panel)?;
         }
-        let entry = Entry::of(&changed, Verb::Change, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/panels/{own}/keep?done=1") })
+        Ok(format!("/panels/{own}/keep?done=1"))
     })
     .await;
     answered(&visit, &loaded, f, (written, "gone")).await
@@ -266,18 +250,16 @@ pub(super) async fn gone(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
 
 /// Deletes who said yes to panels whose list was drawn long ago; says of how many.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let now = app.now();
-    let today = App::zone(county).day(now);
+    let today = App::zone(county).day(app.now());
     let before = today.plus(-i32::from(KEPT_DAYS));
     let due = app.db().read_now(county.id, move |tx| panel::to_clear(tx, before).map_err(Error::from))?;
     let mut cleared = 0;
     for id in due {
-        let own = app.clone();
-        let gone = app.step(county.id, move |tx| {
-            let clear = panel::get(tx, id)?.cleared(today).refuse()?;
-            panel::change(tx, &clear)?;
-            panel::clear(tx, id)?;
-            Ok(vec![Entry::of(&clear, Verb::Erase, Actor::NOBODY, now, &mut own.chance())])
+        let gone = app.step(county, move |deed| {
+            let clear = deed.get(id)?.cleared(deed.today).refuse()?;
+            deed.change(&clear, Verb::Erase)?;
+            panel::clear(deed.tx, id)?;
+            Ok(())
         })?;
         cleared += usize::from(gone);
     }

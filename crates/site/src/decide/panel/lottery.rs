@@ -36,7 +36,6 @@ struct Refused {
 pub(super) struct Lottery {
     /// The tables and the book, as in [`FILES`].
     pub files: [String; 3],
-    /// Whose number is which.
     pub numbers: Vec<(ResidentId, i64)>,
     /// Whether quotas were widened.
     pub relaxed: bool,

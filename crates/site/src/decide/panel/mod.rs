@@ -13,7 +13,7 @@ use civic::decide::panel::Panel;
 use civic::id::{PanelId, PlaceId, ResidentId};
 use civic::people::standing::{Action, Post, Visibility};
 use store::Tx;
-use store::decide::{matter, panel};
+use store::decide::matter;
 use store::people::place;
 
 pub use keep::sweep;
@@ -57,7 +57,7 @@ impl Loaded {
 }
 
 fn load(tx: &mut Tx<'_>, id: PanelId) -> store::Result<Loaded> {
-    let panel = panel::get(tx, id)?;
+    let panel = tx.get(id)?;
     let matter = matter::living(tx, panel.matter)?;
     let line = place::line(tx, panel.place)?;
     Ok(Loaded { panel, about: About { matter, line } })
@@ -66,7 +66,7 @@ fn load(tx: &mut Tx<'_>, id: PanelId) -> store::Result<Loaded> {
 /// The panel of an address, for whoever may do there what the route declared.
 async fn loaded(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
     let id = PanelId::parse(id).ok_or(Error::Hidden)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| Ok(load(tx, id)?)).await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
     Ok((loaded, post))
 }

@@ -3,7 +3,7 @@
 use super::lottery::{Book, FILES, parts};
 use super::{Loaded, loaded, reader};
 use crate::frame::{Error, Fields, Page, Result, View, Visit, W, as_pdf, download, pdf, recount_path};
-use crate::people::place::{brand, organ};
+use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -98,7 +98,7 @@ async fn published(visit: &Visit, loaded: &Loaded) -> Result<Option<[String; 3]>
         return Ok(None);
     }
     let id = loaded.panel.id;
-    Ok(visit.app.db().read(visit.county.id, move |tx| panel::file(tx, id)).await?)
+    Ok(visit.read(move |tx| Ok(panel::file(tx, id)?)).await?)
 }
 
 /// The page.
@@ -108,11 +108,9 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let (one, who) = (&loaded.panel, reader(&visit));
     let id = one.id;
     let (joined, people) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let joined = who.map(|who| panel::volunteer(tx, id, who)).transpose()?.flatten();
-            Ok::<_, Error>((joined, panel::people(tx, id)?))
+            Ok((joined, panel::people(tx, id)?))
         })
         .await?;
     let files = published(&visit, &loaded).await?;
@@ -173,7 +171,6 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         (w.t("panel-until"), w.day(&one.until, &today)),
         (w.t("panel-draw"), w.t2("panel-draw-is", "day", w.day(&one.draw_on, &today), "how", &one.draw_by)),
     ];
-    let brand = brand(&loaded.about.line);
     let done = [("join", "panel-done-join"), ("leave", "panel-done-leave")];
     let page = ShowPage {
         f: Fields::empty(&visit.app),
@@ -192,7 +189,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         digest: one.booked.as_ref().map(|booked| booked.book.clone()),
         keep: visit.could(Action::KeepPanel, &path).then(|| format!("{}/keep", loaded.here())),
         done: done.into_iter().find(|(word, _)| asked.is("done", word)).map(|(_, key)| w.t(key)),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.about.line),
     };
     Page(page).ok()
 }
@@ -234,14 +231,13 @@ struct RecountPage {
 pub(super) async fn recount(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = loaded(&visit, &id).await?;
     let [_, _, book] = published(&visit, &loaded).await?.ok_or(Error::Hidden)?;
-    let brand = brand(&loaded.about.line);
     let page = RecountPage {
         title: loaded.panel.title.clone(),
         here: loaded.here(),
         book,
         number: loaded.panel.drawn.map(|(ticket, _)| format!("{ticket:03}")).unwrap_or_default(),
         script: recount_path(),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.about.line),
     };
     Page(page).ok()
 }

@@ -4,7 +4,6 @@ use super::pages::{OptionView, options};
 use super::{Loaded, loaded};
 use crate::decide::caster::Casting;
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, see_other};
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -53,7 +52,6 @@ impl BallotPage {
 fn ballot_page(visit: &Visit, loaded: &Loaded, before: Before, f: Fields) -> Page<BallotPage> {
     let w = visit.w();
     let one = &loaded.poll;
-    let brand = brand(&loaded.about.line);
     Page(BallotPage {
         title: one.title.clone(),
         said: w.t1("poll-until-day", "day", w.day(&one.until, &visit.today)),
@@ -64,7 +62,7 @@ fn ballot_page(visit: &Visit, loaded: &Loaded, before: Before, f: Fields) -> Pag
         before,
         person: one.frame == Frame::Person,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.about.line),
     })
 }
 
@@ -109,7 +107,7 @@ fn before(tx: &mut Tx<'_>, visit: &Visit, one: &Poll) -> Result<Before> {
 pub(super) async fn form(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let (loaded, _) = loaded(&visit, &id).await?;
     let (reader, one) = (visit.clone(), loaded.poll.clone());
-    let mut before = visit.app.db().read(visit.county.id, move |tx| before(tx, &reader, &one)).await?;
+    let mut before = visit.read(move |tx| before(tx, &reader, &one)).await?;
     if before.notes.is_empty() && asked.is("done", "1") {
         before.notes.push("poll-withdrawn");
     }
@@ -125,7 +123,7 @@ async fn write(visit: Visit, id: &str, mut f: Fields, to: &str, change: Change) 
     let (loaded, _) = loaded(&visit, id).await?;
     let (own, sent, id) = (visit.clone(), f.clone(), loaded.poll.id);
     let unit = move |tx: &mut Tx<'_>| {
-        let one = poll::get(tx, id)?;
+        let one = tx.get(id)?;
         let voter = voter(tx, &own, &one)?.ok_or(PollRefusal::NotAsked).refuse()?;
         let (part, _) = poll::ballot(tx, id, voter)?;
         change(tx, (&own, &sent), &one, (voter, part))?;

@@ -2,19 +2,17 @@
 
 use crate::evaluate::{About, days};
 use crate::few::{Circle, asking};
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, once};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, Page, Result, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::poll::{self as law, PollForm, PollOption, PollRefusal, Typed};
 use civic::evaluate::survey::Frame;
-use civic::id::PollId;
 use civic::people::standing::Action;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::token::Token;
 use store::Tx;
-use store::decide::{matter, poll};
+use store::decide::matter;
 use store::evaluate::survey;
 
 #[derive(Template)]
@@ -30,14 +28,13 @@ struct NewPage {
 
 async fn new_page(visit: &Visit, about: &About, f: Fields) -> Result<Page<NewPage>> {
     let w = visit.w();
-    let brand = brand(&about.line);
     Ok(Page(NewPage {
         circle: Circle::of(visit, about, Action::KeepPoll).await?,
         number: about.number(),
         title: about.title(),
         frames: Frame::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &about.line),
     }))
 }
 
@@ -81,12 +78,10 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
         f.refuse(refusal, "options", &w, &visit.today);
     }
     if let (Some(frame), Some([from, until]), Ok(typed)) = (frame, given, typed) {
-        let (actor, now, today, app, id) =
-            (visit.actor(post), visit.now, visit.today, visit.app.clone(), about.matter.id);
+        let id = about.matter.id;
         let sent = f.clone();
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let own = matter::get(tx, id)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let own = deed.get(id)?;
             let form = PollForm {
                 title: sent.value("title"),
                 budget: sent.value("budget"),
@@ -95,19 +90,17 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
                 from,
                 until,
             };
-            let invited = survey::invited(tx, circle, frame, today)?;
-            let with = (PollId::fresh(now, &mut chance), now, today);
-            let made = law::make(&own, &form, named(tx, &typed)?, invited, with).map_err(|r| Error::faults(&r))?;
+            let invited = survey::invited(deed.tx, circle, frame, deed.today)?;
+            let with = (deed.id(), deed.now, deed.today);
+            let made = law::make(&own, &form, named(deed.tx, &typed)?, invited, with)?;
             let made = law::Poll { place: circle, ..made };
-            poll::put(tx, &made)?;
-            matter::moved(tx, own.id, now)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/polls/{}", made.id) })
+            deed.put(&made, Verb::Create)?;
+            deed.moved(own.id)?;
+            Ok(format!("/polls/{}", made.id))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "options", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "options", &visit)? {
+            return Ok(done);
         }
     }
     new_page(&visit, &about, f).await?.again()

@@ -2,19 +2,20 @@
 
 use super::sheets::{self, SheetsView};
 use super::{Loaded, loaded, tally};
-use crate::frame::{App, Error, Fields, Once, OrRefuse, Page, Result, View, Visit, offload, once, once_quiet};
+use crate::frame::{App, Error, Fields, OrRefuse, Page, Result, View, Visit, offload, once, once_quiet};
 use crate::people::find::{self, FoundView};
 use crate::people::notification::{tell, tell_once};
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::poll::{COUNTED_AFTER, Part, Poll, PollRefusal, PollState, Turnout};
 use civic::decide::poll_paper::{Papers, Step, Teller};
 use civic::id::{Chance, ResidentId};
-use civic::people::notification::Deed;
-use civic::record::{Actor, Entry, Verb};
-use civic::time::{Day, Timestamp};
+use civic::people::notification::Occasion;
+use civic::record::Verb;
+use civic::time::Day;
+use store::Deed;
+use store::Kept;
 use store::decide::{caster, matter, poll, poll_paper};
 use store::evaluate::survey;
 use store::people::account;
@@ -46,15 +47,9 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, asked: &str, f: Fields) -> Re
     let (id, place, today) = (one.id, one.place, visit.today);
     let text = find::typed(asked);
     let searched = !text.is_empty();
-    let (papers, found) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            Ok::<_, Error>((poll_paper::get(tx, id)?, find::people(tx, place, today, &text)?))
-        })
-        .await?;
+    let (papers, found) =
+        visit.read(move |tx| Ok((poll_paper::get(tx, id)?, find::people(tx, place, today, &text)?))).await?;
     visit.opened(found.iter().map(|one| one.id.uuid()));
-    let brand = brand(&loaded.about.line);
     let running = one.state == PollState::Open;
     Ok(Page(KeepPage {
         title: one.title.clone(),
@@ -69,7 +64,7 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, asked: &str, f: Fields) -> Re
         people: found.into_iter().map(FoundView::from).collect(),
         done: f.is("done", "1"),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.about.line),
     }))
 }
 
@@ -97,17 +92,17 @@ fn hand_to(tx: &mut Tx<'_>, visit: &Visit, one: &Poll, who: ResidentId) -> Resul
         Step::Hand => {
             poll_paper::hand_out(tx, one.id, voter)?;
             for resident in [who, owner] {
-                tell_once(tx, visit, resident, Deed::Paper, &visit.path)?;
+                tell_once(tx, visit, resident, Occasion::Paper, &visit.path)?;
             }
         }
         Step::Ask => {
-            let sent = tell(tx, visit, owner, Deed::PaperAsked)?;
+            let sent = tell(tx, visit, owner, Occasion::PaperAsked)?;
             if let Some((_, message)) = sent.into_iter().find(|(account, _)| Some(*account) == phone) {
                 poll_paper::ask(tx, one.id, voter, message, today)?;
             }
         }
         Step::Stands => {
-            tell_once(tx, visit, owner, Deed::PaperRefused, &visit.path)?;
+            tell_once(tx, visit, owner, Occasion::PaperRefused, &visit.path)?;
         }
         Step::Wait => {}
     }
@@ -121,6 +116,8 @@ pub(super) async fn hand_out(visit: Visit, Path(id): Path<String>, f: Fields) ->
     let who = ResidentId::parse(f.value("resident")).ok_or(Error::Malformed)?;
     let written = once_quiet(&visit, &f, Quiet::Secret, move |tx: &mut Tx<'_>| {
         let one = sheets::enlisted(tx, &own, id, Teller::Keeper)?;
+        // The version rises, so that a count that began earlier clashes.
+        one.change(tx, own.now)?;
         let done = match hand_to(tx, &own, &one, who)? {
             Step::Hand => "1",
             Step::Ask | Step::Wait => "wait",
@@ -136,16 +133,10 @@ pub(super) async fn hand_out(visit: Visit, Path(id): Path<String>, f: Fields) ->
 async fn answered(
     visit: &Visit,
     loaded: &Loaded,
-    mut f: Fields,
+    f: Fields,
     (written, field): (Result<Response>, &str),
 ) -> Result<Response> {
-    match written {
-        Ok(done) => Ok(done),
-        Err(error) => {
-            f.take(error, field, &visit.w(), &visit.today)?;
-            keep_page(visit, loaded, "", f).await?.again()
-        }
-    }
+    f.or_again(written, field, visit, |f| keep_page(visit, loaded, "", f)).await
 }
 
 /// Types in sheets of paper.
@@ -191,22 +182,17 @@ impl Counted {
 
     /// Writes it down, and parts names and ballots for good. The version is the one read before counting: a sheet that came in meanwhile
     /// is a clash.
-    fn write(
-        &self,
-        tx: &mut Tx<'_>,
-        (actor, now, today): (Actor, Timestamp, Day),
-        chance: &mut dyn Chance,
-    ) -> Result<Vec<Entry>> {
+    fn write(&self, deed: &mut Deed<'_, '_>) -> Result<()> {
         let own = self.one.id;
-        let closed = self.closed(today)?;
-        poll::change(tx, &closed)?;
-        poll::part(tx, own)?;
+        let closed = self.closed(deed.today)?;
+        deed.change(&closed, Verb::Close)?;
+        poll::part(deed.tx, own)?;
         if closed.published() || closed.state == PollState::Tied {
-            poll::put_file(tx, own, &self.file, &self.result)?;
+            poll::put_file(deed.tx, own, &self.file, &self.result)?;
         }
-        let living = matter::living(tx, closed.matter)?.id;
-        matter::moved(tx, living, now)?;
-        Ok(vec![Entry::of(&closed, Verb::Close, actor, now, chance)])
+        let living = matter::living(deed.tx, closed.matter)?.id;
+        deed.moved(living)?;
+        Ok(())
     }
 }
 
@@ -219,18 +205,18 @@ pub fn reckoned(one: &Poll, ballots: &[Vec<usize>], today: Day) -> Result<(Poll,
 /// Counts it.
 pub(super) async fn close(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
+    let today = visit.today;
     let (one, own) = (loaded.poll.clone(), loaded.poll.id);
-    let papers = visit.app.db().read(visit.county.id, move |tx| poll_paper::get(tx, own)).await?;
+    let papers = visit.read(move |tx| Ok(poll_paper::get(tx, own)?)).await?;
     if let Err(refusal) = one.countable(today).and_then(|()| papers.settled()) {
         f.refuse(&refusal, "sheets", &visit.w(), &today);
         return keep_page(&visit, &loaded, "", f).await?.again();
     }
-    let ballots = visit.app.db().read(visit.county.id, move |tx| poll::ballots(tx, own).map_err(Error::from)).await?;
+    let ballots = visit.read(move |tx| Ok(poll::ballots(tx, own)?)).await?;
     let counted = offload(move || Counted::of(one, &ballots, &papers)).await?;
-    let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
-        let entries = counted.write(tx, (actor, now, today), &mut app.chance())?;
-        Ok(Once { entries, to: format!("/polls/{own}") })
+    let written = once(&visit, post, &f, move |deed| {
+        counted.write(deed)?;
+        Ok(format!("/polls/{own}"))
     })
     .await;
     answered(&visit, &loaded, f, (written, "sheets")).await
@@ -238,19 +224,16 @@ pub(super) async fn close(visit: Visit, Path(id): Path<String>, mut f: Fields) -
 
 /// Counts what nobody counted in time, so that names and ballots part; says how many votes.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let now = app.now();
-    let today = App::zone(county).day(now);
+    let today = App::zone(county).day(app.now());
     let before = today.plus(-i32::from(COUNTED_AFTER));
     let due = app.db().read_now(county.id, move |tx| poll::uncounted(tx, before).map_err(Error::from))?;
     let mut done = 0;
     for id in due {
-        let read = move |tx: &mut Tx<'_>| {
-            Ok::<_, Error>((poll::get(tx, id)?, poll::ballots(tx, id)?, poll_paper::get(tx, id)?))
-        };
+        let read =
+            move |tx: &mut Tx<'_>| Ok::<_, Error>((tx.get(id)?, poll::ballots(tx, id)?, poll_paper::get(tx, id)?));
         let (one, ballots, papers) = app.db().read_now(county.id, read)?;
-        let (own, counted) = (app.clone(), Counted::of(one, &ballots, &papers)?);
-        let step = move |tx: &mut Tx<'_>| counted.write(tx, (Actor::NOBODY, now, today), &mut own.chance());
-        done += usize::from(app.step(county.id, step)?);
+        let counted = Counted::of(one, &ballots, &papers)?;
+        done += usize::from(app.step(county, move |deed| counted.write(deed))?);
     }
     Ok(done)
 }
@@ -258,7 +241,7 @@ pub fn sweep(app: &App, county: &County) -> Result<usize> {
 /// Counts again with a number that everybody saw drawn.
 pub(super) async fn lot(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (loaded, post) = loaded(&visit, &id).await?;
-    let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
+    let today = visit.today;
     let (one, own) = (loaded.poll.clone(), loaded.poll.id);
     let drawn = match one.lot(f.value("lot")) {
         Ok(drawn) => drawn,
@@ -267,23 +250,22 @@ pub(super) async fn lot(visit: Visit, Path(id): Path<String>, mut f: Fields) -> 
             return keep_page(&visit, &loaded, "", f).await?.again();
         }
     };
-    let files = visit.app.db().read(visit.county.id, move |tx| poll::file(tx, own).map_err(Error::from)).await?;
+    let files = visit.read(move |tx| Ok(poll::file(tx, own)?)).await?;
     let (file, _) = files.ok_or(Error::Hidden)?;
     let (ballots, by) = (file.clone(), drawn.clone());
     let result = offload(move || tally::count(&ballots, Some(&by))).await?;
     let chosen = tally::places(&tally::told(&result)?.selected);
-    let written = once(&visit, &f, move |tx: &mut Tx<'_>| {
+    let written = once(&visit, post, &f, move |deed| {
         let closed = one.drawn(drawn.clone(), chosen.clone()).refuse()?;
-        poll::change(tx, &closed)?;
+        deed.change(&closed, Verb::Close)?;
         if closed.published() {
-            poll::put_file(tx, own, &file, &result)?;
+            poll::put_file(deed.tx, own, &file, &result)?;
         } else {
-            poll::forget_file(tx, own)?;
+            poll::forget_file(deed.tx, own)?;
         }
-        let living = matter::living(tx, closed.matter)?.id;
-        matter::moved(tx, living, now)?;
-        let entry = Entry::of(&closed, Verb::Close, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/polls/{own}") })
+        let living = matter::living(deed.tx, closed.matter)?.id;
+        deed.moved(living)?;
+        Ok(format!("/polls/{own}"))
     })
     .await;
     answered(&visit, &loaded, f, (written, "lot")).await

@@ -17,7 +17,7 @@ use civic::decide::poll::Poll;
 use civic::id::{PlaceId, PollId};
 use civic::people::standing::{Action, Post, Visibility};
 use store::Tx;
-use store::decide::{matter, poll};
+use store::decide::matter;
 use store::people::place;
 
 pub use keep::{reckoned, sweep};
@@ -65,7 +65,7 @@ impl Loaded {
 }
 
 fn load(tx: &mut Tx<'_>, id: PollId) -> store::Result<Loaded> {
-    let poll = poll::get(tx, id)?;
+    let poll = tx.get(id)?;
     let matter = matter::living(tx, poll.matter)?;
     let line = place::line(tx, poll.place)?;
     Ok(Loaded { poll, about: About { matter, line } })
@@ -74,7 +74,7 @@ fn load(tx: &mut Tx<'_>, id: PollId) -> store::Result<Loaded> {
 /// The vote of an address, for whoever may do there what the route declared.
 async fn loaded(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
     let id = PollId::parse(id).ok_or(Error::Hidden)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| Ok(load(tx, id)?)).await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
     Ok((loaded, post))
 }

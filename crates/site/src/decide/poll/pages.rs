@@ -3,7 +3,6 @@
 use super::loaded;
 use super::tally::{self, Answer, Bought, Lost};
 use crate::frame::{Fields, Page, Result, View, Visit, W, as_pdf, pdf};
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -22,9 +21,7 @@ const WIDE: i64 = 240;
 pub(super) struct OptionView {
     /// Its place on the ballot.
     pub n: usize,
-    /// What it is.
     pub name: String,
-    /// What it costs.
     pub cost: String,
     /// Words beside it.
     pub note: String,
@@ -276,7 +273,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let one = &loaded.poll;
     let id = one.id;
     let files = match one.shown().filter(|_| one.published()) {
-        Some(_) => visit.app.db().read(visit.county.id, move |tx| poll::file(tx, id)).await?,
+        Some(_) => visit.read(move |tx| Ok(poll::file(tx, id)?)).await?,
         None => None,
     };
     let result = match (&files, one.state) {
@@ -286,7 +283,6 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let equal = one.outcome.as_ref().filter(|_| one.state == PollState::Tied);
     let bare = one.shown().filter(|_| one.state == PollState::Closed && !one.published());
     let named = |place: &usize| Some(one.options.get(place.checked_sub(1)?)?.name.clone());
-    let brand = brand(&loaded.about.line);
     let open = one.takes(today).is_ok();
     let here = loaded.here();
     let page = ShowPage {
@@ -309,7 +305,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         here,
         thanks: asked.is("voted", "1"),
         person: one.frame == Frame::Person,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.about.line),
     };
     Page(page).ok()
 }

@@ -2,7 +2,6 @@
 
 use super::{Loaded, loaded, tally};
 use crate::frame::{Error, Page, Result, View, Visit, download, recount_path};
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -15,7 +14,7 @@ async fn files(visit: &Visit, loaded: &Loaded) -> Result<(String, String)> {
     if !loaded.poll.published() {
         return Err(Error::Hidden);
     }
-    visit.app.db().read(visit.county.id, move |tx| poll::file(tx, id)).await?.ok_or(Error::Hidden)
+    visit.read(move |tx| Ok(poll::file(tx, id)?)).await?.ok_or(Error::Hidden)
 }
 
 /// The ballots without names, in the format that towns exchange.
@@ -50,7 +49,6 @@ pub(super) async fn page(visit: Visit, Path(id): Path<String>) -> Result<Respons
     let (loaded, _) = loaded(&visit, &id).await?;
     let (ballots, result) = files(&visit, &loaded).await?;
     let certificate = tally::certificate(&result).ok_or(Error::Hidden)?;
-    let brand = brand(&loaded.about.line);
     let page = RecountPage {
         title: loaded.poll.title.clone(),
         here: loaded.here(),
@@ -58,7 +56,7 @@ pub(super) async fn page(visit: Visit, Path(id): Path<String>) -> Result<Respons
         certificate,
         names: loaded.poll.options.iter().map(|one| one.name.clone()).collect(),
         script: recount_path(),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.about.line),
     };
     Page(page).ok()
 }

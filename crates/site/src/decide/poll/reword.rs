@@ -1,16 +1,17 @@
 //! The files of a counted vote quote its question and its options. After words were removed from these, the files are written anew.
 
 use super::tally;
-use civic::decide::poll::Poll;
 use civic::id::PollId;
+use civic::record::Verb;
 use count::budget::pabulib::read;
+use store::Deed;
 use store::decide::poll;
-use store::{Error, Result, Tx};
+use store::{Error, Result};
 
-/// Counts the same ballots again under the present words. Answers the vote with the digest of its new file.
-pub(crate) fn reworded(tx: &mut Tx<'_>, id: PollId) -> Result<Poll> {
-    let mut one = poll::get(tx, id)?;
-    let Some((old, _)) = poll::file(tx, id)? else { return Ok(one) };
+/// Counts the same ballots again under the present words, and records the digest of the new file.
+pub(crate) fn reworded(deed: &mut Deed<'_, '_>, id: PollId) -> Result<()> {
+    let mut one = deed.get(id)?;
+    let Some((old, _)) = poll::file(deed.tx, id)? else { return Ok(()) };
     let corrupt = || Error::Corrupt { table: "poll_file", column: "ballots".to_owned(), id: id.to_string() };
     let election = read(old.as_bytes()).map_err(|_| corrupt())?.election;
     let mut ballots: Vec<Vec<usize>> = Vec::new();
@@ -24,8 +25,8 @@ pub(crate) fn reworded(tx: &mut Tx<'_>, id: PollId) -> Result<Poll> {
         let result = tally::count(&file, outcome.lot.as_deref()).map_err(|_| corrupt())?;
         // A file that is not published has no digest.
         outcome.file = outcome.file.as_ref().map(|_| tally::digest(&file));
-        poll::put_file(tx, id, &file, &result)?;
-        poll::change(tx, &one)?;
+        poll::put_file(deed.tx, id, &file, &result)?;
+        deed.change(&one, Verb::Erase)?;
     }
-    Ok(one)
+    Ok(())
 }

@@ -1,7 +1,7 @@
 //! Paper ballots that came back: typed by the keeper, counted and typed again by the checker, and compared.
 
 use super::{Loaded, loaded};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
@@ -10,9 +10,10 @@ use civic::decide::poll::{Poll, PollRefusal, SHEETS_MAX, written};
 use civic::decide::poll_paper::{PaperCount, Papers, Teller};
 use civic::id::PollId;
 use civic::people::standing::Post;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
+use store::Deed;
 use store::Tx;
-use store::decide::{poll, poll_paper};
+use store::decide::poll_paper;
 
 /// More sheets than a county has people.
 const COUNT_MAX: u32 = 9_999_999;
@@ -45,7 +46,7 @@ pub(super) struct SheetsView {
 }
 
 impl SheetsView {
-    pub fn new(w: &W, one: &Poll, papers: &Papers) -> Self {
+    pub(super) fn new(w: &W, one: &Poll, papers: &Papers) -> Self {
         let (keeper, checker) = (papers.typed(Teller::Keeper), papers.typed(Teller::Checker));
         // Neither sees the other's lines before typing, so both have to read the paper.
         let both = keeper > 0 && papers.count.back == Some(checker);
@@ -64,22 +65,22 @@ impl SheetsView {
     }
 }
 
-/// The vote, for one of the two who is about to change its paper. Its version rises, so that a count that began earlier clashes.
+/// The vote, for one of the two who is about to change its paper.
 pub(super) fn enlisted(tx: &mut Tx<'_>, visit: &Visit, id: PollId, teller: Teller) -> Result<Poll> {
-    let one = poll::get(tx, id)?;
+    let one = tx.get(id)?;
     one.takes_paper(visit.today).refuse()?;
     if poll_paper::enlist(tx, id, visit.account()?, teller)? != teller {
         return Err(Error::refused(&PollRefusal::SamePerson));
     }
-    poll::change(tx, &one)?;
     Ok(one)
 }
 
 /// Ends a write of one of the two. The entry holds no number: the vote may end with too few ballots to show one.
-fn noted(visit: &Visit, post: Option<Post>, one: &Poll, teller: Teller) -> Once {
+/// The vote's version rises, so that a count that began earlier clashes.
+fn noted(deed: &mut Deed<'_, '_>, one: &Poll, teller: Teller) -> Result<String> {
     let (verb, page) = if teller == Teller::Keeper { (Verb::Change, "keep") } else { (Verb::Confirm, "check") };
-    let entry = Entry::of(one, verb, visit.actor(post), visit.now, &mut visit.app.chance());
-    Once { entries: vec![entry], to: format!("/polls/{}/{page}?done=1", one.id) }
+    deed.change(one, verb)?;
+    Ok(format!("/polls/{}/{page}?done=1", one.id))
 }
 
 /// Takes the sheets that one of the two typed.
@@ -91,19 +92,19 @@ pub(super) async fn type_in(
     f: &Fields,
 ) -> Result<Response> {
     let (own, lines, anew) = (visit.clone(), f.value("sheets").to_owned(), f.is("anew", "1"));
-    once(visit, f, move |tx| {
-        let one = enlisted(tx, &own, id, teller)?;
-        let cleared = anew && poll_paper::clear_sheets(tx, id, teller)? > 0;
-        let papers = poll_paper::get(tx, id)?;
+    once(visit, post, f, move |deed| {
+        let one = enlisted(deed.tx, &own, id, teller)?;
+        let cleared = anew && poll_paper::clear_sheets(deed.tx, id, teller)? > 0;
+        let papers = poll_paper::get(deed.tx, id)?;
         if cleared {
-            poll_paper::put_count(tx, id, &PaperCount { retyped: papers.count.retyped + 1, ..papers.count })?;
+            poll_paper::put_count(deed.tx, id, &PaperCount { retyped: papers.count.retyped + 1, ..papers.count })?;
         }
         if !cleared || !lines.trim().is_empty() {
-            let sheets = one.typed_in(&lines, own.today, &mut own.app.chance()).refuse()?;
+            let sheets = one.typed_in(&lines, deed.today, deed.chance).refuse()?;
             papers.takes(teller, sheets.len()).refuse()?;
-            poll_paper::put_sheets(tx, id, teller, &sheets)?;
+            poll_paper::put_sheets(deed.tx, id, teller, &sheets)?;
         }
-        Ok(noted(&own, post, &one, teller))
+        noted(deed, &one, teller)
     })
     .await
 }
@@ -122,14 +123,14 @@ struct CheckPage {
 
 async fn check_page(visit: &Visit, loaded: &Loaded, mut f: Fields) -> Result<Page<CheckPage>> {
     let (w, id, brand) = (visit.w(), loaded.poll.id, brand(&loaded.about.line));
-    let papers = visit.app.db().read(visit.county.id, move |tx| poll_paper::get(tx, id)).await?;
+    let papers = visit.read(move |tx| Ok(poll_paper::get(tx, id)?)).await?;
     for (name, known) in [("went_out", papers.count.out), ("came_back", papers.count.back)] {
         if let Some(n) = known.filter(|_| f.all(name).next().is_none()) {
             f = f.with(name, n.to_string());
         }
     }
     Ok(Page(CheckPage {
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(visit).under(&brand),
         f,
         title: loaded.poll.title.clone(),
         here: loaded.here(),
@@ -153,11 +154,11 @@ pub(super) async fn witness(visit: Visit, Path(id): Path<String>, mut f: Fields)
         f.wrong("present", w.t("poll-present-missing"));
     }
     if let (Some(out), Some(back), true) = (out, back, f.ok()) {
-        let written = once(&visit, &f, move |tx| {
-            let one = enlisted(tx, &own, id, Teller::Checker)?;
-            let count = poll_paper::get(tx, id)?.witnessed(out.into(), back.map(i64::from)).refuse()?;
-            poll_paper::put_count(tx, id, &count)?;
-            Ok(noted(&own, post, &one, Teller::Checker))
+        let written = once(&visit, post, &f, move |deed| {
+            let one = enlisted(deed.tx, &own, id, Teller::Checker)?;
+            let count = poll_paper::get(deed.tx, id)?.witnessed(out.into(), back.map(i64::from)).refuse()?;
+            poll_paper::put_count(deed.tx, id, &count)?;
+            noted(deed, &one, Teller::Checker)
         })
         .await;
         let Err(error) = written else { return written };

@@ -1,19 +1,19 @@
 //! Hanging a resolution out, correcting its sheet, noting that the sheet came down after its days.
 
 use super::pages::{id_of, load_posting};
+use crate::decide::matter::move_on;
 use crate::decide::resolution::{Loaded, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once, see_other};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::posting::{self as law, Hung, POSTING_MAX, Posting, PostingState, WHERE_MAX};
-use civic::id::{CorrectionId, PostingId, ResolutionId};
+use civic::id::ResolutionId;
 use civic::people::standing::Post;
-use civic::record::{Entry, Verb};
-use civic::time::Timestamp;
+use civic::record::Verb;
+use store::Deed;
 use store::Tx;
-use store::decide::{correction, matter, posting, resolution};
+use store::decide::{correction, matter};
 
 /// The longest reason for a correction, in characters.
 const REASON_MAX: usize = 300;
@@ -31,7 +31,7 @@ struct PostPage {
 
 async fn load_resolution(visit: &Visit, id: &str) -> Result<(ResolutionId, Loaded, Option<Post>)> {
     let id = ResolutionId::parse(id).ok_or(Error::Hidden)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| load(tx, id)).await?;
     let post = visit.may(&loaded.path(), loaded.visibility())?;
     Ok((id, loaded, post))
 }
@@ -39,7 +39,6 @@ async fn load_resolution(visit: &Visit, id: &str) -> Result<(ResolutionId, Loade
 async fn post_page(visit: &Visit, id: ResolutionId, loaded: &Loaded, f: Fields) -> Result<Page<PostPage>> {
     let rules = visit.app.rules(visit.county.id).await?;
     let days = rules.on(&loaded.path(), visit.today).posting().refuse()?.value;
-    let brand = brand(&loaded.line);
     let w = visit.w();
     Ok(Page(PostPage {
         about: loaded.about(&visit.w()),
@@ -47,7 +46,7 @@ async fn post_page(visit: &Visit, id: ResolutionId, loaded: &Loaded, f: Fields) 
         back: format!("/r/{id}"),
         days: w.t2("post-days", "n", days, "down", w.day(&visit.today.period_end(days).plus(1), &visit.today)),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     }))
 }
 
@@ -70,50 +69,34 @@ pub(super) async fn post(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
     let posted_on = f.day("posted_on", &w);
     if let (Some(text), Some(hangs_at), Some(posted_on)) = (text, hangs_at, posted_on) {
         let hung = Hung { text, hangs_at, posted_on };
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
         let rules = visit.app.rules(visit.county.id).await?;
         let path = loaded.path();
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let made = resolution::get(tx, id)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let made = deed.get(id)?;
             let in_force = rules.on(&path, hung.posted_on);
-            let new = PostingId::fresh(now, &mut chance);
-            let hung = law::post(&made, hung.clone(), &in_force, today, new, now).refuse()?;
-            posting::put(tx, &hung)?;
-            let mut entries = vec![Entry::of(&hung, Verb::Post, actor, now, &mut chance)];
-            entries.extend(hang_out(tx, &hung, actor, now, &mut chance)?);
-            Ok(Once { entries, to: format!("/postings/{new}") })
+            let new = deed.id();
+            let hung = law::post(&made, hung.clone(), &in_force, deed.today, new, deed.now).refuse()?;
+            deed.put(&hung, Verb::Post)?;
+            hang_out(deed, &hung)?;
+            Ok(format!("/postings/{new}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "text", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "text", &visit)? {
+            return Ok(done);
         }
     }
     post_page(&visit, id, &loaded, f).await?.again()
 }
 
 /// Brings the matter of a posting to *posted*, or notes that something happened to it.
-fn hang_out(
-    tx: &mut Tx<'_>,
-    hung: &Posting,
-    actor: civic::record::Actor,
-    now: Timestamp,
-    chance: &mut dyn civic::id::Chance,
-) -> Result<Option<Entry>> {
-    let living = matter::living(tx, hung.matter)?;
-    let next = law::hang_out(&living).refuse()?;
-    if next == living {
-        matter::moved(tx, living.id, now)?;
-        return Ok(None);
-    }
-    matter::change(tx, &next, now)?;
-    Ok(Some(Entry::of(&next, Verb::Change, actor, now, chance)))
+fn hang_out(deed: &mut Deed<'_, '_>, hung: &Posting) -> Result<()> {
+    let living = matter::living(deed.tx, hung.matter)?;
+    move_on(deed, &living, &law::hang_out(&living).refuse()?)
 }
 
 async fn load_hung(visit: &Visit, id: &str) -> Result<(Posting, Loaded, Option<Post>)> {
     let id = id_of(id)?;
-    let (hung, loaded) = visit.app.db().read(visit.county.id, move |tx| load_posting(tx, id)).await?;
+    let (hung, loaded) = visit.read(move |tx| load_posting(tx, id)).await?;
     let post = visit.may(&loaded.path(), loaded.visibility())?;
     Ok((hung, loaded, post))
 }
@@ -146,15 +129,12 @@ fn recounted(tx: &mut Tx<'_>, hung: &Posting, loaded: &Loaded) -> Result<bool> {
 async fn correct_page(visit: &Visit, hung: &Posting, loaded: &Loaded, f: Fields) -> Result<Page<CorrectPage>> {
     let id = hung.id;
     let forced = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let (hung, loaded) = load_posting(tx, id)?;
             recounted(tx, &hung, &loaded)
         })
         .await?;
     let w = visit.w();
-    let brand = brand(&loaded.line);
     Ok(Page(CorrectPage {
         about: loaded.about(&visit.w()),
         action: format!("/postings/{id}/correct"),
@@ -166,7 +146,7 @@ async fn correct_page(visit: &Visit, hung: &Posting, loaded: &Loaded, f: Fields)
             ("no".to_owned(), w.t("correct-substantial-no")),
         ],
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     }))
 }
 
@@ -189,33 +169,28 @@ pub(super) async fn correct(visit: Visit, Path(id): Path<String>, mut f: Fields)
         _ => None,
     };
     if let (Some(text), Some(reason)) = (text, reason) {
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
         let rules = visit.app.rules(visit.county.id).await?;
         let (id, path) = (hung.id, loaded.path());
         let missing = w.t("field-choose");
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let (hung, loaded) = load_posting(tx, id)?;
-            let substantial = if recounted(tx, &hung, &loaded)? { Some(true) } else { said };
+        let written = once(&visit, post, &f, move |deed| {
+            let (hung, loaded) = load_posting(deed.tx, id)?;
+            let substantial = if recounted(deed.tx, &hung, &loaded)? { Some(true) } else { said };
             // Nothing chosen and nothing forced: answered beside the field below.
             let Some(substantial) = substantial else { return Err(Error::Malformed) };
-            let new = CorrectionId::fresh(now, &mut chance);
-            let in_force = rules.on(&path, today);
+            let new = deed.id();
+            let in_force = rules.on(&path, deed.today);
             let (next, made) =
-                law::correct(&hung, text.clone(), reason.clone(), substantial, today, &in_force, new, now).refuse()?;
-            posting::change(tx, &next)?;
-            correction::put(tx, &made)?;
-            let mut entries = vec![
-                Entry::of(&next, Verb::Correct, actor, now, &mut chance),
-                Entry::of(&made, Verb::Create, actor, now, &mut chance),
-            ];
+                law::correct(&hung, text.clone(), reason.clone(), substantial, deed.today, &in_force, new, deed.now)
+                    .refuse()?;
+            deed.change(&next, Verb::Correct)?;
+            deed.put(&made, Verb::Create)?;
             let stands = loaded.resolution.state != civic::decide::resolution::ResolutionState::Void;
             if stands && loaded.matter.plan == civic::decide::matter::PlanState::Disclosed && substantial {
-                entries.extend(hang_out(tx, &next, actor, now, &mut chance)?);
+                hang_out(deed, &next)?;
             } else {
-                matter::moved(tx, loaded.matter.id, now)?;
+                deed.moved(loaded.matter.id)?;
             }
-            Ok(Once { entries, to: format!("/postings/{id}#c-{}", made.turn) })
+            Ok(format!("/postings/{id}#c-{}", made.turn))
         })
         .await;
         match written {
@@ -240,7 +215,6 @@ struct TakeDownPage {
 }
 
 fn take_down_page(visit: &Visit, hung: &Posting, loaded: &Loaded, f: Fields) -> Page<TakeDownPage> {
-    let brand = brand(&loaded.line);
     Page(TakeDownPage {
         about: loaded.about(&visit.w()),
         action: format!("/postings/{}/take-down", hung.id),
@@ -248,7 +222,7 @@ fn take_down_page(visit: &Visit, hung: &Posting, loaded: &Loaded, f: Fields) -> 
         until: visit.w().day(&hung.until, &visit.today),
         over: hung.is_over(visit.today) && hung.state == PostingState::Up,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     })
 }
 
@@ -264,18 +238,16 @@ pub(super) async fn take_down(visit: Visit, Path(id): Path<String>, mut f: Field
     let (hung, loaded, post) = load_hung(&visit, &id).await?;
     let w = visit.w();
     if let Some(on) = f.day("on", &w) {
-        let (actor, now, today, app, id) = (visit.actor(post), visit.now, visit.today, visit.app.clone(), hung.id);
-        let written = once(&visit, &f, move |tx| {
-            let hung = posting::get(tx, id)?;
-            let down = law::take_down(&hung, on, today).refuse()?;
-            posting::change(tx, &down)?;
-            let entry = Entry::of(&down, Verb::End, actor, now, &mut app.chance());
-            Ok(Once { entries: vec![entry], to: format!("/postings/{id}") })
+        let id = hung.id;
+        let written = once(&visit, post, &f, move |deed| {
+            let hung = deed.get(id)?;
+            let down = law::take_down(&hung, on, deed.today).refuse()?;
+            deed.change(&down, Verb::End)?;
+            Ok(format!("/postings/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "on", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "on", &visit)? {
+            return Ok(done);
         }
     }
     take_down_page(&visit, &hung, &loaded, f).again()

@@ -1,7 +1,7 @@
 //! The list of postings of a place, those that still hang first; and the few that its page shows.
 
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, list_file, rows_to_read};
-use crate::people::place::{asked_at, brand};
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, list_file, rows_to_read};
+use crate::people::place::asked_at;
 use askama::Template;
 use axum::response::Response;
 use civic::id::{PlaceId, PostingId};
@@ -10,7 +10,7 @@ use civic::people::standing::Visibility;
 use civic::time::Day;
 use store::Tx;
 use store::decide::matter::Within;
-use store::decide::posting::{self, Line};
+use store::decide::posting::{self, ListedPosting};
 use store::people::place;
 
 /// Postings on one page of the list.
@@ -19,7 +19,6 @@ const LINES_MAX: u32 = 20;
 /// A posting that one may object to, as the page of a place shows it.
 #[derive(Clone, Debug)]
 pub struct Near {
-    /// Its page.
     pub href: String,
     /// The matter's title.
     pub title: String,
@@ -30,7 +29,7 @@ pub struct Near {
 }
 
 /// The postings of a place that still take objections, the one that ends first at the head: what waits for the reader.
-pub fn near(lines: &[Line], w: &W, today: Day) -> Vec<Near> {
+pub fn near(lines: &[ListedPosting], w: &W, today: Day) -> Vec<Near> {
     lines
         .iter()
         .filter(|line| line.posting.takes_objections_on(today))
@@ -106,28 +105,25 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
     let today = visit.today;
     let file = ListFile::asked(&asked);
     let (line, open, over) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let line = place_of(tx, code, own, today)?;
             let within = Within::of(&line);
             let from = |open: bool| after.filter(|a| a.open == open).map(|a| (a.until, a.id));
             if file.is_some() {
                 // What is open first, as on the page.
-                let mut all = posting::open(tx, within, today, None, rows_to_read(file, 0))?;
+                let mut all = posting::hanging(tx, within, today, None, rows_to_read(file, 0))?;
                 all.extend(posting::over(tx, within, today, None, rows_to_read(file, 0))?);
                 return Ok((line, all, Vec::new()));
             }
             // A page that begins among those that are over has no open ones any more.
             let open = match after {
                 Some(After { open: false, .. }) => Vec::new(),
-                _ => posting::open(tx, within, today, from(true), LINES_MAX + 1)?,
+                _ => posting::hanging(tx, within, today, from(true), LINES_MAX + 1)?,
             };
             let over = posting::over(tx, within, today, from(false), LINES_MAX + 1)?;
-            Ok::<_, Error>((line, open, over))
+            Ok((line, open, over))
         })
         .await?;
-    let brand = brand(&line);
     let w = visit.w();
     if let Some(file) = file {
         let head = ["list-number", "list-title", "list-place", "list-from", "list-until"];
@@ -140,7 +136,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
     let code = line.first().map(|p| p.code.to_string()).unwrap_or_default();
     let max = usize::try_from(LINES_MAX).unwrap_or(usize::MAX);
     let (shown_open, shown_over, last) = page_of(&open, &over, max);
-    let view = |line: &Line| line_view(line, &w, today);
+    let view = |line: &ListedPosting| line_view(line, &w, today);
     let page = ListPage {
         here: format!("/postings?at={code}"),
         open: shown_open.iter().map(view).collect(),
@@ -149,13 +145,17 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         next: last
             .map(|(mark, line)| format!("/postings?at={code}&after={mark}.{}.{}", line.posting.until, line.posting.id)),
         going_on: after.is_some(),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &line),
     };
     Page(page).ok()
 }
 
 /// At most `max` lines, the open ones first, and the last of them when more follow.
-fn page_of<'a>(open: &'a [Line], over: &'a [Line], max: usize) -> (&'a [Line], &'a [Line], Option<(char, &'a Line)>) {
+fn page_of<'a>(
+    open: &'a [ListedPosting],
+    over: &'a [ListedPosting],
+    max: usize,
+) -> (&'a [ListedPosting], &'a [ListedPosting], Option<(char, &'a ListedPosting)>) {
     let shown_open = open.get(..max.min(open.len())).unwrap_or_default();
     let room = max.saturating_sub(shown_open.len());
     let shown_over = over.get(..room.min(over.len())).unwrap_or_default();
@@ -168,7 +168,7 @@ fn page_of<'a>(open: &'a [Line], over: &'a [Line], max: usize) -> (&'a [Line], &
     (shown_open, shown_over, last.filter(|_| more))
 }
 
-fn line_view(line: &Line, w: &W, today: Day) -> LineView {
+fn line_view(line: &ListedPosting, w: &W, today: Day) -> LineView {
     let posting = &line.posting;
     let left = posting.days_left(today);
     LineView {

@@ -5,7 +5,6 @@ use crate::decide::objection::{ObjectionView, arrived, objection_views};
 use crate::decide::resolution::why::{RuleView, Why, rule_view};
 use crate::decide::resolution::{Loaded, load};
 use crate::frame::{Error, Fields, Page, Result, View, Visit, W};
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -16,7 +15,7 @@ use civic::id::PostingId;
 use civic::people::standing::Action;
 use civic::time::Day;
 use store::Tx;
-use store::decide::{correction, objection, posting};
+use store::decide::{correction, objection};
 
 /// The id in the address; anything else is not there.
 pub(crate) fn id_of(text: &str) -> Result<PostingId> {
@@ -25,7 +24,7 @@ pub(crate) fn id_of(text: &str) -> Result<PostingId> {
 
 /// A posting with what it posts.
 pub(crate) fn load_posting(tx: &mut Tx<'_>, id: PostingId) -> Result<(Posting, Loaded)> {
-    let hung = posting::get(tx, id)?;
+    let hung = tx.get(id)?;
     let loaded = load(tx, hung.resolution)?;
     Ok((hung, loaded))
 }
@@ -76,13 +75,11 @@ struct PostingPage {
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
     let (posting, loaded, corrections, objections) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let (posting, loaded) = load_posting(tx, id)?;
             let corrections = correction::of_posting(tx, id)?;
             let objections = objection::against(tx, Against::Posting(id))?;
-            Ok::<_, Error>((posting, loaded, corrections, objections))
+            Ok((posting, loaded, corrections, objections))
         })
         .await?;
     let path = loaded.path();
@@ -90,7 +87,6 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let rules = visit.app.rules(visit.county.id).await?;
     let w = visit.w();
     let today = visit.today;
-    let brand = brand(&loaded.line);
     let state = loaded.resolution.state;
     let void = state == ResolutionState::Void;
     let posts = visit.could(Action::Post, &path);
@@ -138,7 +134,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         take_down: (posts && posting.state == PostingState::Up && posting.is_over(today))
             .then(|| format!("/postings/{id}/take-down")),
         number,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.line),
     };
     Page(page).ok()
 }

@@ -87,12 +87,10 @@ fn source(w: &W, rules: &civic::rules::Rules, rule: &RuleRef) -> String {
 pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
     let (posting, loaded, last) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let (posting, loaded) = load_posting(tx, id)?;
             let last = entry::last_of(tx, Noun::Posting, id.uuid())?;
-            Ok::<_, Error>((posting, loaded, last))
+            Ok((posting, loaded, last))
         })
         .await?;
     visit.may(&loaded.path(), loaded.visibility())?;

@@ -3,8 +3,8 @@
 use crate::frame::{App, Error, OrRefuse, Result};
 use civic::decide::posting::disclose;
 use civic::id::MatterId;
-use civic::record::{Actor, Entry, Verb};
-use store::decide::{matter, objection, posting, resolution};
+use civic::record::Verb;
+use store::decide::{objection, posting, resolution};
 use store::people::county::County;
 
 /// Matters looked at in one turn; the rest follows with the next.
@@ -13,8 +13,7 @@ const MATTERS_MAX: u32 = 500;
 /// Moves every matter of a county on that is due, and says how many. Safe to run twice and from several processes: a matter that moved
 /// meanwhile is left alone. Called by the worker on a thread of its own.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let now = app.now();
-    let today = App::zone(county).day(now);
+    let today = App::zone(county).day(app.now());
     let mut after: Option<MatterId> = None;
     let mut moved = 0;
     loop {
@@ -24,15 +23,14 @@ pub fn sweep(app: &App, county: &County) -> Result<usize> {
         let Some(last) = due.last() else { return Ok(moved) };
         after = Some(*last);
         for id in due {
-            let own = app.clone();
-            let disclosed = app.step(county.id, move |tx| {
-                let before = matter::get(tx, id)?;
-                let postings = posting::of_matter(tx, id)?;
-                let resolutions = resolution::of_matter(tx, id)?;
-                let objections = objection::of_matter(tx, id)?;
-                let disclosed = disclose(&before, &resolutions, &postings, &objections, today).refuse()?;
-                matter::change(tx, &disclosed, now)?;
-                Ok(vec![Entry::of(&disclosed, Verb::Change, Actor::NOBODY, now, &mut own.chance())])
+            let disclosed = app.step(county, move |deed| {
+                let before = deed.get(id)?;
+                let postings = posting::of_matter(deed.tx, id)?;
+                let resolutions = resolution::of_matter(deed.tx, id)?;
+                let objections = objection::of_matter(deed.tx, id)?;
+                let disclosed = disclose(&before, &resolutions, &postings, &objections, deed.today).refuse()?;
+                deed.change(&disclosed, Verb::Change)?;
+                Ok(())
             })?;
             moved += usize::from(disclosed);
         }

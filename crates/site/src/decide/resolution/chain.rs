@@ -14,9 +14,7 @@ use store::decide::{correction, objection, posting, resolution};
 /// Resolutions of a matter and what came of them.
 #[derive(Clone, Debug, Default)]
 pub struct After {
-    /// The resolutions.
     pub resolutions: Vec<Resolution>,
-    /// Their postings.
     pub postings: Vec<Posting>,
     /// What was corrected.
     pub corrections: Vec<Correction>,

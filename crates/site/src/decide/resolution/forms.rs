@@ -1,9 +1,9 @@
 //! Making a resolution of a motion that passed, and attaching the signed paper.
 
 use super::pages::{id_of, load};
+use crate::decide::matter::move_on;
 use crate::decide::topic::gap_words;
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, once, photos};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once, photos};
 use crate::record::rule_href;
 use askama::Template;
 use axum::extract::Path;
@@ -12,17 +12,17 @@ use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
 use civic::decide::meeting::Meeting;
 use civic::decide::motion::{Motion, Outcome};
-use civic::decide::prior_step::{self as steps, Gap};
+use civic::decide::prior_step::{self as prior_step_law, Gap};
 use civic::decide::resolution::{self as law, Resolved, TEXT_MAX, WHO_MAX};
 use civic::decide::topic::TopicState;
 use civic::id::{FileId, MotionId, PlaceId, ResolutionId};
 use civic::people::place::Place;
 use civic::people::standing::Visibility;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::rules::Rules;
 use civic::time::Day;
 use store::Tx;
-use store::decide::{matter, meeting, motion, motion_count, prior_step, resolution, topic};
+use store::decide::{matter, motion, prior_step, resolution};
 use store::files::FileKind;
 use store::people::place;
 
@@ -43,7 +43,7 @@ fn gaps(tx: &mut Tx<'_>, rules: &Rules, matter: &Matter, held: &Meeting, on: Day
     let path = place::path(tx, held.place)?;
     let required = rules.on(&path, on).prior_steps(body);
     let taken = if required.is_empty() { Vec::new() } else { prior_step::of_matter(tx, matter.id)? };
-    Ok(steps::gaps(&required, &taken, on))
+    Ok(prior_step_law::gaps(&required, &taken, on))
 }
 
 struct Passed {
@@ -62,8 +62,8 @@ fn passed(tx: &mut Tx<'_>, rules: &Rules, number: &PublicNumber) -> Result<Passe
         if made.iter().any(|resolution| resolution.motion == put.id) {
             continue;
         }
-        let held = meeting::get(tx, put.meeting)?;
-        let counted_on = motion_count::get(tx, last)?.counted_on;
+        let held = tx.get(put.meeting)?;
+        let counted_on = tx.get(last)?.counted_on;
         let gaps = gaps(tx, rules, &matter, &held, counted_on)?;
         ready.push(Ready { motion: put, meeting: held, counted_on, gaps });
     }
@@ -96,7 +96,6 @@ fn gap_view(gap: &Gap, w: &W) -> GapView {
 
 fn resolve_page(visit: &Visit, passed: &Passed, f: Fields) -> ResolvePage {
     let w = visit.w();
-    let brand = brand(&passed.line);
     let number = passed.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
     let chosen = passed.ready.iter().find(|one| f.value("motion") == one.motion.id.to_string());
     let motions = passed
@@ -117,14 +116,14 @@ fn resolve_page(visit: &Visit, passed: &Passed, f: Fields) -> ResolvePage {
         gaps: chosen.map(|one| one.gaps.iter().map(|gap| gap_view(gap, &w)).collect()).unwrap_or_default(),
         number,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &passed.line),
     }
 }
 
 async fn load_passed(visit: &Visit, number: &str) -> Result<Passed> {
     let number = PublicNumber::parse(number).map_err(|_| Error::Hidden)?;
     let rules = visit.app.rules(visit.county.id).await?;
-    let passed = visit.app.db().read(visit.county.id, move |tx| passed(tx, &rules, &number)).await?;
+    let passed = visit.read(move |tx| passed(tx, &rules, &number)).await?;
     let path: Vec<PlaceId> = passed.line.iter().map(|place| place.id).collect();
     visit.may(&path, Visibility::Public)?;
     Ok(passed)
@@ -159,45 +158,34 @@ pub(super) async fn resolve(visit: Visit, Path(number): Path<String>, mut f: Fie
         (text, who_acts, deadline, effective_on, motion)
     {
         let resolved = Resolved { text, who_acts, deadline, effective_on };
-        let (actor, now, app) = (visit.actor(post), visit.now, visit.app.clone());
         let rules = visit.app.rules(visit.county.id).await?;
         let living = passed.matter.id;
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let put = motion::get(tx, motion)?;
-            let of = matter::get(tx, put.matter)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let put = deed.get(motion)?;
+            let of = deed.get(put.matter)?;
             if of.living() != living {
                 return Err(Error::Hidden);
             }
-            let matter = matter::get(tx, living)?;
-            let held = meeting::get(tx, put.meeting)?;
-            let last = motion_count::get(tx, put.count.ok_or(store::Error::Clash)?)?;
-            let gaps = gaps(tx, &rules, &matter, &held, last.counted_on)?;
-            let id = ResolutionId::fresh(now, &mut chance);
-            let made = law::resolve(&held, &put, &last, &gaps, resolved.clone(), id, now).refuse()?;
-            resolution::put(tx, &made)?;
-            let mut entries = vec![Entry::of(&made, Verb::Resolve, actor, now, &mut chance)];
-            let settled = law::settled(&matter).refuse()?;
-            if settled == matter {
-                matter::moved(tx, matter.id, now)?;
-            } else {
-                matter::change(tx, &settled, now)?;
-                entries.push(Entry::of(&settled, Verb::Change, actor, now, &mut chance));
-            }
+            let matter = deed.get(living)?;
+            let held = deed.get(put.meeting)?;
+            let last = deed.get(put.count.ok_or(store::Error::Clash)?)?;
+            let gaps = gaps(deed.tx, &rules, &matter, &held, last.counted_on)?;
+            let id = deed.id();
+            let made = law::resolve(&held, &put, &last, &gaps, resolved.clone(), id, deed.now).refuse()?;
+            deed.put(&made, Verb::Resolve)?;
+            move_on(deed, &matter, &law::settled(&matter).refuse()?)?;
             if let Some(id) = put.topic {
-                let open = topic::get(tx, id)?;
+                let open = deed.get(id)?;
                 if open.state == TopicState::Open {
                     let decided = open.decided(last.counted_on).refuse()?;
-                    topic::change(tx, &decided)?;
-                    entries.push(Entry::of(&decided, Verb::Change, actor, now, &mut chance));
+                    deed.change(&decided, Verb::Change)?;
                 }
             }
-            Ok(Once { entries, to: format!("/r/{id}?made=1") })
+            Ok(format!("/r/{id}?made=1"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "motion", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "motion", &visit)? {
+            return Ok(done);
         }
     }
     Page(resolve_page(&visit, &passed, f)).again()
@@ -222,9 +210,8 @@ pub(super) async fn certify_form(visit: Visit, Path(id): Path<String>) -> Result
 }
 
 async fn certify_page(visit: &Visit, id: ResolutionId, f: Fields) -> Result<Page<CertifyPage>> {
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| load(tx, id)).await?;
     visit.may(&loaded.path(), loaded.visibility())?;
-    let brand = brand(&loaded.line);
     Ok(Page(CertifyPage {
         about: loaded.about(&visit.w()),
         text: loaded.resolution.text,
@@ -232,7 +219,7 @@ async fn certify_page(visit: &Visit, id: ResolutionId, f: Fields) -> Result<Page
         action: format!("/r/{id}/certify"),
         again: !loaded.resolution.scans.is_empty(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     }))
 }
 
@@ -240,35 +227,29 @@ async fn certify_page(visit: &Visit, id: ResolutionId, f: Fields) -> Result<Page
 pub(super) async fn certify(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let id = id_of(&id)?;
     let (path, visibility) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
-            Ok::<_, Error>((loaded.path(), loaded.visibility()))
+            Ok((loaded.path(), loaded.visibility()))
         })
         .await?;
     let post = visit.may(&path, visibility)?;
     let photos = photos(&visit, &mut f, "photo", (1, PHOTOS_MAX)).await?;
     if f.ok() {
-        let (actor, now, app) = (visit.actor(post), visit.now, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let made = resolution::get(tx, id)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let made = deed.get(id)?;
             let mut ids: Vec<FileId> = Vec::new();
             for photo in &photos {
-                ids.push(photo.put(tx, FileKind::Scan, now, &mut chance)?);
+                ids.push(photo.put(deed.tx, FileKind::Scan, deed.now, deed.chance)?);
             }
             let certified = law::certify(&made, ids.clone()).refuse()?;
-            resolution::put_scans(tx, id, made.version, &ids)?;
-            resolution::change(tx, &certified)?;
-            matter::moved(tx, made.matter, now)?;
-            let entry = Entry::of(&certified, Verb::Certify, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/r/{id}") })
+            resolution::put_scans(deed.tx, id, made.version, &ids)?;
+            deed.change(&certified, Verb::Certify)?;
+            deed.moved(made.matter)?;
+            Ok(format!("/r/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "photo", &visit.w(), &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "photo", &visit)? {
+            return Ok(done);
         }
     }
     certify_page(&visit, id, f).await?.again()

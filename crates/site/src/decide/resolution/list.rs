@@ -1,7 +1,7 @@
 //! The resolutions of a place, the latest first: what was decided there, and how each stands.
 
 use crate::frame::{Fields, ItemView, ListFile, Page, Result, View, Visit, cut, list_file, rows_to_read};
-use crate::people::place::{brand, read_at};
+use crate::people::place::read_at;
 use askama::Template;
 use axum::response::Response;
 use civic::id::ResolutionId;
@@ -53,7 +53,6 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         });
         return list_file(&w, file, "resolutions", head, rows).await;
     }
-    let brand = brand(&line);
     let here = format!("/resolutions?at={}", line.first().map(|place| place.code.to_string()).unwrap_or_default());
     let more = cut(&mut rows, LINES_MAX);
     let last = rows.last().filter(|_| more).map(|last| &last.resolution);
@@ -77,7 +76,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
             })
             .collect(),
         here,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &line),
     };
     Page(page).ok()
 }

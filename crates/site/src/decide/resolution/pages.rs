@@ -4,7 +4,6 @@
 use super::chain::state_words;
 use super::why::Why;
 use crate::frame::{Error, Page, Result, View, Visit, W, photo_file};
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -13,7 +12,7 @@ use civic::decide::meeting::Meeting;
 use civic::decide::motion::{Count, Motion};
 use civic::decide::need::Need;
 use civic::decide::posting::Posting;
-use civic::decide::prior_step::{self as prior_steps, PriorStep};
+use civic::decide::prior_step::{self as prior_step_law, PriorStep};
 use civic::decide::resolution::{Resolution, ResolutionState};
 use civic::decide::topic::Topic;
 use civic::id::{FileId, PlaceId, ResolutionId};
@@ -21,13 +20,12 @@ use civic::people::place::Place;
 use civic::people::standing::{Action, Visibility};
 use civic::rules::{Mode, Rules};
 use civic::time::Day;
-use store::decide::{matter, meeting, motion, motion_count, need, posting, prior_step, resolution, topic};
+use store::decide::{matter, need, posting, prior_step, resolution, topic};
 use store::people::place;
 use store::{Tx, files};
 
 /// A resolution with everything that it rests on.
 pub struct Loaded {
-    /// The resolution.
     pub resolution: Resolution,
     /// The matter that goes on with it.
     pub matter: Matter,
@@ -37,7 +35,6 @@ pub struct Loaded {
     pub meeting: Meeting,
     /// The motion that passed.
     pub motion: Motion,
-    /// The count that counts.
     pub count: Count,
     /// Its posting, once it hangs.
     pub posting: Option<Posting>,
@@ -70,12 +67,12 @@ impl Loaded {
 
 /// Loads a resolution with what it rests on.
 pub fn load(tx: &mut Tx<'_>, id: ResolutionId) -> Result<Loaded> {
-    let made = resolution::get(tx, id)?;
+    let made = tx.get(id)?;
     let living = matter::living(tx, made.matter)?;
     let line = place::line(tx, made.place)?;
-    let held = meeting::get(tx, made.meeting)?;
-    let put = motion::get(tx, made.motion)?;
-    let count = motion_count::get(tx, made.count)?;
+    let held = tx.get(made.meeting)?;
+    let put = tx.get(made.motion)?;
+    let count = tx.get(made.count)?;
     let hung = posting::of_resolution(tx, made.id)?;
     Ok(Loaded { resolution: made, matter: living, line, meeting: held, motion: put, count, posting: hung })
 }
@@ -135,15 +132,13 @@ struct FirstView {
 pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = id_of(&id)?;
     let (loaded, steps, needs, topics, scans) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
             let steps = prior_step::of_matter(tx, loaded.matter.id)?;
             let needs = need::of_matter(tx, loaded.matter.id)?;
             let topics = topic::of_matter(tx, loaded.matter.id)?;
             let scans = resolution::scans(tx, id)?;
-            Ok::<_, Error>((loaded, steps, needs, topics, scans))
+            Ok((loaded, steps, needs, topics, scans))
         })
         .await?;
     let path = loaded.path();
@@ -151,7 +146,6 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Respons
     let rules = visit.app.rules(visit.county.id).await?;
     let w = visit.w();
     let today = visit.today;
-    let brand = brand(&loaded.line);
     let number = loaded.number();
     let Resolution { state, resolved_on, effective_on, .. } = loaded.resolution;
     let keeps = visit.could(Action::KeepMeeting, &path);
@@ -181,14 +175,14 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Respons
         post: (visit.could(Action::Post, &path) && !void && loaded.posting.is_none()).then(|| format!("/r/{id}/post")),
         scans: if keeps { (1..=scans.len()).map(|n| format!("/r/{id}/scan/{n}")).collect() } else { Vec::new() },
         number,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &loaded.line),
     };
     Page(page).ok()
 }
 
 /// The steps on which the decision rests. One that was held again since too few came stands in the chain of the matter alone.
 fn step_views(steps: &[PriorStep], resolved_on: Day, w: &W, today: Day) -> Vec<StepView> {
-    prior_steps::counting(steps, resolved_on)
+    prior_step_law::counting(steps, resolved_on)
         .into_iter()
         .map(|step| {
             let taken = &step.taken;
@@ -246,11 +240,9 @@ fn topic_view(topics: &[Topic], of: Option<civic::id::TopicId>, number: &str) ->
 pub(super) async fn scan(visit: Visit, Path((id, n)): Path<(String, usize)>) -> Result<Response> {
     let id = id_of(&id)?;
     let (path, visibility, file) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let made = resolution::get(tx, id)?;
-            let matter = matter::get(tx, made.matter)?;
+        .read(move |tx| {
+            let made = tx.get(id)?;
+            let matter = tx.get(made.matter)?;
             let path = place::path(tx, made.place)?;
             let scans: Vec<FileId> = resolution::scans(tx, id)?;
             let file = match n.checked_sub(1).and_then(|at| scans.get(at)) {
@@ -258,7 +250,7 @@ pub(super) async fn scan(visit: Visit, Path((id, n)): Path<(String, usize)>) -> 
                 None => None,
             };
             let visibility = if matter.is_public() { Visibility::Public } else { Visibility::Draft };
-            Ok::<_, Error>((path, visibility, file))
+            Ok((path, visibility, file))
         })
         .await?;
     visit.may(&path, visibility)?;

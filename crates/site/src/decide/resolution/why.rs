@@ -12,7 +12,6 @@ use paper::pdf::{Column, Part};
 /// One cell of the table of a count.
 #[derive(Clone, Debug)]
 pub struct Cell {
-    /// Its head.
     pub head: String,
     /// The number with its unit.
     pub text: String,
@@ -44,7 +43,6 @@ pub struct Why {
     pub outcome: String,
     /// The same as a headline: the word, and the number that goes with it.
     pub headline: (String, String),
-    /// The rules.
     pub rules: Vec<RuleView>,
     /// What those against said.
     pub dissent: Option<String>,

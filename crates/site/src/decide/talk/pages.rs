@@ -1,24 +1,24 @@
 //! The pages of a talk: writing it down, showing it, adding points and saying what came of them.
 
 use super::chain::cells;
+use crate::decide::matter::deliberated;
 use crate::decide::meeting::when;
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, W, once, once_told};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, W, once, once_told};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::code::PublicNumber;
-use civic::decide::matter::{Matter, PlanState};
-use civic::decide::meeting::{
-    self as meetings, Meeting, MeetingState, NAME_MAX, REASON_MAX, Sort, TalkForm, VENUE_MAX,
-};
-use civic::decide::point::{self as points, POINT_MAX, Point, PointOutcome};
+use civic::decide::matter::Matter;
+use civic::decide::meeting::{self as law, Meeting, MeetingState, NAME_MAX, REASON_MAX, Sort, TalkForm, VENUE_MAX};
+use civic::decide::point::{self as point_law, POINT_MAX, Point, PointOutcome};
 use civic::id::{MatterId, MeetingId, PlaceId, PointId};
 use civic::people::place::{Place, PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::time::Day;
 use civic::token::Token;
+use store::Deed;
 use store::decide::{matter, meeting, point};
 use store::people::place;
 
@@ -63,9 +63,7 @@ async fn ground(visit: &Visit, fields: &Fields) -> Result<Ground> {
         visit.may(&[], Visibility::Public)?;
     }
     let ground = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let matter = number.as_ref().map(|n| matter::by_number(tx, n)).transpose()?;
             let place = match (&matter, code) {
                 (Some(matter), _) => matter.place,
@@ -73,7 +71,7 @@ async fn ground(visit: &Visit, fields: &Fields) -> Result<Ground> {
                 (None, None) => fallback.ok_or(Error::Hidden)?,
             };
             let line = place::line(tx, place)?;
-            Ok::<_, Error>(Ground { line, matter })
+            Ok(Ground { line, matter })
         })
         .await?;
     let path: Vec<PlaceId> = ground.line.iter().map(|p| p.id).collect();
@@ -104,7 +102,7 @@ fn page(visit: &Visit, ground: Ground, f: Fields) -> Result<Response> {
         hidden: ["matter", "at", "form"].iter().map(|n| ((*n).to_owned(), f.value(n).to_owned())).collect(),
         place: brand.name.clone(),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(visit).under(&brand),
     };
     if again { Page(page).again() } else { Page(page).ok() }
 }
@@ -119,7 +117,7 @@ struct Said {
 async fn keep(visit: Visit, mut fields: Fields) -> Result<Response> {
     let ground = ground(&visit, &fields).await?;
     let path: Vec<PlaceId> = ground.line.iter().map(|p| p.id).collect();
-    let actor = visit.actor(visit.may(&path, Visibility::Public)?);
+    let post = visit.may(&path, Visibility::Public)?;
     let w = visit.w();
     let held_on = fields.day("held_on", &w);
     let form = fields.token::<TalkForm>("talk_form", &w);
@@ -135,60 +133,40 @@ async fn keep(visit: Visit, mut fields: Fields) -> Result<Response> {
     };
     let place = ground.line.first().map(|p| p.id).ok_or(Error::Hidden)?;
     let heard = ground.matter.as_ref().map(|m| m.id);
-    let (app, now, today) = (visit.app.clone(), visit.now, visit.today);
     let done = once_told(
         &visit,
+        post,
         true,
         &fields,
         |_, _| Ok(true),
-        move |tx| {
-            let mut chance = app.chance();
-            let id = MeetingId::fresh(now, &mut chance);
-            let draft = meetings::draft_talk(id, place, heard.into_iter().collect(), form, now);
-            let kept = meetings::keep(&draft, held_on, kept_by.clone(), venue.clone(), said.len(), today).refuse()?;
-            meeting::put(tx, &kept)?;
-            let mut entries = vec![Entry::of(&kept, Verb::Create, actor, now, &mut chance)];
+        move |deed| {
+            let id = deed.id();
+            let draft = law::draft_talk(id, place, heard.into_iter().collect(), form, deed.now);
+            let kept = law::keep(&draft, held_on, kept_by.clone(), venue.clone(), said.len(), deed.today).refuse()?;
+            deed.put(&kept, Verb::Create)?;
             for one in &said {
-                let raised = raised(one, &kept, heard, now, &mut chance)?;
-                point::put(tx, &raised)?;
-                entries.push(Entry::of(&raised, Verb::Create, actor, now, &mut chance));
+                raise(deed, one, &kept, heard)?;
             }
             if let Some(id) = heard {
-                let own = matter::get(tx, id)?;
-                // A topic that people met over was deliberated; a matter that is no topic yet only has the talk in its chain.
-                if own.plan == PlanState::Topic {
-                    let moved = own.advance(PlanState::Deliberated).refuse()?;
-                    matter::change(tx, &moved, now)?;
-                    entries.push(Entry::of(&moved, Verb::Change, actor, now, &mut chance));
-                } else {
-                    matter::moved(tx, id, now)?;
-                }
+                deliberated(deed, id)?;
             }
-            Ok(Once { entries, to: format!("/talks/{id}?done=1") })
+            Ok(format!("/talks/{id}?done=1"))
         },
     )
     .await;
-    match done {
-        Ok(response) => Ok(response),
-        Err(error) => {
-            fields.take(error, "held_on", &w, &visit.today)?;
-            page(&visit, ground, fields)
-        }
+    if let Some(done) = fields.accepted(done, "held_on", &visit)? {
+        return Ok(done);
     }
+    page(&visit, ground, fields)
 }
 
-fn raised(
-    said: &Said,
-    held: &Meeting,
-    heard: Option<MatterId>,
-    now: civic::time::Timestamp,
-    chance: &mut crate::frame::OsChance,
-) -> Result<Point> {
-    let raised = points::raise(held, PointId::fresh(now, chance), heard, said.text.clone(), now).refuse()?;
-    match &said.taken_by {
-        Some(by) => points::take(&raised, held, by.clone(), said.due_on).refuse(),
-        None => Ok(raised),
+/// Writes one point of a talk.
+fn raise(deed: &mut Deed<'_, '_>, said: &Said, held: &Meeting, heard: Option<MatterId>) -> Result<()> {
+    let mut point = point_law::raise(held, deed.id(), heard, said.text.clone(), deed.now).refuse()?;
+    if let Some(by) = &said.taken_by {
+        point = point_law::take(&point, held, by.clone(), said.due_on).refuse()?;
     }
+    Ok(deed.put(&point, Verb::Create)?)
 }
 
 /// One point of a form; nothing written is no point.
@@ -244,14 +222,12 @@ struct Loaded {
 async fn loaded(visit: &Visit, id: &str) -> Result<(Loaded, Vec<PlaceId>)> {
     let id = MeetingId::parse(id).ok_or(Error::Hidden)?;
     let loaded = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let meeting = meeting::get(tx, id)?;
+        .read(move |tx| {
+            let meeting = tx.get(id)?;
             let line = place::line(tx, meeting.place)?;
             let points = point::of_meeting(tx, id)?;
             let matters = meeting::matters_of(tx, id)?;
-            Ok::<_, Error>(Loaded { meeting, line, matters, points })
+            Ok(Loaded { meeting, line, matters, points })
         })
         .await?;
     if !matches!(loaded.meeting.sort, Sort::Talk(_)) {
@@ -282,7 +258,6 @@ fn talk_page(
     let w = visit.w();
     let keeps = visit.could(Action::HoldTalk, path);
     let Sort::Talk(form) = loaded.meeting.sort else { return Err(Error::Hidden) };
-    let brand = brand(&loaded.line);
     let id = loaded.meeting.id;
     let day = loaded.meeting.held_on.map(|d| w.full_day(&d)).unwrap_or_default();
     let again = !f.ok() || settle_fault.is_some();
@@ -316,7 +291,7 @@ fn talk_page(
         f,
         done,
         settle_fault,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     };
     if again { Page(page).again() } else { Page(page).ok() }
 }
@@ -324,7 +299,7 @@ fn talk_page(
 /// Adds a point that was forgotten.
 async fn add_point(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> Result<Response> {
     let (loaded, path) = loaded(&visit, &id).await?;
-    let actor = visit.actor(visit.may(&path, Visibility::Public)?);
+    let post = visit.may(&path, Visibility::Public)?;
     let w = visit.w();
     let said = row(&mut fields, "", &w);
     if said.is_none() && fields.ok() {
@@ -333,35 +308,31 @@ async fn add_point(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> 
     let Some(said) = said.filter(|_| fields.ok()) else {
         return talk_page(&visit, loaded, &path, fields, false, None);
     };
-    let (app, now, meeting_id) = (visit.app.clone(), visit.now, loaded.meeting.id);
+    let meeting_id = loaded.meeting.id;
     let heard: Option<MatterId> = loaded.meeting.matters.first().copied();
     let done = once_told(
         &visit,
+        post,
         true,
         &fields,
         |_, _| Ok(true),
-        move |tx| {
-            let mut chance = app.chance();
-            let raised = raised(&said, &meeting::get(tx, meeting_id)?, heard, now, &mut chance)?;
-            point::put(tx, &raised)?;
-            let entry = Entry::of(&raised, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/talks/{meeting_id}?done=1") })
+        move |deed| {
+            let held = deed.get(meeting_id)?;
+            raise(deed, &said, &held, heard)?;
+            Ok(format!("/talks/{meeting_id}?done=1"))
         },
     )
     .await;
-    match done {
-        Ok(response) => Ok(response),
-        Err(error) => {
-            fields.take(error, "point", &w, &visit.today)?;
-            talk_page(&visit, loaded, &path, fields, false, None)
-        }
+    if let Some(done) = fields.accepted(done, "point", &visit)? {
+        return Ok(done);
     }
+    talk_page(&visit, loaded, &path, fields, false, None)
 }
 
 /// Says what came of a point.
 async fn settle(visit: Visit, Path((id, point_id)): Path<(String, String)>, mut fields: Fields) -> Result<Response> {
     let (loaded, path) = loaded(&visit, &id).await?;
-    let actor = visit.actor(visit.may(&path, Visibility::Public)?);
+    let post = visit.may(&path, Visibility::Public)?;
     let point_id = PointId::parse(&point_id).ok_or(Error::Hidden)?;
     if !loaded.points.iter().any(|p| p.id == point_id) {
         return Err(Error::Hidden);
@@ -373,19 +344,15 @@ async fn settle(visit: Visit, Path((id, point_id)): Path<(String, String)>, mut 
     let (Some(outcome), Some(reason)) = (outcome, reason) else {
         return talk_page(&visit, loaded, &path, Fields::empty(&visit.app), false, fault(&fields));
     };
-    let (app, now, meeting_id) = (visit.app.clone(), visit.now, loaded.meeting.id);
-    let done = once(&visit, &fields, move |tx| {
-        let settled = points::settle(&point::get(tx, point_id)?, outcome, reason.clone()).refuse()?;
-        point::change(tx, &settled)?;
-        let entry = Entry::of(&settled, Verb::Change, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/talks/{meeting_id}?done=1") })
+    let meeting_id = loaded.meeting.id;
+    let done = once(&visit, post, &fields, move |deed| {
+        let settled = point_law::settle(&deed.get(point_id)?, outcome, reason.clone()).refuse()?;
+        deed.change(&settled, Verb::Change)?;
+        Ok(format!("/talks/{meeting_id}?done=1"))
     })
     .await;
-    match done {
-        Ok(response) => Ok(response),
-        Err(error) => {
-            fields.take(error, "reason", &w, &visit.today)?;
-            talk_page(&visit, loaded, &path, Fields::empty(&visit.app), false, fault(&fields))
-        }
+    if let Some(done) = fields.accepted(done, "reason", &visit)? {
+        return Ok(done);
     }
+    talk_page(&visit, loaded, &path, Fields::empty(&visit.app), false, fault(&fields))
 }

@@ -1,20 +1,19 @@
 //! The page on which the committee prepares a matter for people's word.
 
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, W, once, once_told};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, W, once, once_told};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
 use civic::decide::need::Need;
-use civic::decide::option::{self as options, OptionForm, TopicOption};
-use civic::decide::prior_step::{self as steps, DOCUMENT_MAX, Gap, Lack, PriorStep, Taken};
-use civic::decide::topic::{self as topics, Topic, TopicForm, TopicState};
-use civic::id::{OptionId, PlaceId, PriorStepId, TopicId};
+use civic::decide::option::{self as option_law, OptionForm, TopicOption};
+use civic::decide::prior_step::{self as prior_step_law, DOCUMENT_MAX, Gap, Lack, PriorStep, Taken};
+use civic::decide::topic::{self as law, Topic, TopicForm, TopicState};
+use civic::id::{OptionId, PlaceId};
 use civic::people::place::Place;
 use civic::people::standing::{Action, Post, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::rules::{Body, Ruled, Step, StepBody};
 use civic::text;
 use civic::token::Token;
@@ -97,7 +96,7 @@ fn load(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Loaded> {
 /// Loads a matter and asks whether the visit may do there what its route declared.
 async fn entered(visit: &Visit, number: &str) -> Result<(Loaded, Option<Post>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::Hidden)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, &number)).await?;
+    let loaded = visit.read(move |tx| load(tx, &number)).await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
     Ok((loaded, post))
 }
@@ -134,12 +133,14 @@ async fn page(visit: &Visit, number: &str, came: Came) -> Result<Response> {
     let rules = visit.app.rules(visit.county.id).await?;
     let force = rules.on(&loaded.path(), visit.today);
     let required: Vec<Ruled<Step>> = force.prior_steps(Body::VillagersAssembly);
-    let gaps: Vec<String> =
-        steps::gaps(&required, &loaded.steps, visit.today).into_iter().map(|gap| gap_words(&w, &gap)).collect();
+    let gaps: Vec<String> = prior_step_law::gaps(&required, &loaded.steps, visit.today)
+        .into_iter()
+        .map(|gap| gap_words(&w, &gap))
+        .collect();
     // What representatives need besides stands there too, since nobody knows yet who will decide.
     let mut besides = force.prior_steps(Body::VillagersReps);
     besides.retain(|step| !required.iter().any(|known| known.value.body == step.value.body));
-    let besides = steps::gaps(&besides, &loaded.steps, visit.today);
+    let besides = prior_step_law::gaps(&besides, &loaded.steps, visit.today);
     let besides =
         besides.into_iter().map(|gap| w.t1("step-for-representatives", "step", w.token(gap.step.body))).collect();
     let number = loaded.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
@@ -196,7 +197,6 @@ async fn page(visit: &Visit, number: &str, came: Came) -> Result<Response> {
         Came::Option(fields) => option_form = fields,
         Came::Step(fields) => step_form = fields,
     }
-    let brand = brand(&loaded.line);
     let page = PreparePage {
         title: loaded.matter.title.clone().unwrap_or_default(),
         topic_open: standing.is_some_and(|t| t.state == TopicState::Open),
@@ -210,7 +210,7 @@ async fn page(visit: &Visit, number: &str, came: Came) -> Result<Response> {
         option_form,
         step_form,
         number,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &loaded.line),
     };
     if again { Page(page).again() } else { Page(page).ok() }
 }
@@ -218,59 +218,46 @@ async fn page(visit: &Visit, number: &str, came: Came) -> Result<Response> {
 /// Makes the topic and opens it to everybody's word, or rewrites the one that is open.
 async fn put_topic(visit: Visit, Path(number): Path<String>, mut fields: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &number).await?;
-    let actor = visit.actor(post);
-    let (app, now, today) = (visit.app.clone(), visit.now, visit.today);
     let id = loaded.matter.id;
     let typed = fields.clone();
     let to = format!("/m/{number}/prepare");
-    let done = once(&visit, &fields, move |tx| {
-        let mut chance = app.chance();
-        let own = matter::get(tx, id)?;
+    let done = once(&visit, post, &fields, move |deed| {
+        let own = deed.get(id)?;
         let form = TopicForm {
             title: typed.value("title"),
             background: typed.value("background"),
             affected_households: typed.value("affected_households"),
             affected: typed.value("affected"),
         };
-        let standing =
-            topic::of_matter(tx, id)?.into_iter().rfind(|t| matches!(t.state, TopicState::Draft | TopicState::Open));
+        let standing = topic::of_matter(deed.tx, id)?
+            .into_iter()
+            .rfind(|t| matches!(t.state, TopicState::Draft | TopicState::Open));
         if let Some(standing) = standing {
-            let rewritten = standing.rewritten(&form).map_err(|r| Error::faults(&r))?;
-            topic::change(tx, &rewritten)?;
-            let entry = Entry::of(&rewritten, Verb::Change, actor, now, &mut chance);
-            return Ok(Once { entries: vec![entry], to: to.clone() });
+            let rewritten = standing.rewritten(&form)?;
+            deed.change(&rewritten, Verb::Change)?;
+            return Ok(to.clone());
         }
         // The topic points at the first need behind the matter, so that one walks back from it to the first slip.
-        let first: Option<Need> = need::of_matter(tx, id)?.into_iter().next();
-        let of_need = first.as_ref().map(|n| matter::get(tx, n.matter)).transpose()?;
+        let first: Option<Need> = need::of_matter(deed.tx, id)?.into_iter().next();
+        let of_need = first.as_ref().map(|n| deed.get(n.matter)).transpose()?;
         let cause = first.as_ref().zip(of_need.as_ref());
-        let draft = topics::draft(TopicId::fresh(now, &mut chance), &own, cause, &form, today)
-            .map_err(|r| Error::faults(&r))?;
-        let (open, moved) = draft.open(&own, today).refuse()?;
-        topic::put(tx, &open)?;
-        matter::change(tx, &moved, now)?;
-        let entries = vec![
-            Entry::of(&open, Verb::Create, actor, now, &mut chance),
-            Entry::of(&moved, Verb::Change, actor, now, &mut chance),
-        ];
-        Ok(Once { entries, to: to.clone() })
+        let draft = law::draft(deed.id(), &own, cause, &form, deed.today)?;
+        let (open, moved) = draft.open(&own, deed.today).refuse()?;
+        deed.put(&open, Verb::Create)?;
+        deed.change(&moved, Verb::Change)?;
+        Ok(to.clone())
     })
     .await;
-    match done {
-        Ok(response) => Ok(response),
-        Err(error) => {
-            fields.take(error, "title", &visit.w(), &visit.today)?;
-            page(&visit, &number, Came::Topic(fields)).await
-        }
+    if let Some(done) = fields.accepted(done, "title", &visit)? {
+        return Ok(done);
     }
+    page(&visit, &number, Came::Topic(fields)).await
 }
 
 /// Adds an option to the topic at work.
 async fn put_option(visit: Visit, Path(number): Path<String>, mut fields: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &number).await?;
-    let actor = visit.actor(post);
     let standing = loaded.topic.map(|t| t.id).ok_or(Error::Hidden)?;
-    let (app, now, today) = (visit.app.clone(), visit.now, visit.today);
     let typed = fields.clone();
     let to = format!("/m/{number}/prepare#options");
     let stands = {
@@ -279,10 +266,9 @@ async fn put_option(visit: Visit, Path(number): Path<String>, mut fields: Fields
             Ok(option::of_topic(tx, standing)?.iter().any(|other| other.stands() && other.title == title))
         }
     };
-    let done = once_told(&visit, true, &fields, stands, move |tx| {
-        let mut chance = app.chance();
-        let own = topic::get(tx, standing)?;
-        let others = option::of_topic(tx, standing)?;
+    let done = once_told(&visit, post, true, &fields, stands, move |deed| {
+        let own = deed.get(standing)?;
+        let others = option::of_topic(deed.tx, standing)?;
         let form = OptionForm {
             title: typed.value("option_title"),
             cost: typed.value("cost"),
@@ -291,39 +277,32 @@ async fn put_option(visit: Visit, Path(number): Path<String>, mut fields: Fields
             upkeep: typed.value("upkeep"),
             feasibility: typed.value("feasibility"),
         };
-        let id = OptionId::fresh(now, &mut chance);
-        let added = options::add(id, &own, &others, &form, today).map_err(|r| Error::faults(&r))?;
-        option::put(tx, &added)?;
-        let entry = Entry::of(&added, Verb::Create, actor, now, &mut chance);
-        Ok(Once { entries: vec![entry], to: to.clone() })
+        let id = deed.id();
+        let added = option_law::add(id, &own, &others, &form, deed.today)?;
+        deed.put(&added, Verb::Create)?;
+        Ok(to.clone())
     })
     .await;
-    match done {
-        Ok(response) => Ok(response),
-        Err(error) => {
-            fields.take(error, "option_title", &visit.w(), &visit.today)?;
-            page(&visit, &number, Came::Option(fields)).await
-        }
+    if let Some(done) = fields.accepted(done, "option_title", &visit)? {
+        return Ok(done);
     }
+    page(&visit, &number, Came::Option(fields)).await
 }
 
 /// Takes an option off the list; it stays in the history.
 async fn withdraw_option(visit: Visit, Path((number, id)): Path<(String, String)>, fields: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &number).await?;
-    let actor = visit.actor(post);
     let id = OptionId::parse(&id).ok_or(Error::Hidden)?;
     if !loaded.options.iter().any(|o| o.id == id) {
         return Err(Error::Hidden);
     }
-    let (app, now, today) = (visit.app.clone(), visit.now, visit.today);
     let to = format!("/m/{number}/prepare#options");
-    once(&visit, &fields, move |tx| {
-        let standing = option::get(tx, id)?;
-        let own = topic::get(tx, standing.topic)?;
-        let withdrawn = standing.withdrawn(&own, today).refuse()?;
-        option::change(tx, &withdrawn)?;
-        let entry = Entry::of(&withdrawn, Verb::End, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: to.clone() })
+    once(&visit, post, &fields, move |deed| {
+        let standing = deed.get(id)?;
+        let own = deed.get(standing.topic)?;
+        let withdrawn = standing.withdrawn(&own, deed.today).refuse()?;
+        deed.change(&withdrawn, Verb::End)?;
+        Ok(to.clone())
     })
     .await
 }
@@ -331,7 +310,6 @@ async fn withdraw_option(visit: Visit, Path((number, id)): Path<(String, String)
 /// Records a step that was taken before the decision.
 async fn put_step(visit: Visit, Path(number): Path<String>, mut fields: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &number).await?;
-    let actor = visit.actor(post);
     let w = visit.w();
     let body = fields.token::<StepBody>("body", &w);
     let on = fields.day("on", &w);
@@ -350,29 +328,24 @@ async fn put_step(visit: Visit, Path(number): Path<String>, mut fields: Fields) 
         return page(&visit, &number, Came::Step(fields)).await;
     };
     let taken = Taken { body, on, eligible, present, in_favour, against, document };
-    let (app, now, today) = (visit.app.clone(), visit.now, visit.today);
     let id = loaded.matter.id;
     let to = format!("/m/{number}/prepare#steps");
     let done = once_told(
         &visit,
+        post,
         true,
         &fields,
         |_, _| Ok(true),
-        move |tx| {
-            let mut chance = app.chance();
-            let step = steps::record(id, taken.clone(), today, PriorStepId::fresh(now, &mut chance), now).refuse()?;
-            prior_step::put(tx, &step)?;
-            matter::moved(tx, id, now)?;
-            let entry = Entry::of(&step, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: to.clone() })
+        move |deed| {
+            let step = prior_step_law::record(id, taken.clone(), deed.today, deed.id(), deed.now).refuse()?;
+            deed.put(&step, Verb::Create)?;
+            deed.moved(id)?;
+            Ok(to.clone())
         },
     )
     .await;
-    match done {
-        Ok(response) => Ok(response),
-        Err(error) => {
-            fields.take(error, "on", &w, &visit.today)?;
-            page(&visit, &number, Came::Step(fields)).await
-        }
+    if let Some(done) = fields.accepted(done, "on", &visit)? {
+        return Ok(done);
     }
+    page(&visit, &number, Came::Step(fields)).await
 }

@@ -1,7 +1,7 @@
 //! The list: what, where, until when, whose turn. Red is the reader's own, amber the committee's.
 
 use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
-use crate::people::place::{asked_at, brand};
+use crate::people::place::asked_at;
 use askama::Template;
 use axum::response::Response;
 use civic::decide::work::{Turn, WorkKind};
@@ -11,7 +11,7 @@ use civic::people::standing::{Action, posts};
 use civic::text;
 use civic::time::Day;
 use civic::token::Token;
-use store::decide::work::{self, Asked, Counts, Key, Line, Sort, Tab};
+use store::decide::work::{self, Asked, Counts, Key, ListedWork, Sort, Tab};
 use store::people::place;
 use uuid::Uuid;
 
@@ -79,7 +79,7 @@ struct Loaded {
     top: Place,
     places: Vec<Place>,
     counts: Counts,
-    lines: Vec<Line>,
+    lines: Vec<ListedWork>,
 }
 
 /// The reader's standings that let a work list be read, in the order in which they began.
@@ -97,9 +97,7 @@ async fn load(visit: &Visit, wanted: &Wanted, rows_max: u32) -> Result<Loaded> {
     let (today, asked) = (visit.today, wanted.clone());
     let reader = visit.clone();
     let (line, loaded) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let chosen = match asked.at {
                 Some(code) => place::by_code(tx, code, today)?.id,
                 None => *own.first().ok_or(Error::Forbidden)?,
@@ -126,7 +124,7 @@ async fn load(visit: &Visit, wanted: &Wanted, rows_max: u32) -> Result<Loaded> {
                     rows_max,
                 },
             )?;
-            Ok::<_, Error>((path, Loaded { line, top, places, counts, lines }))
+            Ok((path, Loaded { line, top, places, counts, lines }))
         })
         .await?;
     visit.may(&line, civic::people::standing::Visibility::Public)?;
@@ -182,7 +180,7 @@ struct WorkPage {
 }
 
 /// The places above a line, innermost first, for the guard of what its page does.
-fn path_of(line: &Line) -> Vec<PlaceId> {
+fn path_of(line: &ListedWork) -> Vec<PlaceId> {
     let mut path: Vec<PlaceId> =
         [Some(line.place), line.village, line.township, Some(line.root)].into_iter().flatten().collect();
     path.dedup();
@@ -190,7 +188,7 @@ fn path_of(line: &Line) -> Vec<PlaceId> {
 }
 
 /// The page on which a line's work is done, where the reader may do it; else the page that everybody may read, if there is one.
-fn href(line: &Line, mine: bool, visit: &Visit, path: &[PlaceId]) -> Option<String> {
+fn href(line: &ListedWork, mine: bool, visit: &Visit, path: &[PlaceId]) -> Option<String> {
     let of = line.of;
     let public = line.number.as_ref().map(|number| format!("/m/{number}"));
     match line.kind {
@@ -225,7 +223,7 @@ fn href(line: &Line, mine: bool, visit: &Visit, path: &[PlaceId]) -> Option<Stri
     }
 }
 
-fn line_view(line: &Line, visit: &Visit, w: &W) -> LineView {
+fn line_view(line: &ListedWork, visit: &Visit, w: &W) -> LineView {
     let path = path_of(line);
     let mine = visit.could(line.kind.action(), &path);
     let today = visit.today;
@@ -294,7 +292,6 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
     let wanted = Wanted::read(&asked)?;
     let mut loaded = load(&visit, &wanted, LINES_MAX + 1).await?;
     let w = visit.w();
-    let brand = brand(&loaded.line);
     let code = loaded.line.first().map(|p| p.code.to_string()).unwrap_or_default();
     let more = cut(&mut loaded.lines, LINES_MAX);
     let here = wanted.href("/work", wanted.tab, wanted.sort, &code);
@@ -352,7 +349,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         lines: loaded.lines.iter().map(|line| line_view(line, &visit, &w)).collect(),
         file: wanted.href("/work.csv", wanted.tab, wanted.sort, &code),
         none: w.t(if wanted.tab == Tab::All { "work-none" } else { "work-none-tab" }),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href).dense(),
+        v: View::of(&visit, &loaded.line).dense(),
     };
     Page(page).ok()
 }

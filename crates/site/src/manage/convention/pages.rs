@@ -9,15 +9,13 @@ use axum::response::Response;
 use civic::decide::meeting::Meeting;
 use civic::id::ConventionId;
 use civic::manage::convention::{Convention, ConventionState};
-use civic::people::standing::{Action, Visibility};
+use civic::people::standing::{Action, Post, Visibility};
 use civic::time::Day;
 use paper::pdf::{Part, Sheet};
-use store::Tx;
-use store::decide::meeting;
 use store::manage::convention;
 
 /// A convention with its facility and the meeting that adopted it.
-pub(super) struct Case {
+pub(super) struct Found {
     pub(super) one: Convention,
     pub(super) loaded: Loaded,
     pub(super) meeting: Option<Meeting>,
@@ -25,25 +23,19 @@ pub(super) struct Case {
     pub(super) all: Vec<Convention>,
 }
 
-impl Case {
-    pub(super) fn visibility(&self) -> Visibility {
-        if self.one.is_public() { Visibility::Public } else { Visibility::Draft }
-    }
-}
-
-pub(super) fn id_of(text: &str) -> Result<ConventionId> {
-    ConventionId::parse(text).ok_or(Error::Hidden)
-}
-
-pub(super) fn load(tx: &mut Tx<'_>, id: ConventionId) -> Result<Case> {
-    let one = convention::get(tx, id)?;
-    let loaded = facility::load(tx, one.facility)?;
-    let meeting = match one.terms.meeting {
-        Some(id) => Some(meeting::get(tx, id)?),
-        None => None,
-    };
-    let all = convention::of_facility(tx, one.facility)?;
-    Ok(Case { one, loaded, meeting, all })
+/// The convention of an address, with the post in which the reader may do what the route declared.
+pub(super) async fn found(visit: &Visit, id: &str) -> Result<(Found, Option<Post>)> {
+    let id = ConventionId::parse(id).ok_or(Error::Hidden)?;
+    let read = visit.read(move |tx| {
+        let one = tx.get(id)?;
+        let meeting = one.terms.meeting.map(|id| tx.get(id)).transpose()?;
+        let all = convention::of_facility(tx, one.facility)?;
+        Ok(Found { loaded: facility::load(tx, one.facility)?, one, meeting, all })
+    });
+    let found = read.await?;
+    let post =
+        visit.may(&found.loaded.path(), if found.one.is_public() { Visibility::Public } else { Visibility::Draft })?;
+    Ok((found, post))
 }
 
 /// The lines of an agreement, label and text.
@@ -72,8 +64,8 @@ pub(super) fn meeting_words(one: &Meeting, w: &W, today: Day) -> String {
 }
 
 /// Who agreed, and the page of the meeting.
-fn adopted(case: &Case, w: &W, today: Day) -> (String, Option<String>) {
-    match (&case.meeting, &case.one.terms.agreed_by) {
+fn adopted(found: &Found, w: &W, today: Day) -> (String, Option<String>) {
+    match (&found.meeting, &found.one.terms.agreed_by) {
         (Some(one), _) => {
             let path = if one.sort.body().is_some() { "meetings" } else { "talks" };
             (meeting_words(one, w, today), Some(format!("/{path}/{}", one.id)))
@@ -111,24 +103,23 @@ struct ConventionPage {
 
 /// The page.
 pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
-    let id = id_of(&id)?;
-    let case = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
-    let path = case.loaded.path();
-    visit.may(&path, case.visibility())?;
-    let keeps = visit.could(Action::KeepFacility, &path);
-    if keeps && case.one.state == ConventionState::Draft {
+    let (found, _) = found(&visit, &id).await?;
+    let (one, id) = (&found.one, found.one.id);
+    let keeps = visit.could(Action::KeepFacility, &found.loaded.path());
+    if keeps && found.one.state == ConventionState::Draft {
         return Ok(see_other(&format!("/conventions/{id}/edit")));
     }
     let (w, today) = (visit.w(), visit.today);
-    let one = &case.one;
-    let (adopted, adopted_href) = adopted(&case, &w, today);
+    let (adopted, adopted_href) = adopted(&found, &w, today);
     let stands = one.state == ConventionState::InForce;
     let ended = one.ended_on.map(|on| {
         let because = one.ended_because.clone().unwrap_or_default();
         w.t2("convention-ended", "day", w.full_day(&on), "reason", because)
     });
+    let others = found.all.iter().filter(|other| other.id != id && other.is_public());
+    let successor = others.clone().find(|other| other.replaces == Some(id));
     let page = ConventionPage {
-        facility: (case.loaded.href(), case.loaded.about(&w)),
+        facility: (found.loaded.href(), found.loaded.about(&w)),
         state: w.token(one.state),
         area: one.terms.area.clone(),
         terms: terms(one, &w),
@@ -137,15 +128,8 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Respons
         filing: one.terms.filing.as_ref().map(|filing| w.t1("convention-filed", "number", filing)),
         ended,
         replaces: one.replaces.map(|before| (format!("/conventions/{before}"), one.reason.clone().unwrap_or_default())),
-        replaced_by: case
-            .all
-            .iter()
-            .find(|other| other.replaces == Some(id) && other.is_public())
-            .map(|other| format!("/conventions/{}", other.id)),
-        others: case
-            .all
-            .iter()
-            .filter(|other| other.id != id && other.is_public())
+        replaced_by: successor.map(|other| format!("/conventions/{}", other.id)),
+        others: others
             .map(|other| OtherView {
                 href: format!("/conventions/{}", other.id),
                 text: other.terms.area.clone(),
@@ -153,9 +137,9 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Respons
             })
             .collect(),
         print: format!("/conventions/{id}/print"),
-        correct: (keeps && stands).then(|| format!("{}/convention?replaces={id}", case.loaded.href())),
+        correct: (keeps && stands).then(|| format!("{}/convention?replaces={id}", found.loaded.href())),
         end: (keeps && stands).then(|| format!("/conventions/{id}/end")),
-        v: case.loaded.view(&visit),
+        v: found.loaded.view(&visit),
     };
     Page(page).ok()
 }
@@ -203,22 +187,20 @@ impl SheetPage {
 
 /// The sheet for the wall.
 pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
-    let id = id_of(&id)?;
-    let case = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
-    visit.may(&case.loaded.path(), case.visibility())?;
+    let (found, _) = found(&visit, &id).await?;
+    let (one, id) = (&found.one, found.one.id);
     let (w, today) = (visit.w(), visit.today);
-    let one = &case.one;
-    let number = case.loaded.facility.number.to_string();
+    let number = found.loaded.facility.number.to_string();
     let qr = paper::qr::svg(&address(&visit.app, &format!("/conventions/{id}")), &w.t1("plate-qr", "number", &number))
         .map_err(|error| Error::Broken(error.to_string()))?;
     let page = SheetPage {
         back: format!("/conventions/{id}"),
-        organ: organ(&case.loaded.line),
-        facility: case.loaded.facility.sheet.name.clone(),
+        organ: organ(&found.loaded.line),
+        facility: found.loaded.facility.sheet.name.clone(),
         // No sheet of a draft or of one that is over is hung up by mistake.
         off: (one.state != ConventionState::InForce).then(|| w.token(one.state)),
         terms: terms(one, &w),
-        adopted: w.t1("convention-adopted-is", "who", adopted(&case, &w, today).0),
+        adopted: w.t1("convention-adopted-is", "who", adopted(&found, &w, today).0),
         filing: one.terms.filing.as_ref().map(|filing| w.t1("convention-filed", "number", filing)),
         number,
         qr,

@@ -1,9 +1,9 @@
 //! What the committee enters: a facility that was built, one that stood there before, and what changes with it.
 
 use super::datum::true_position;
-use super::load::{Loaded, by_number, number_of};
+use super::load::{Loaded, entered};
 use crate::decide::need::fresh_number;
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, once, photos};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once, photos};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
@@ -11,17 +11,18 @@ use axum::response::Response;
 use civic::build::project::{Project, ProjectState};
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
-use civic::id::{FacilityId, PlaceId, ProjectId};
+use civic::id::{PlaceId, ProjectId};
 use civic::manage::facility::{
     self as law, Cause, Entered, Facility, FacilityForm, FacilityKind, FacilityState, PHOTOS_MAX, UpkeepMode,
 };
 use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::{Post, Visibility};
 use civic::point::{Datum, Point};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::stage::{Stage, StageState};
 use civic::time::Day;
 use civic::token::Token;
+use store::Deed;
 use store::build::project;
 use store::decide::matter;
 use store::files::FileKind;
@@ -94,13 +95,11 @@ impl Ground {
 async fn by_matter(visit: &Visit, number: &str) -> Result<(Ground, Option<Post>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::Hidden)?;
     let ground = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let matter = matter::by_number(tx, &number)?;
             let line = place::line(tx, matter.place)?;
             let projects = project::of_matter(tx, matter.id)?;
-            Ok::<_, Error>(Ground { matter: Some(matter), projects, line })
+            Ok(Ground { matter: Some(matter), projects, line })
         })
         .await?;
     let post = visit.may(&ground.path(), Visibility::Public)?;
@@ -111,11 +110,9 @@ async fn by_place(visit: &Visit, code: &str) -> Result<(Ground, Option<Post>)> {
     let code = PlaceCode::parse(code).ok_or(Error::Hidden)?;
     let today = visit.today;
     let ground = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
-            Ok::<_, Error>(Ground { matter: None, projects: Vec::new(), line: place::line(tx, own.id)? })
+            Ok(Ground { matter: None, projects: Vec::new(), line: place::line(tx, own.id)? })
         })
         .await?;
     let post = visit.may(&ground.path(), Visibility::Public)?;
@@ -153,12 +150,12 @@ fn form_page(visit: &Visit, ground: &Ground, f: Fields) -> Page<FormPage> {
         own: None,
         gate: shut.then(|| format!("/m/{number}/stages/manage")),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(visit).under(&brand),
     })
 }
 
 /// Reads the register's words; what is wrong stands beside its field.
-fn entered(f: &mut Fields, w: &W, today: &Day) -> Option<Entered> {
+fn read_sheet(f: &mut Fields, w: &W, today: &Day) -> Option<Entered> {
     let kind = f.token::<FacilityKind>("kind", w);
     let mode = f.token::<UpkeepMode>("mode", w);
     let warranty_until = f.day_or_none("warranty", w).flatten();
@@ -220,21 +217,19 @@ pub(super) async fn of_place_send(visit: Visit, Path(code): Path<String>, f: Fie
 
 async fn enter(visit: &Visit, ground: &Ground, post: Option<Post>, mut f: Fields) -> Result<Response> {
     let (w, today) = (visit.w(), visit.today);
-    let sheet = entered(&mut f, &w, &today);
+    let sheet = read_sheet(&mut f, &w, &today);
     let chosen = ProjectId::parse(f.value("project"));
     if ground.matter.is_some() && chosen.is_none() {
         f.wrong("project", w.t("field-choose"));
     }
     if let (Some(sheet), true) = (sheet, f.ok()) {
-        let (actor, now, app) = (visit.actor(post), visit.now, visit.app.clone());
         let own = ground.matter.as_ref().map(|one| one.id);
         let line = ground.line.clone();
         let reason = f.value("without").to_owned();
-        let written = once(visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let living = own.map(|id| matter::get(tx, id)).transpose()?;
+        let written = once(visit, post, &f, move |deed| {
+            let living = own.map(|id| deed.get(id)).transpose()?;
             // A project of another matter is none.
-            let projects = own.map(|id| project::of_matter(tx, id)).transpose()?.unwrap_or_default();
+            let projects = own.map(|id| project::of_matter(deed.tx, id)).transpose()?.unwrap_or_default();
             let project = projects.iter().find(|one| Some(one.id) == chosen);
             let at = line.first().map(|place| place.id).ok_or(Error::Hidden)?;
             let cause = match (&living, project) {
@@ -242,31 +237,21 @@ async fn enter(visit: &Visit, ground: &Ground, post: Option<Post>, mut f: Fields
                 (Some(_), None) => return Err(Error::Malformed),
                 (None, _) => Cause::Old(at, &reason),
             };
-            let number = fresh_number(tx, &line, today)?.ok_or(Error::Hidden)?;
-            let with = (FacilityId::fresh(now, &mut chance), number, today);
+            let number = fresh_number(deed.tx, &line, deed.today)?.ok_or(Error::Hidden)?;
+            let with = (deed.id(), number, deed.today);
             let made = law::enter(cause, sheet.clone(), with).refuse()?;
-            facility::put(tx, &made)?;
+            deed.put(&made, Verb::Create)?;
             if let Some(id) = own {
-                matter::moved(tx, id, now)?;
+                deed.moved(id)?;
             }
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/f/{}?entered=1", made.number) })
+            Ok(format!("/f/{}?entered=1", made.number))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "name", &w, &today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "name", visit)? {
+            return Ok(done);
         }
     }
     form_page(visit, ground, f).again()
-}
-
-/// A facility whose committee asks.
-pub(super) async fn own(visit: &Visit, number: &str) -> Result<(Loaded, Option<Post>)> {
-    let number = number_of(number)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| by_number(tx, &number)).await?;
-    let post = visit.may(&loaded.path(), Visibility::Public)?;
-    Ok((loaded, post))
 }
 
 fn edit_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<FormPage> {
@@ -317,7 +302,7 @@ fn filled(visit: &Visit, sheet: &Entered) -> Fields {
 
 /// The register's words, to be changed.
 pub(super) async fn edit_form(visit: Visit, Path(number): Path<String>) -> Result<Response> {
-    let (loaded, _) = own(&visit, &number).await?;
+    let (loaded, _) = entered(&visit, &number).await?;
     let f = filled(&visit, &loaded.facility.sheet);
     edit_page(&visit, &loaded, f).ok()
 }
@@ -325,25 +310,23 @@ pub(super) async fn edit_form(visit: Visit, Path(number): Path<String>) -> Resul
 /// Runs a step over a facility and comes back to its page, or says on its form why not.
 async fn changed<F>(visit: &Visit, number: &str, mut f: Fields, verb: Verb, field: &str, step: F) -> Result<Response>
 where
-    F: Fn(&mut store::Tx<'_>, &Facility) -> Result<Facility> + Send + 'static,
+    F: Fn(&mut Deed<'_, '_>, &Facility) -> Result<Facility> + Send + 'static,
 {
-    let (loaded, post) = own(visit, number).await?;
-    let (actor, now, app, id) = (visit.actor(post), visit.now, visit.app.clone(), loaded.facility.id);
-    let written = once(visit, &f, move |tx| {
-        let before = facility::get(tx, id)?;
-        let after = step(tx, &before)?;
-        facility::change(tx, &after)?;
-        facility::put_photos(tx, &after, before.photos.len())?;
+    let (loaded, post) = entered(visit, number).await?;
+    let id = loaded.facility.id;
+    let written = once(visit, post, &f, move |deed| {
+        let before = deed.get(id)?;
+        let after = step(deed, &before)?;
+        facility::put_photos(deed.tx, &after, before.photos.len())?;
+        deed.change(&after, verb)?;
         if let Some(matter) = after.matter {
-            matter::moved(tx, matter, now)?;
+            deed.moved(matter)?;
         }
-        let entry = Entry::of(&after, verb, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/f/{}", after.number) })
+        Ok(format!("/f/{}", after.number))
     })
     .await;
-    match written {
-        Err(error) => f.take(error, field, &visit.w(), &visit.today)?,
-        done => return done,
+    if let Some(done) = f.accepted(written, field, visit)? {
+        return Ok(done);
     }
     // What was not sent by this form stands there as the register has it.
     let mut shown = f.clone();
@@ -357,15 +340,15 @@ where
 
 /// Writes the register's words anew.
 pub(super) async fn edit(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Result<Response> {
-    let (loaded, _) = own(&visit, &number).await?;
-    let sheet = entered(&mut f, &visit.w(), &visit.today);
+    let (loaded, _) = entered(&visit, &number).await?;
+    let sheet = read_sheet(&mut f, &visit.w(), &visit.today);
     let (Some(sheet), true) = (sheet, f.ok()) else { return edit_page(&visit, &loaded, f).again() };
     changed(&visit, &number, f, Verb::Change, "name", move |_, before| before.edited(sheet.clone()).refuse()).await
 }
 
 /// Adds photos.
 pub(super) async fn picture(visit: Visit, Path(number): Path<String>, mut f: Fields) -> Result<Response> {
-    let (loaded, _) = own(&visit, &number).await?;
+    let (loaded, _) = entered(&visit, &number).await?;
     let photos = photos(&visit, &mut f, "photo", (1, PHOTOS_MAX)).await?;
     if !f.ok() {
         let mut shown = f.clone();
@@ -376,12 +359,10 @@ pub(super) async fn picture(visit: Visit, Path(number): Path<String>, mut f: Fie
         }
         return edit_page(&visit, &loaded, shown).again();
     }
-    let (now, app) = (visit.now, visit.app.clone());
-    changed(&visit, &number, f, Verb::Change, "photo", move |tx, before| {
-        let mut chance = app.chance();
+    changed(&visit, &number, f, Verb::Change, "photo", move |deed, before| {
         let mut ids = Vec::new();
         for photo in &photos {
-            ids.push(photo.put(tx, FileKind::Photo, now, &mut chance)?);
+            ids.push(photo.put(deed.tx, FileKind::Photo, deed.now, deed.chance)?);
         }
         before.pictured(&ids).refuse()
     })
@@ -396,8 +377,8 @@ pub(super) async fn close(visit: Visit, Path(number): Path<String>, f: Fields) -
 
 /// Opens it again.
 pub(super) async fn reopen(visit: Visit, Path(number): Path<String>, f: Fields) -> Result<Response> {
-    changed(&visit, &number, f, Verb::Open, "reason", move |tx, before| {
-        let faults = inspection::waiting(tx, before.id)?;
+    changed(&visit, &number, f, Verb::Open, "reason", move |deed, before| {
+        let faults = inspection::waiting(deed.tx, before.id)?;
         before.reopened(faults).refuse()
     })
     .await

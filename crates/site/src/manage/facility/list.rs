@@ -92,7 +92,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
         kind,
         state,
         at,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(&visit).under(&brand),
     };
     Page(page).ok()
 }

@@ -1,22 +1,20 @@
 //! A facility with what it came of.
 
 use crate::frame::{Error, Result, View, Visit, W};
-use crate::people::place::brand;
 use civic::build::project::Project;
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
 use civic::id::{FacilityId, PlaceId};
 use civic::manage::facility::Facility;
 use civic::people::place::Place;
+use civic::people::standing::{Post, Visibility};
 use store::Tx;
-use store::build::project;
 use store::decide::matter;
 use store::manage::facility;
 use store::people::place;
 
 /// A facility with its matter, its project and its place.
 pub struct Loaded {
-    /// The facility.
     pub facility: Facility,
     /// The matter that goes on with it.
     pub matter: Option<Matter>,
@@ -41,8 +39,7 @@ impl Loaded {
     }
     /// The frame of a page about it.
     pub fn view(&self, visit: &Visit) -> View {
-        let brand = brand(&self.line);
-        View::new(visit).at(&brand.name, &brand.above, &brand.href)
+        View::of(visit, &self.line)
     }
 }
 
@@ -59,7 +56,7 @@ pub fn by_number(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Loaded> {
 
 /// Loads a facility by its id.
 pub fn load(tx: &mut Tx<'_>, id: FacilityId) -> Result<Loaded> {
-    let facility = facility::get(tx, id)?;
+    let facility = tx.get(id)?;
     around(tx, facility)
 }
 
@@ -68,10 +65,15 @@ fn around(tx: &mut Tx<'_>, facility: Facility) -> Result<Loaded> {
         None => None,
         Some(id) => Some(matter::living(tx, id)?),
     };
-    let project = match facility.project {
-        Some(id) => Some(project::get(tx, id)?),
-        None => None,
-    };
+    let project = facility.project.map(|id| tx.get(id)).transpose()?;
     let line = place::line(tx, facility.place)?;
     Ok(Loaded { facility, matter, project, line })
+}
+
+/// The facility of an address, with the post in which the reader may do what the route declared.
+pub async fn entered(visit: &Visit, number: &str) -> Result<(Loaded, Option<Post>)> {
+    let number = number_of(number)?;
+    let loaded = visit.read(move |tx| by_number(tx, &number)).await?;
+    let post = visit.may(&loaded.path(), Visibility::Public)?;
+    Ok((loaded, post))
 }

@@ -6,7 +6,7 @@ mod list;
 mod load;
 mod pages;
 
-pub use load::{Loaded, by_number, load, number_of};
+pub use load::{Loaded, entered, load};
 
 use crate::frame::Route;
 use civic::people::standing::Action;

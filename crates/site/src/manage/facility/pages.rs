@@ -165,9 +165,7 @@ pub(super) async fn show(visit: Visit, Path(number): Path<String>, fields: Field
     let number = number_of(&number)?;
     let today = visit.today;
     let around = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = by_number(tx, &number)?;
             let id = loaded.facility.id;
             let lacking = roster::lacking(tx, id, today)?;
@@ -181,7 +179,7 @@ pub(super) async fn show(visit: Visit, Path(number): Path<String>, fields: Field
                 Some(matter) => need::of_matter(tx, matter.id)?,
                 None => Vec::new(),
             };
-            Ok::<_, Error>(Around {
+            Ok(Around {
                 conventions: convention::of_facility(tx, id)?,
                 notes: inspection::of_facility(tx, id, NOTES_MAX)?,
                 rosters,
@@ -254,12 +252,10 @@ pub(super) async fn photo(visit: Visit, Path((number, n)): Path<(String, String)
     let number = number_of(&number)?;
     let n: usize = n.parse().map_err(|_| Error::Hidden)?;
     let (path, file) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = by_number(tx, &number)?;
             let id = n.checked_sub(1).and_then(|at| loaded.facility.photos.get(at)).copied().ok_or(Error::Hidden)?;
-            Ok::<_, Error>((loaded.path(), files::get(tx, id)?))
+            Ok((loaded.path(), files::get(tx, id)?))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;
@@ -325,7 +321,7 @@ impl PlatePage {
 /// The plate: A4, or A6 for a post or a lamp.
 pub(super) async fn plate(visit: Visit, Path(number): Path<String>, fields: Fields) -> Result<Response> {
     let number = number_of(&number)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| by_number(tx, &number)).await?;
+    let loaded = visit.read(move |tx| by_number(tx, &number)).await?;
     visit.may(&loaded.path(), Visibility::Public)?;
     let w = visit.w();
     let href = loaded.href();

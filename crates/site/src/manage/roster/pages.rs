@@ -20,7 +20,7 @@ use store::manage::roster::{self, Named};
 const SLOTS_MAX: u32 = 120;
 
 /// A roster with its facility and its turns from today on.
-pub(super) struct Case {
+pub(super) struct Found {
     pub(super) roster: Roster,
     pub(super) loaded: Loaded,
     pub(super) slots: Vec<Slot>,
@@ -31,12 +31,12 @@ pub(super) fn id_of(text: &str) -> Result<RosterId> {
     RosterId::parse(text).ok_or(Error::Hidden)
 }
 
-pub(super) fn load(tx: &mut Tx<'_>, id: RosterId, from: Day) -> Result<Case> {
-    let one = roster::get(tx, id)?;
+pub(super) fn load(tx: &mut Tx<'_>, id: RosterId, from: Day) -> Result<Found> {
+    let one = tx.get(id)?;
     let loaded = facility::load(tx, one.facility)?;
     let slots = roster::slots(tx, id, from, SLOTS_MAX)?;
     let taken = roster::taken_of(tx, id, from)?;
-    Ok(Case { roster: one, loaded, slots, taken })
+    Ok(Found { roster: one, loaded, slots, taken })
 }
 
 /// The resident for whom the visitor acts.
@@ -93,7 +93,7 @@ pub(super) fn days(slot: &Slot, w: &W, today: Day) -> String {
 }
 
 fn slot_view(
-    case: &Case,
+    found: &Found,
     slot: &Slot,
     w: &W,
     today: Day,
@@ -101,14 +101,14 @@ fn slot_view(
     reads: bool,
     keeps: bool,
 ) -> SlotView {
-    let taken: Vec<&Named> = case.taken.iter().filter(|one| one.sign_up.slot == slot.id).collect();
+    let taken: Vec<&Named> = found.taken.iter().filter(|one| one.sign_up.slot == slot.id).collect();
     let there = u32::try_from(taken.len()).unwrap_or(u32::MAX);
     let left = slot.people.saturating_sub(there);
     let own = me.and_then(|me| taken.iter().find(|one| one.sign_up.resident == me));
     let off = slot.state == SlotState::CalledOff;
-    let live = !off && case.roster.state == RosterState::Open;
+    let live = !off && found.roster.state == RosterState::Open;
     let offered = taken.iter().any(|one| one.sign_up.offered);
-    let at = |part: &str| format!("/rosters/{}/slots/{}/{part}", case.roster.id, slot.id);
+    let at = |part: &str| format!("/rosters/{}/slots/{}/{part}", found.roster.id, slot.id);
     let free = live && me.is_some() && own.is_none();
     let note = if off {
         w.token(slot.state)
@@ -135,20 +135,20 @@ fn slot_view(
     }
 }
 
-fn roster_page(visit: &Visit, case: &Case, f: Fields, note: Option<String>) -> Page<RosterPage> {
+fn roster_page(visit: &Visit, found: &Found, f: Fields, note: Option<String>) -> Page<RosterPage> {
     let (w, today) = (visit.w(), visit.today);
-    let path = case.loaded.path();
+    let path = found.loaded.path();
     let keeps = visit.could(Action::KeepFacility, &path);
     let me = myself(visit);
-    let on = on(visit, case);
-    let open = case.roster.state == RosterState::Open;
-    let id = case.roster.id;
+    let on = on(visit, found);
+    let open = found.roster.state == RosterState::Open;
+    let id = found.roster.id;
     Page(RosterPage {
-        facility: (case.loaded.href(), case.loaded.about(&w)),
-        title: case.roster.title.clone(),
-        state: w.token(case.roster.state),
-        care: case.roster.care.clone(),
-        slots: case.slots.iter().map(|slot| slot_view(case, slot, &w, today, me, keeps || on, keeps)).collect(),
+        facility: (found.loaded.href(), found.loaded.about(&w)),
+        title: found.roster.title.clone(),
+        state: w.token(found.roster.state),
+        care: found.roster.care.clone(),
+        slots: found.slots.iter().map(|slot| slot_view(found, slot, &w, today, me, keeps || on, keeps)).collect(),
         joins: me.is_some() && open,
         named: me.is_some(),
         sign_in: visit.signed.is_none().then(|| format!("/sign-in?back=%2Frosters%2F{id}")),
@@ -158,37 +158,37 @@ fn roster_page(visit: &Visit, case: &Case, f: Fields, note: Option<String>) -> P
         close: (keeps && open).then(|| format!("/rosters/{id}/close")),
         note,
         f,
-        v: case.loaded.view(visit),
+        v: found.loaded.view(visit),
     })
 }
 
 /// Whether the visitor has one of the turns.
-fn on(visit: &Visit, case: &Case) -> bool {
-    myself(visit).is_some_and(|me| case.taken.iter().any(|one| one.sign_up.resident == me))
+fn on(visit: &Visit, found: &Found) -> bool {
+    myself(visit).is_some_and(|me| found.taken.iter().any(|one| one.sign_up.resident == me))
 }
 
 /// The page.
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
     let today = visit.today;
-    let case = visit.app.db().read(visit.county.id, move |tx| load(tx, id, today)).await?;
-    let path = case.loaded.path();
+    let found = visit.read(move |tx| load(tx, id, today)).await?;
+    let path = found.loaded.path();
     visit.may(&path, Visibility::Public)?;
-    visit.named_for(Action::KeepFacility, &path, case.taken.iter().map(|one| one.sign_up.resident.uuid()));
+    visit.named_for(Action::KeepFacility, &path, found.taken.iter().map(|one| one.sign_up.resident.uuid()));
     let note = ["taken", "left", "offered", "kept"]
         .into_iter()
         .find(|word| asked.value("done") == *word)
         // A form that was sent before says what was done then; the page says what is so now.
-        .filter(|word| matches!(*word, "taken" | "offered" | "kept") == on(&visit, &case))
+        .filter(|word| matches!(*word, "taken" | "offered" | "kept") == on(&visit, &found))
         .map(|word| visit.w().t(&format!("roster-done-{word}")));
-    roster_page(&visit, &case, Fields::empty(&visit.app), note).ok()
+    roster_page(&visit, &found, Fields::empty(&visit.app), note).ok()
 }
 
 /// The page again with why a turn was not taken.
 pub(super) async fn again(visit: &Visit, id: RosterId, f: Fields, status: StatusCode) -> Result<Response> {
     let today = visit.today;
-    let case = visit.app.db().read(visit.county.id, move |tx| load(tx, id, today)).await?;
-    roster_page(visit, &case, f, None).with_status(status)
+    let found = visit.read(move |tx| load(tx, id, today)).await?;
+    roster_page(visit, &found, f, None).with_status(status)
 }
 
 struct RowView {
@@ -243,13 +243,13 @@ impl SheetPage {
 pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
     let today = visit.today;
-    let case = visit.app.db().read(visit.county.id, move |tx| load(tx, id, today)).await?;
-    visit.may(&case.loaded.path(), Visibility::Public)?;
+    let found = visit.read(move |tx| load(tx, id, today)).await?;
+    visit.may(&found.loaded.path(), Visibility::Public)?;
     let w = visit.w();
     let qr = paper::qr::svg(&address(&visit.app, &format!("/rosters/{id}")), &w.t("roster-qr"))
         .map_err(|error| Error::Broken(error.to_string()))?;
     let row = |slot: &Slot| {
-        let taken: Vec<&Named> = case.taken.iter().filter(|one| one.sign_up.slot == slot.id).collect();
+        let taken: Vec<&Named> = found.taken.iter().filter(|one| one.sign_up.slot == slot.id).collect();
         let mut names: Vec<String> = taken
             .iter()
             .map(|one| match one.sign_up.show_name {
@@ -263,11 +263,11 @@ pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -
     };
     let page = SheetPage {
         back: format!("/rosters/{id}"),
-        organ: organ(&case.loaded.line),
-        title: case.roster.title.clone(),
-        facility: case.loaded.about(&w),
-        care: case.roster.care.clone(),
-        rows: case.slots.iter().filter(|slot| slot.state == SlotState::Open).map(row).collect(),
+        organ: organ(&found.loaded.line),
+        title: found.roster.title.clone(),
+        facility: found.loaded.about(&w),
+        care: found.roster.care.clone(),
+        rows: found.slots.iter().filter(|slot| slot.state == SlotState::Open).map(row).collect(),
         qr,
         v: View::new(&visit).sheet("sheet rows"),
     };

@@ -68,18 +68,18 @@ where
     let id = id_of(id)?;
     let slot = SlotId::parse(slot).ok_or(Error::Hidden)?;
     let (today, now) = (visit.today, visit.now);
-    let case = visit.app.db().read(visit.county.id, move |tx| load(tx, id, today)).await?;
-    visit.may(&case.loaded.path(), Visibility::Public)?;
+    let found = visit.read(move |tx| load(tx, id, today)).await?;
+    visit.may(&found.loaded.path(), Visibility::Public)?;
     // Above villages the place itself counts.
-    let near = village_of(&case.loaded.line).or(case.loaded.line.first());
+    let near = village_of(&found.loaded.line).or(found.loaded.line.first());
     let village = near.map(|place| place.id).ok_or(Error::Hidden)?;
     let subject = visit.account().map(|account| visit.subject("turn", &account.to_string()))?;
     let written = once_quiet(visit, &f, Quiet::Turn, move |tx| {
         if !limit::take(tx, &subject, now, DAY_MS, TRIES_MAX)? {
             return Err(Error::TooMany);
         }
-        let roster = roster::get(tx, id)?;
-        let slot = roster::slot(tx, slot)?;
+        let roster = tx.get(id)?;
+        let slot = tx.get(slot)?;
         if slot.roster != id {
             return Err(Error::Hidden);
         }

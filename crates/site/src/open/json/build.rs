@@ -12,10 +12,10 @@ use crate::open::shape::build::{
 use crate::open::shape::{List, Problem};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::acceptance::{self as accepted, AcceptanceState};
-use civic::build::claim as claimed;
+use civic::build::acceptance::{self as acceptance_law, AcceptanceState};
+use civic::build::claim as claim_law;
 use civic::build::contribution::{ContributionState, Gift as Given, GiftKind};
-use civic::build::final_account::{self as accounted, FinalAccountState};
+use civic::build::final_account::{self as final_account_law, FinalAccountState};
 use civic::build::project::{Line, ProjectState, Source as Found};
 use civic::build::workday::Workdays;
 use civic::build::works::Works;
@@ -29,7 +29,7 @@ use civic::token::Token;
 use store::Tx;
 use store::build::contribution::{self, Shown};
 use store::build::{acceptance, claim, final_account, project, works};
-use store::decide::{matter, objection};
+use store::decide::objection;
 use store::people::place;
 
 /// The routes.
@@ -107,14 +107,12 @@ fn source_of(source: &Found) -> Source {
 async fn one_project(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = id_of(&id)?;
     let (one, about, path, sums) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = project::get(tx, id)?;
-            let about = matter::get(tx, one.matter)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
+            let about = tx.get(one.matter)?;
             let path = place::path(tx, one.place)?;
             let sums = contribution::sums(tx, id)?;
-            Ok::<_, Error>((one, about, path, sums))
+            Ok((one, about, path, sums))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;
@@ -156,12 +154,10 @@ where
 {
     let id = id_of(id)?;
     let (loaded, found) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
             let found = read(tx, &loaded)?;
-            Ok::<_, Error>((loaded, found))
+            Ok((loaded, found))
         })
         .await?;
     visit.may(&loaded.path(), Visibility::Public)?;
@@ -172,9 +168,9 @@ where
 }
 
 /// Where the book goes on: ledger, day and id of the last entry.
-type Entry = (GiftKind, Day, ContributionId);
+type LedgerMark = (GiftKind, Day, ContributionId);
 
-fn entry_mark(text: &str) -> Option<Entry> {
+fn entry_mark(text: &str) -> Option<LedgerMark> {
     let mut parts = text.splitn(3, '.');
     Some((GiftKind::parse(parts.next()?)?, Day::parse(parts.next()?)?, ContributionId::parse(parts.next()?)?))
 }
@@ -184,7 +180,7 @@ fn entries(
     tx: &mut Tx<'_>,
     project: ProjectId,
     only: Option<GiftKind>,
-    after: Option<Entry>,
+    after: Option<LedgerMark>,
 ) -> store::Result<Vec<Shown>> {
     let mut found = Vec::new();
     let kinds = GiftKind::ALL.iter().copied().filter(|kind| only.is_none_or(|only| only == *kind));
@@ -198,7 +194,7 @@ fn entries(
     Ok(found)
 }
 
-fn gift_of(shown: Shown) -> Gift {
+fn contribution_of(shown: Shown) -> Gift {
     let one = shown.contribution;
     let bare = Gift {
         ledger: one.gift.kind().as_str().to_owned(),
@@ -238,7 +234,7 @@ async fn book(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Res
         let one = &last.contribution;
         format!("{}.{}.{}", one.gift.kind().as_str(), day(one.given_on).unwrap_or_default(), one.id)
     };
-    page((&visit, &asked, &["ledger"]), rows, mark, gift_of)
+    page((&visit, &asked, &["ledger"]), rows, mark, contribution_of)
 }
 
 fn note_of(one: Works, lines: &[Line]) -> WorksNote {
@@ -270,7 +266,7 @@ async fn diary(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Re
     page((&visit, &asked, &[]), rows, |last| last.id.to_string(), |one| note_of(one, lines))
 }
 
-fn defect_of(one: &accepted::Defect) -> Defect {
+fn defect_of(one: &acceptance_law::Defect) -> Defect {
     Defect {
         what: one.what.clone(),
         owner: one.owner.clone(),
@@ -279,9 +275,9 @@ fn defect_of(one: &accepted::Defect) -> Defect {
     }
 }
 
-fn acceptance_of(one: accepted::Acceptance, defects: &[accepted::Defect]) -> Acceptance {
+fn acceptance_of(one: acceptance_law::Acceptance, defects: &[acceptance_law::Defect]) -> Acceptance {
     let opinion = one.shown_opinion();
-    let line = |line: &accepted::Actual| ActualLine {
+    let line = |line: &acceptance_law::Actual| ActualLine {
         planned: budget_line(&line.planned),
         quantity: line.quantity.clone(),
         fen: line.amount.map(Fen::fen),
@@ -318,7 +314,7 @@ async fn acceptances(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     whole(shown.map(|one| acceptance_of(one, &defects)).collect())
 }
 
-fn payment_of(one: &claimed::Payment) -> Payment {
+fn payment_of(one: &claim_law::Payment) -> Payment {
     Payment {
         n: one.position,
         kind: one.kind.as_str().to_owned(),
@@ -331,7 +327,7 @@ fn payment_of(one: &claimed::Payment) -> Payment {
     }
 }
 
-fn claim_of(one: claimed::Claim, payments: &[claimed::Payment]) -> Claim {
+fn claim_of(one: claim_law::Claim, payments: &[claim_law::Payment]) -> Claim {
     Claim {
         id: one.id.to_string(),
         scheme: one.scheme.to_string(),
@@ -364,7 +360,7 @@ async fn claims(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     whole(all.into_iter().map(|one| claim_of(one, &payments)).collect())
 }
 
-fn income_of(one: &accounted::Income) -> Income {
+fn income_of(one: &final_account_law::Income) -> Income {
     Income {
         kind: one.kind.as_str().to_owned(),
         whose: one.whose.clone(),
@@ -377,8 +373,8 @@ fn income_of(one: &accounted::Income) -> Income {
     }
 }
 
-fn account_of(one: accounted::FinalAccount, objections: &[Objection]) -> FinalAccount {
-    let line = |line: &accounted::Spent| ActualLine {
+fn account_of(one: final_account_law::FinalAccount, objections: &[Objection]) -> FinalAccount {
+    let line = |line: &final_account_law::Spent| ActualLine {
         planned: budget_line(&line.planned),
         quantity: line.quantity.clone(),
         fen: line.amount.map(Fen::fen),

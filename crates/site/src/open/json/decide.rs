@@ -55,7 +55,7 @@ fn number_of(matter: &Raised) -> String {
     matter.number.as_ref().map(ToString::to_string).unwrap_or_default()
 }
 
-fn matter_line(row: matter::Line) -> MatterLine {
+fn matter_line(row: matter::ListedMatter) -> MatterLine {
     let own = &row.matter;
     let number = number_of(own);
     MatterLine {
@@ -179,7 +179,7 @@ async fn one_matter(visit: Visit, Path(number): Path<String>) -> Result<Response
         Err(survivor) => return Ok(see_other(&href("matters", survivor))),
     };
     let id = told.matter.id;
-    let hanging = visit.app.db().read(visit.county.id, move |tx| hanging(tx, id)).await?;
+    let hanging = visit.read(move |tx| Ok(hanging(tx, id)?)).await?;
     json(&matter_of(told, hanging))
 }
 
@@ -221,7 +221,7 @@ async fn resolutions(visit: Visit, asked: Fields) -> Result<Response> {
     responses((status = 200, body = Resolution), (status = 404, body = Problem)))]
 async fn one_resolution(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = ResolutionId::parse(&id).ok_or(Error::Hidden)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| load(tx, id)).await?;
     visit.may(&loaded.path(), Visibility::Public)?;
     if loaded.visibility() != Visibility::Public {
         return Err(Error::Hidden);
@@ -236,7 +236,7 @@ async fn one_resolution(visit: Visit, Path(id): Path<String>) -> Result<Response
     })
 }
 
-fn posting_of(row: posting::Line) -> Posting {
+fn posting_of(row: posting::ListedPosting) -> Posting {
     let one = row.posting;
     Posting {
         id: one.id.to_string(),
@@ -265,11 +265,11 @@ async fn postings(visit: Visit, asked: Fields) -> Result<Response> {
     let after = read(&asked, "after", |text| day_and(text, PostingId::parse))?;
     let today = visit.today;
     let rows = listed(&visit, &asked, move |tx, line| {
-        let list = if over { posting::over } else { posting::open };
+        let list = if over { posting::over } else { posting::hanging };
         Ok(list(tx, Within::of(line), today, after, ITEMS_MAX + 1)?)
     })
     .await?;
-    let mark = |last: &posting::Line| format!("{}.{}", last.posting.until, last.posting.id);
+    let mark = |last: &posting::ListedPosting| format!("{}.{}", last.posting.until, last.posting.id);
     page((&visit, &asked, &["at", "over"]), rows, mark, posting_of)
 }
 
@@ -304,19 +304,17 @@ pub(super) fn objections_of<'o>(all: impl Iterator<Item = &'o Objected>) -> Vec<
 async fn one_posting(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = PostingId::parse(&id).ok_or(Error::Hidden)?;
     let (row, path, changes, objections) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = posting::get(tx, id)?;
-            let about = matter::get(tx, one.matter)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
+            let about = tx.get(one.matter)?;
             let line = place::line(tx, one.place)?;
             let place_name = line.first().map(|place| place.name.clone()).unwrap_or_default();
             let number = about.number.as_ref().map(ToString::to_string);
             let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
             let (changes, objections) =
                 (correction::of_posting(tx, id)?, objection::against(tx, Against::Posting(id))?);
-            Ok::<_, Error>((
-                posting::Line { posting: one, title: about.title, number, place_name },
+            Ok((
+                posting::ListedPosting { posting: one, title: about.title, number, place_name },
                 path,
                 changes,
                 objections,

@@ -13,7 +13,6 @@ use civic::id::{RectificationId, SurveyId};
 use civic::people::standing::{Action, Visibility};
 use civic::token::Token;
 use store::decide::matter;
-use store::evaluate::{rectification, survey};
 use store::people::place;
 
 /// The routes.
@@ -30,12 +29,10 @@ pub(super) fn routes() -> Vec<Route> {
 async fn one_survey(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = SurveyId::parse(&id).ok_or(Error::Hidden)?;
     let (one, path) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = survey::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let path = place::path(tx, one.place)?;
-            Ok::<_, Error>((one, path))
+            Ok((one, path))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;
@@ -65,13 +62,11 @@ async fn one_survey(visit: Visit, Path(id): Path<String>) -> Result<Response> {
 async fn one_rectification(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = RectificationId::parse(&id).ok_or(Error::Hidden)?;
     let (one, about, path) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = rectification::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let about = matter::living(tx, one.matter)?;
             let path = place::path(tx, about.place)?;
-            Ok::<_, Error>((one, about, path))
+            Ok((one, about, path))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;

@@ -32,7 +32,7 @@ pub(super) fn routes() -> Vec<Route> {
     ]
 }
 
-fn facility_of(row: facility::Line) -> Facility {
+fn facility_of(row: facility::ListedFacility) -> Facility {
     let (one, own) = (row.facility.clone(), row.facility.sheet);
     let address = href("facilities", &one.number);
     Facility {
@@ -63,27 +63,25 @@ async fn facilities(visit: Visit, asked: Fields) -> Result<Response> {
     let rows =
         listed(&visit, &asked, move |tx, line| Ok(facility::list(tx, own(line)?, None, None, after, ITEMS_MAX + 1)?))
             .await?;
-    let mark = |last: &facility::Line| last.facility.id.to_string();
+    let mark = |last: &facility::ListedFacility| last.facility.id.to_string();
     page((&visit, &asked, &["at"]), rows, mark, facility_of)
 }
 
 /// Reads a facility by the number in an address, with something that belongs to it.
-async fn of_facility<T, F>(visit: &Visit, number: &str, read: F) -> Result<(facility::Line, T)>
+async fn of_facility<T, F>(visit: &Visit, number: &str, read: F) -> Result<(facility::ListedFacility, T)>
 where
     T: Send + 'static,
     F: Fn(&mut Tx<'_>, FacilityId) -> store::Result<T> + Send + 'static,
 {
     let number = PublicNumber::parse(number).map_err(|_| Error::Hidden)?;
     let (row, path, found) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let facility = facility::by_number(tx, &number)?;
             let line = place::line(tx, facility.place)?;
             let place_name = line.first().map(|place| place.name.clone()).unwrap_or_default();
             let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
             let found = read(tx, facility.id)?;
-            Ok::<_, Error>((facility::Line { facility, place_name }, path, found))
+            Ok((facility::ListedFacility { facility, place_name }, path, found))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;
@@ -168,11 +166,9 @@ async fn one_roster(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = RosterId::parse(&id).ok_or(Error::Hidden)?;
     let today = visit.today;
     let (one, number, path, turns) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = roster::get(tx, id)?;
-            let number = facility::get(tx, one.facility)?.number;
+        .read(move |tx| {
+            let one = tx.get(id)?;
+            let number = tx.get(one.facility)?.number;
             let path = place::path(tx, one.place)?;
             // Who has a turn does not leave this closure; only how many do.
             let taken = roster::taken_of(tx, id, today)?;
@@ -181,7 +177,7 @@ async fn one_roster(visit: Visit, Path(id): Path<String>) -> Result<Response> {
                 turn_of(slot, there)
             };
             let turns: Vec<Turn> = roster::slots(tx, id, today, TURNS_MAX)?.into_iter().map(turn).collect();
-            Ok::<_, Error>((one, number, path, turns))
+            Ok((one, number, path, turns))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;

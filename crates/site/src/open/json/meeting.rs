@@ -22,7 +22,7 @@ use store::Tx;
 use store::decide::attendance::{self, Sums};
 use store::decide::matter::Within;
 use store::decide::meeting::{self, When};
-use store::decide::{convocation, motion, motion_count, point, roll};
+use store::decide::{convocation, motion, motion_count, point};
 use store::people::place;
 
 /// The routes.
@@ -66,7 +66,9 @@ async fn meetings(visit: Visit, asked: Fields) -> Result<Response> {
         Ok(meeting::list(tx, Within::of(line), when, after, ITEMS_MAX + 1)?)
     })
     .await?;
-    let mark = |last: &meeting::Line| format!("{}.{}", day(last.meeting.held_on).unwrap_or_default(), last.meeting.id);
+    let mark = |last: &meeting::ListedMeeting| {
+        format!("{}.{}", day(last.meeting.held_on).unwrap_or_default(), last.meeting.id)
+    };
     page((&visit, &asked, &["at", "past"]), rows, mark, |row| {
         meeting_line(&row.meeting, row.matter_title, row.place_name)
     })
@@ -87,8 +89,8 @@ struct Around {
 }
 
 fn around(tx: &mut Tx<'_>, id: MeetingId) -> store::Result<Around> {
-    let meeting = meeting::get(tx, id)?;
-    let roll = meeting.roll.map(|id| roll::get(tx, id)).transpose()?;
+    let meeting = tx.get(id)?;
+    let roll = meeting.roll.map(|id| tx.get(id)).transpose()?;
     let sums = match &roll {
         Some(roll) => attendance::sums(tx, roll.id, roll.mode == Mode::Area)?,
         None => Sums::default(),
@@ -226,7 +228,7 @@ fn meeting_of(held: Around) -> Meeting {
     responses((status = 200, body = Meeting), (status = 404, body = Problem)))]
 async fn one_meeting(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = MeetingId::parse(&id).ok_or(Error::Hidden)?;
-    let held = visit.app.db().read(visit.county.id, move |tx| around(tx, id)).await?;
+    let held = visit.read(move |tx| Ok(around(tx, id)?)).await?;
     let path: Vec<PlaceId> = held.line.iter().map(|place| place.id).collect();
     visit.may(&path, Visibility::Public)?;
     if !held.is_public() {

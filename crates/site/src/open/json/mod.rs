@@ -78,9 +78,7 @@ where
 {
     let (code, today) = (param(asked, "at"), visit.today);
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let line = at(tx, code.as_deref(), today)?;
             read(tx, &line)
         })
@@ -114,7 +112,7 @@ fn day_and<T>(text: &str, id: impl Fn(&str) -> Option<T>) -> Option<(Day, T)> {
 }
 
 /// Where the page of a list of matters begins that comes after `last`: they are ordered by when they moved.
-pub(super) fn matter_mark(last: &matter::Line) -> String {
+pub(super) fn matter_mark(last: &matter::ListedMatter) -> String {
     format!("{}.{}", last.moved_at.millis(), last.matter.id.alias())
 }
 

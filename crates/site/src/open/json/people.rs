@@ -61,15 +61,13 @@ async fn with_parts(visit: Visit, code: Option<PlaceCode>) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let today = visit.today;
     let (line, parts) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = match code {
                 None => place::root(tx)?,
                 Some(code) => place::by_code(tx, code, today)?,
             };
             let parts = place::children(tx, own.id, today, "", PARTS_MAX)?;
-            Ok::<_, Error>((place::line(tx, own.id)?, parts))
+            Ok((place::line(tx, own.id)?, parts))
         })
         .await?;
     let own = line.first().ok_or(Error::Hidden)?;
@@ -120,7 +118,7 @@ async fn organisations(visit: Visit, asked: Fields) -> Result<Response> {
         Ok(organisation::list(tx, own(line)?, kind, state, after, ITEMS_MAX + 1)?)
     })
     .await?;
-    let mark = |last: &organisation::Line| {
+    let mark = |last: &organisation::ListedOrganisation| {
         let one = &last.organisation;
         format!("{}~{}~{}", last.place_code, one.name, one.id)
     };
@@ -136,13 +134,11 @@ async fn organisations(visit: Visit, asked: Fields) -> Result<Response> {
 async fn one_organisation(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = OrganisationId::parse(&id).ok_or(Error::Hidden)?;
     let (placed, branches, bases) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = organisation::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let place = one.place;
             let (branches, bases) = (organisation::of_parent(tx, id)?, practice_base::of_organisation(tx, id)?);
-            Ok::<_, Error>((Placed::at(tx, one, place)?, branches, bases))
+            Ok((Placed::at(tx, one, place)?, branches, bases))
         })
         .await?;
     visit.may(&placed.path(), Visibility::Public)?;
@@ -167,15 +163,13 @@ async fn activities(visit: Visit, Path(id): Path<String>, asked: Fields) -> Resu
     let id = OrganisationId::parse(&id).ok_or(Error::Hidden)?;
     let after = read(&asked, "after", |text| day_and(text, ActivityId::parse))?;
     let rows = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             // One that is not there has no empty list either.
-            organisation::get(tx, id)?;
-            activity::of_organisation(tx, id, after, ITEMS_MAX + 1)
+            tx.get(id)?;
+            Ok(activity::of_organisation(tx, id, after, ITEMS_MAX + 1)?)
         })
         .await?;
-    let mark = |last: &activity::Line| format!("{}.{}", last.activity.held, last.activity.id);
+    let mark = |last: &activity::ListedActivity| format!("{}.{}", last.activity.held, last.activity.id);
     page((&visit, &asked, &[]), rows, mark, |row| Activity {
         id: row.activity.id.to_string(),
         kind: row.activity.kind.as_str().to_owned(),
@@ -221,7 +215,7 @@ async fn bases(visit: Visit, asked: Fields) -> Result<Response> {
         Ok(practice_base::within(tx, own(line)?, after, ITEMS_MAX + 1)?)
     })
     .await?;
-    let mark = |last: &practice_base::Line| format!("{}~{}", last.base.name, last.base.id);
+    let mark = |last: &practice_base::ListedPracticeBase| format!("{}~{}", last.base.name, last.base.id);
     page((&visit, &asked, &["at"]), rows, mark, |row| base_line(&row.base, row.place_name))
 }
 
@@ -231,12 +225,10 @@ async fn bases(visit: Visit, asked: Fields) -> Result<Response> {
 async fn one_base(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = BaseId::parse(&id).ok_or(Error::Hidden)?;
     let (placed, known) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = practice_base::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let (place, known) = (one.place, evidence::behind(tx, &one.links)?);
-            Ok::<_, Error>((Placed::at(tx, one, place)?, known))
+            Ok((Placed::at(tx, one, place)?, known))
         })
         .await?;
     visit.may(&placed.path(), Visibility::Public)?;

@@ -57,8 +57,8 @@ async fn programmes(visit: Visit, asked: Fields) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let state = token(&asked, "state")?.unwrap_or(ProgrammeState::Open);
     let after = read(&asked, "after", |text| day_and(text, ProgrammeId::parse))?;
-    let rows = visit.app.db().read(visit.county.id, move |tx| programme::list(tx, state, after, ITEMS_MAX + 1)).await?;
-    let mark = |last: &programme::Line| format!("{}.{}", last.programme.from, last.programme.id);
+    let rows = visit.read(move |tx| Ok(programme::list(tx, state, after, ITEMS_MAX + 1)?)).await?;
+    let mark = |last: &programme::ListedProgramme| format!("{}.{}", last.programme.from, last.programme.id);
     page((&visit, &asked, &["state"]), rows, mark, |row| programme_line(&row.programme, row.place_name))
 }
 
@@ -87,15 +87,13 @@ fn task_of(one: Planned, names: &[(OrganisationId, String)], known: &[Linked]) -
 async fn one_programme(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = ProgrammeId::parse(&id).ok_or(Error::Hidden)?;
     let (placed, brands, tasks, names, known) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = programme::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let place = one.place;
             let tasks = work_plan::of_programme(tx, id)?;
             let wanted: Vec<_> = tasks.iter().flat_map(|task| task.evidence.iter().copied()).collect();
             let (names, known) = (work_plan::organisations(tx, id)?, evidence::behind(tx, &wanted)?);
-            Ok::<_, Error>((Placed::at(tx, one, place)?, programme::brands(tx, id)?, tasks, names, known))
+            Ok((Placed::at(tx, one, place)?, programme::brands(tx, id)?, tasks, names, known))
         })
         .await?;
     visit.may(&placed.path(), Visibility::Public)?;
@@ -144,7 +142,8 @@ async fn announcements(visit: Visit, asked: Fields) -> Result<Response> {
         Ok(announcement::of_path(tx, &path, holding, today, after, ITEMS_MAX + 1)?)
     })
     .await?;
-    let mark = |last: &announcement::Line| format!("{}.{}", last.announcement.published, last.announcement.id);
+    let mark =
+        |last: &announcement::ListedAnnouncement| format!("{}.{}", last.announcement.published, last.announcement.id);
     page((&visit, &asked, &["at", "over"]), rows, mark, |row| announcement_line(&row.announcement, row.place_name))
 }
 
@@ -166,12 +165,10 @@ fn change_of(one: AnnouncementCorrection) -> Change {
 async fn one_announcement(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = AnnouncementId::parse(&id).ok_or(Error::Hidden)?;
     let (placed, changes) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = announcement::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let (place, changes) = (one.place, announcement::corrections(tx, id)?);
-            Ok::<_, Error>((Placed::at(tx, one, place)?, changes))
+            Ok((Placed::at(tx, one, place)?, changes))
         })
         .await?;
     visit.may(&placed.path(), Visibility::Public)?;
@@ -211,18 +208,16 @@ async fn questions(visit: Visit, Path(id): Path<String>, asked: Fields) -> Resul
     let id = AnnouncementId::parse(&id).ok_or(Error::Hidden)?;
     let after = read(&asked, "after", QuestionId::parse)?;
     let rows = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             // One that is not there has no empty list either.
-            announcement::get(tx, id)?;
-            question::of_announcement(tx, id, after, ITEMS_MAX + 1)
+            tx.get(id)?;
+            Ok(question::of_announcement(tx, id, after, ITEMS_MAX + 1)?)
         })
         .await?;
     page((&visit, &asked, &[]), rows, |last| last.id.alias().to_string(), question_of)
 }
 
-fn disclosure_of(row: disclosure::Line) -> Disclosure {
+fn disclosure_of(row: disclosure::ListedDisclosure) -> Disclosure {
     let one = row.disclosure;
     Disclosure {
         id: one.id.to_string(),
@@ -249,6 +244,6 @@ async fn disclosures(visit: Visit, asked: Fields) -> Result<Response> {
     let rows =
         listed(&visit, &asked, move |tx, line| Ok(disclosure::list(tx, Within::of(line), after, ITEMS_MAX + 1)?))
             .await?;
-    let mark = |last: &disclosure::Line| format!("{}.{}", last.disclosure.period.until, last.disclosure.id);
+    let mark = |last: &disclosure::ListedDisclosure| format!("{}.{}", last.disclosure.period.until, last.disclosure.id);
     page((&visit, &asked, &["at"]), rows, mark, disclosure_of)
 }

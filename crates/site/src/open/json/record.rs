@@ -1,6 +1,6 @@
 //! How far the record is sealed.
 
-use crate::frame::{Error, Result, Route, Visit};
+use crate::frame::{Result, Route, Visit};
 use crate::open::answer::json;
 use crate::open::shape::record::RecordHead;
 use axum::response::Response;
@@ -16,7 +16,6 @@ pub(super) fn routes() -> Vec<Route> {
 #[utoipa::path(get, path = "/api/v1/record", responses((status = 200, body = RecordHead)))]
 async fn head(visit: Visit) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
-    let (head, waiting) =
-        visit.app.db().read(visit.county.id, |tx| Ok::<_, Error>((export::head(tx)?, verify::waiting(tx)?))).await?;
+    let (head, waiting) = visit.read(|tx| Ok((export::head(tx)?, verify::waiting(tx)?))).await?;
     json(&RecordHead { sealed: head.map_or(0, |(seq, _)| seq), waiting, seal: head.map(|(_, hash)| hash.hex()) })
 }

@@ -27,7 +27,7 @@ pub(super) fn routes() -> Vec<Route> {
     ]
 }
 
-fn case_of(row: case::Line) -> Case {
+fn case_of(row: case::ListedCase) -> Case {
     let (one, story) = (row.case.clone(), row.case.story);
     Case {
         id: one.id.to_string(),
@@ -66,7 +66,7 @@ async fn cases(visit: Visit, asked: Fields) -> Result<Response> {
         Ok(case::library(tx, Within::of(line), category, &words, after, ITEMS_MAX + 1)?)
     })
     .await?;
-    let mark = |last: &case::Line| last.case.id.to_string();
+    let mark = |last: &case::ListedCase| last.case.id.to_string();
     page((&visit, &asked, &["at", "category", "q"]), rows, mark, case_of)
 }
 
@@ -76,19 +76,17 @@ async fn cases(visit: Visit, asked: Fields) -> Result<Response> {
 async fn one_case(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = CaseId::parse(&id).ok_or(Error::Hidden)?;
     let (row, path) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let one = case::get(tx, id)?;
+        .read(move |tx| {
+            let one = tx.get(id)?;
             let about = matter::living(tx, one.matter)?;
             let line = place::line(tx, about.place)?;
             let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-            let row = case::Line {
+            let row = case::ListedCase {
                 case: one,
                 number: about.number.as_ref().map(ToString::to_string).unwrap_or_default(),
                 place_name: line.first().map(|place| place.name.clone()).unwrap_or_default(),
             };
-            Ok::<_, Error>((row, path))
+            Ok((row, path))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;

@@ -15,7 +15,7 @@ use civic::time::Day;
 use civic::token::Token;
 use store::decide::matter;
 use store::people::place;
-use store::stage::{self, Asked, Line};
+use store::stage::{self, Asked, ListedStage};
 
 /// The routes.
 pub(super) fn routes() -> Vec<Route> {
@@ -33,13 +33,11 @@ async fn gates(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let number = PublicNumber::parse(&number).map_err(|_| Error::Hidden)?;
     let today = visit.today;
     let (own, path, met, waivers) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = matter::by_number(tx, &number)?;
             let (path, met) = (place::path(tx, own.place)?, met(tx, &own, today)?);
             let waivers = stage::of_matter(tx, own.id)?;
-            Ok::<_, Error>((own, path, met, waivers))
+            Ok((own, path, met, waivers))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;
@@ -59,7 +57,7 @@ async fn gates(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     whole(gates.collect())
 }
 
-fn waiver_of(line: Line) -> Waiver {
+fn waiver_of(line: ListedStage) -> Waiver {
     let one = line.waiver;
     Waiver {
         id: one.id.to_string(),

@@ -1,22 +1,21 @@
 //! Helper mode: a helper does one errand for a resident. The effect is the resident's, the strip on every page says so, and the
 //! resident's own phone or card is never asked for a helper.
 
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, Route, View, Visit, end_errands, once, see_other};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, end_errands, once, see_other};
 use crate::people::find::{FOUND_MAX, FoundView, typed, villages};
 use crate::people::notification::tell;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{ConsentId, PlaceId, ResidentId};
+use civic::id::{PlaceId, ResidentId};
 use civic::people::consent::{ConsentKind, ConsentWay, Given, give};
 use civic::people::errand::Errand;
-use civic::people::notification::Deed;
+use civic::people::notification::Occasion;
 use civic::people::standing::{Action, Visibility};
-use civic::record::{Entry, Verb};
 use civic::time::Day;
 use civic::token::Token;
-use store::Quiet;
 use store::people::{consent, place, resident, session, signed};
+use store::{Deed, Quiet};
 
 /// The routes of helper mode.
 pub fn routes() -> Vec<Route> {
@@ -47,9 +46,7 @@ async fn find(visit: Visit, fields: Fields) -> Result<Response> {
         false => Vec::new(),
         true => {
             visit
-                .app
-                .db()
-                .read(visit.county.id, move |tx| {
+                .read(move |tx| {
                     let places: Vec<PlaceId> = own.asker().standings.iter().map(|s| s.place).collect();
                     let mut found = Vec::new();
                     for village in villages(tx, &places, own.today)? {
@@ -62,7 +59,7 @@ async fn find(visit: Visit, fields: Fields) -> Result<Response> {
                             }
                         }
                     }
-                    Ok::<_, Error>(found)
+                    Ok(found)
                 })
                 .await?
         }
@@ -96,9 +93,7 @@ struct Person {
 async fn person(visit: &Visit, id: ResidentId) -> Result<Person> {
     let (today, now, helper, zone) = (visit.today, visit.now, visit.account()?, visit.zone.clone());
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let (name, home) = signed::name_and_home(tx, id, today)?.ok_or(Error::Hidden)?;
             let lasting = consent::between(tx, helper, id)?.into_iter().filter(|one| one.lasting && one.holds_at(now));
             let standing = lasting.filter_map(|one| Some((one.errand?, zone.day(one.given)))).collect();
@@ -130,24 +125,19 @@ async fn ask(visit: Visit, Path(id): Path<String>) -> Result<Response> {
 }
 
 /// Ends the errand that the session was doing, and turns it to another resident or to nobody.
-fn turn_to(tx: &mut store::Tx<'_>, visit: &Visit, next: Option<ResidentId>) -> Result<Vec<Entry>> {
+fn turn_to(deed: &mut Deed<'_, '_>, visit: &Visit, next: Option<ResidentId>) -> Result<()> {
     let own = &visit.signed.as_ref().ok_or(Error::SignIn)?.session;
-    session::choose(tx, own.hash, own.resident, next)?;
-    let mut entries = Vec::new();
+    session::choose(deed.tx, own.hash, own.resident, next)?;
     for who in own.helping.into_iter().chain(next) {
-        entries.extend(end_errands(tx, visit, who)?);
+        end_errands(deed, visit.account()?, who)?;
     }
-    Ok(entries)
+    Ok(())
 }
 
 /// As [`turn_to`], where no new consent is noted.
 async fn switch(visit: &Visit, next: Option<ResidentId>) -> Result<()> {
     let own = visit.clone();
-    let write = move |tx: &mut store::Tx<'_>| {
-        let entries = turn_to(tx, &own, next)?;
-        Ok(if entries.is_empty() { tx.commit_quiet(Quiet::Session, ()) } else { tx.commit(&entries, ())? })
-    };
-    visit.app.db().write(visit.county.id, write).await
+    visit.deed(None, Quiet::Session, move |deed| turn_to(deed, &own, next)).await
 }
 
 async fn act(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> Result<Response> {
@@ -168,23 +158,25 @@ async fn act(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> Result
     let (own, lasting) = (visit.clone(), fields.is("lasting", "1"));
     let key = if lasting { "helper-wording-lasting" } else { "helper-wording" };
     let wording = w.t2(key, "errand", w.token(errand), "way", w.token(way));
-    let written = once(&visit, &fields, move |tx| {
-        let mut chance = own.app.chance();
+    let written = once(&visit, None, &fields, move |deed| {
         let given =
             Given { kind: ConsentKind::HelperActs, resident: Some(id), need: None, helper: Some(own.account()?), way };
-        let consent = give(ConsentId::fresh(own.now, &mut chance), given, own.now);
+        let consent = give(deed.id(), given, deed.now);
         let consent = consent.and_then(|one| one.for_errand(errand, lasting)).refuse()?;
-        let mut entries = turn_to(tx, &own, Some(id))?;
-        consent::put(tx, &consent, &wording)?;
+        // Errands end without a post; the new consent is noted with it.
+        turn_to(deed, &own, Some(id))?;
+        deed.actor.post = post;
+        consent::put(deed, &consent, &wording)?;
         if lasting {
-            tell(tx, &own, id, Deed::Consent)?;
+            tell(deed.tx, &own, id, Occasion::Consent)?;
         }
-        entries.push(Entry::of(&consent, Verb::Create, own.actor(post), own.now, &mut chance));
-        Ok(Once { entries, to: "/".to_owned() })
+
+        Ok("/".to_owned())
     })
     .await;
-    let Err(error) = written else { return written };
-    fields.take(error, "lasting", &w, &visit.today)?;
+    if let Some(done) = fields.accepted(written, "lasting", &visit)? {
+        return Ok(done);
+    }
     ask_page(&visit, person, fields).again()
 }
 

@@ -2,7 +2,9 @@
 
 use super::done;
 use crate::decide::complaint::author;
-use crate::frame::{Answer, Error, Fields, Once, Page, Result, View, Visit, download, end_session, once, see_other};
+use crate::frame::{
+    Answer, Error, Fields, OrRefuse, Page, Result, View, Visit, download, end_session, once, see_other,
+};
 use askama::Template;
 use axum::response::Response;
 use civic::build::contribution::{Contribution, Gift};
@@ -13,7 +15,7 @@ use civic::people::card::Card;
 use civic::people::place::whole_name;
 use civic::people::resident::{NAME_MAX, Resident, long_adult};
 use civic::people::standing::Visibility;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::refusal::Kind;
 use civic::time::Day;
 use civic::token::Token;
@@ -23,9 +25,9 @@ use store::decide::need;
 use store::manage::roster::OwnTurn;
 use store::manage::{inspection, roster};
 use store::people::consent::Given;
-use store::people::erasure::{self, Deed};
+use store::people::erasure;
 use store::people::name_request::{self, NameRequest};
-use store::people::{account, card, consent, household, membership, notification, place, resident, signed};
+use store::people::{card, consent, membership, notification, place, signed};
 use store::{Beside, Quiet, Tx};
 
 /// Own words taken along.
@@ -46,7 +48,7 @@ struct Kept {
     asked: Option<NameRequest>,
     needs: Vec<civic::decide::need::Need>,
     /// Each with the title of its project.
-    gifts: Vec<Beside<Contribution, String>>,
+    contributions: Vec<Beside<Contribution, String>>,
     named: Vec<crate::wording::Named>,
     turns: Vec<OwnTurn>,
     notes: Vec<Inspection>,
@@ -70,10 +72,8 @@ async fn load(visit: &Visit) -> Result<Kept> {
     let (id, who) = person(visit)?;
     let (w, signed) = (visit.w(), visit.signed.clone().ok_or(Error::SignIn)?);
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let account = account::get(tx, id)?;
+        .read(move |tx| {
+            let account = tx.get(id)?;
             let quiet_hours = store::people::quiet_hours::get(tx, id)?;
             let Some(who) = who else {
                 return Ok(Kept {
@@ -88,7 +88,7 @@ async fn load(visit: &Visit) -> Result<Kept> {
                     cast: 0,
                     asked: None,
                     needs: Vec::new(),
-                    gifts: Vec::new(),
+                    contributions: Vec::new(),
                     named: Vec::new(),
                     turns: Vec::new(),
                     notes: Vec::new(),
@@ -100,7 +100,7 @@ async fn load(visit: &Visit) -> Result<Kept> {
                 memberships.push(MembershipView {
                     kind: w.token(one.kind),
                     place: whole_name(&line),
-                    household: one.household.map(|h| household::get(tx, h)).transpose()?.map(|h| h.label),
+                    household: one.household.map(|h| tx.get(h)).transpose()?.map(|h| h.label),
                     from: one.from,
                     until: one.until,
                 });
@@ -108,11 +108,11 @@ async fn load(visit: &Visit) -> Result<Kept> {
             let (needs, hidden) = author::needs(tx, &signed, NEEDS_MAX)?;
             let mut consents = consent::of_resident(tx, who)?;
             consents.retain(|given| given.consent.need.is_none_or(|need| !hidden.contains(&need)));
-            Ok::<_, Error>(Kept {
+            Ok(Kept {
                 account,
                 quiet_hours,
                 honour_pause: store::share::honour_pause::get(tx, who)?,
-                resident: Some(resident::get(tx, who)?),
+                resident: Some(tx.get(who)?),
                 memberships,
                 consents,
                 cards: card::of_resident(tx, who)?,
@@ -120,7 +120,7 @@ async fn load(visit: &Visit) -> Result<Kept> {
                 cast: store::decide::caster::of_resident(tx, who)?,
                 asked: name_request::get(tx, who)?,
                 needs,
-                gifts: contribution::of_resident(tx, who, None, NEEDS_MAX)?,
+                contributions: contribution::of_resident(tx, who, None, NEEDS_MAX)?,
                 named: crate::wording::named(tx, who)?,
                 turns: roster::of_resident(tx, who)?,
                 notes: inspection::of_resident(tx, who)?,
@@ -256,7 +256,7 @@ async fn data_page(visit: &Visit, f: Fields, done: Option<String>) -> Result<Dat
         asked: kept.asked.as_ref().map(|a| a.name.clone()),
         consents: consent_views(visit, &kept),
         needs_n: kept.needs.len(),
-        gifts_n: kept.gifts.len(),
+        gifts_n: kept.contributions.len(),
         in_office: in_office(visit),
         v: View::new(visit),
         f,
@@ -301,19 +301,15 @@ pub(super) async fn withdraw(visit: Visit, fields: Fields) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let who = person(&visit)?.1.ok_or(Error::Hidden)?;
     let id = ConsentId::parse(fields.value("consent")).ok_or(Error::Malformed)?;
-    let own = visit.clone();
-    once(&visit, &fields, move |tx| {
-        let given = consent::get(tx, id)?;
+    once(&visit, None, &fields, move |deed| {
+        let given = deed.get(id)?;
         if given.resident != Some(who) {
             return Err(Error::Hidden);
         }
-        let withdrawn = given.withdraw(own.now).map_err(|refusal| Error::refused(&refusal))?;
-        consent::change(tx, &withdrawn)?;
-        let mut chance = own.app.chance();
-        let mut entries = vec![Entry::of(&withdrawn, Verb::End, own.actor(None), own.now, &mut chance)];
-        let mut deed = Deed { today: own.today, now: own.now, actor: own.actor(None), chance: &mut chance };
-        entries.extend(need::consent_ended(tx, &withdrawn, &mut deed)?);
-        Ok(Once { entries, to: "/mine/data?done=consent".to_owned() })
+        let withdrawn = given.withdraw(deed.now).refuse()?;
+        deed.change(&withdrawn, Verb::End)?;
+        need::consent_ended(deed, &withdrawn)?;
+        Ok("/mine/data?done=consent".to_owned())
     })
     .await
 }
@@ -350,7 +346,7 @@ pub(super) async fn export(visit: Visit, fields: Fields) -> Result<Response> {
                 "errand": c.consent.errand.map(Token::as_str), "lasting": c.consent.lasting,
                 "given_at": c.consent.given.millis(), "withdrawn_at": c.consent.withdrawn.map(|t| t.millis()),
             })).collect::<Vec<_>>(),
-            "gifts": kept.gifts.iter().map(|Beside(g, project)| {
+            "gifts": kept.contributions.iter().map(|Beside(g, project)| {
                 let (fen, days, words) = match &g.gift {
                     Gift::Cash(amount) => (Some(amount.fen()), None, None),
                     Gift::Labour { task, days, .. } => (None, Some(days.to_string()), Some(task.clone())),
@@ -401,7 +397,7 @@ pub(super) async fn export(visit: Visit, fields: Fields) -> Result<Response> {
             let _ = writeln!(text, "{words}");
         }
     }
-    for Beside(one, project) in &kept.gifts {
+    for Beside(one, project) in &kept.contributions {
         let day = one.day().map(|day| w.full_day(&day)).unwrap_or_default();
         let _ = writeln!(text, "\n{}", w.list(&[&day, project, &crate::build::contribution::in_words(one, &w)]));
         if let Some(words) = &one.conditions {
@@ -464,15 +460,12 @@ pub(super) async fn erase(visit: Visit, mut fields: Fields) -> Result<Response> 
     if !fields.ok() {
         return Page(erase_page(&visit, fields)?).again();
     }
-    let own = visit.clone();
-    let done = once(&visit, &fields, move |tx| {
-        let mut chance = own.app.chance();
-        let mut deed = Deed { today: own.today, now: own.now, actor: own.actor(None), chance: &mut chance };
-        let entries = match all {
-            Some(who) => erasure::resident(tx, who, &mut deed)?,
-            None => erasure::account(tx, id, &mut deed)?,
-        };
-        Ok(Once { entries, to: "/".to_owned() })
+    let done = once(&visit, None, &fields, move |deed| {
+        match all {
+            Some(who) => erasure::resident(deed, who)?,
+            None => erasure::account(deed, id)?,
+        }
+        Ok("/".to_owned())
     })
     .await?;
     // The account may serve the rest of a family: then only this person is gone from it, and the session ends all the same.

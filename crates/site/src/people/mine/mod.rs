@@ -80,10 +80,8 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
     let signed = visit.signed.clone().ok_or(Error::SignIn)?;
     let (own, today) = (signed.clone(), visit.today);
     let (account, serves, home, posts, needs, told, asking) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let account = account::get(tx, own.account)?;
+        .read(move |tx| {
+            let account = tx.get(own.account)?;
             let serves = account::serves(tx, own.account, today)?;
             let home = match own.resident.as_ref().and_then(|r| r.home.first()) {
                 Some(home) => place::line(tx, *home)?,
@@ -91,7 +89,7 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
             };
             let mut posts = Vec::new();
             for standing in &own.standings {
-                posts.push((standing.clone(), place::get(tx, standing.place)?.name));
+                posts.push((standing.clone(), tx.get(standing.place)?.name));
             }
             let (needs, _) = author::needs(tx, &own, NEEDS_MAX + 1)?;
             let (told, asking) = match &own.resident {
@@ -100,7 +98,7 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
                 }
                 None => (Vec::new(), Vec::new()),
             };
-            Ok::<_, Error>((account, serves, home, posts, needs, told, asking))
+            Ok((account, serves, home, posts, needs, told, asking))
         })
         .await?;
     let w = visit.w();

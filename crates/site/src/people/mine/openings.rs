@@ -15,7 +15,7 @@ const LINES_MAX: usize = 200;
 /// Rows read of each kind of subject.
 const ROWS_MAX: u32 = 400;
 
-struct Line {
+struct OpeningView {
     day: String,
     when: String,
     what: String,
@@ -25,7 +25,7 @@ struct Line {
 #[template(path = "people/mine/openings.html")]
 struct OpeningsPage {
     v: View,
-    lines: Vec<Line>,
+    lines: Vec<OpeningView>,
     kept_days: i32,
 }
 
@@ -37,14 +37,12 @@ pub(super) async fn show(visit: Visit) -> Result<Response> {
         None => Vec::new(),
         Some(who) => {
             visit
-                .app
-                .db()
-                .read(visit.county.id, move |tx| {
+                .read(move |tx| {
                     let mut seen = opening::of_needs(tx, who, ROWS_MAX)?;
                     let (_, hidden) = author::needs(tx, &signed, ROWS_MAX)?;
                     seen.retain(|one| hidden.is_empty() || one.kind != Opened::Complaint);
                     seen.extend(opening::of_resident(tx, who, ROWS_MAX)?);
-                    Ok::<_, Error>(seen)
+                    Ok(seen)
                 })
                 .await?
         }
@@ -53,7 +51,7 @@ pub(super) async fn show(visit: Visit) -> Result<Response> {
 }
 
 /// Newest first; the same post, day and page once, with its number.
-fn lines(visit: &Visit, seen: Vec<Seen>) -> Vec<Line> {
+fn lines(visit: &Visit, seen: Vec<Seen>) -> Vec<OpeningView> {
     let w = visit.w();
     let mut days = BTreeMap::new();
     for one in seen {
@@ -62,7 +60,7 @@ fn lines(visit: &Visit, seen: Vec<Seen>) -> Vec<Line> {
     days.into_iter()
         .rev()
         .take(LINES_MAX)
-        .map(|((day, post, kind), times)| Line {
+        .map(|((day, post, kind), times)| OpeningView {
             day: day.to_string(),
             when: w.full_day(&day),
             what: w.with(

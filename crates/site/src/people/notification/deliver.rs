@@ -47,7 +47,7 @@ fn waiting(tx: &mut Tx<'_>, visit: &Visit) -> Result<Vec<Waiting>> {
 async fn notes(visit: &Visit) -> Result<Vec<NoteView>> {
     visit.may_anywhere()?;
     let (own, w) = (visit.clone(), visit.w());
-    let all = visit.app.db().read(visit.county.id, move |tx| waiting(tx, &own)).await?;
+    let all = visit.read(move |tx| waiting(tx, &own)).await?;
     visit.opened(all.iter().map(|one| one.resident.uuid()));
     let view = |one: &Waiting| NoteView {
         id: one.told.id.to_string(),

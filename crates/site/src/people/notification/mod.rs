@@ -4,7 +4,7 @@ mod deliver;
 
 use crate::frame::{Lang, Result, Route, Visit, W};
 use civic::id::{AccountId, JobId, ResidentId};
-use civic::people::notification::{Deed, Notification};
+use civic::people::notification::{Notification, Occasion};
 use civic::people::place::village_of;
 use civic::people::sign_in::keyed;
 use civic::people::standing::Action;
@@ -30,7 +30,7 @@ pub fn sentence(w: &W, told: &Told) -> String {
 }
 
 /// Tells a resident what the visitor did, in the transaction of the deed. Answers each message with the account that it goes to.
-pub fn tell(tx: &mut Tx<'_>, visit: &Visit, who: ResidentId, deed: Deed) -> Result<Vec<(AccountId, JobId)>> {
+pub fn tell(tx: &mut Tx<'_>, visit: &Visit, who: ResidentId, deed: Occasion) -> Result<Vec<(AccountId, JobId)>> {
     tell_once(tx, visit, who, deed, &visit.form_key())
 }
 
@@ -39,7 +39,7 @@ pub fn tell_once(
     tx: &mut Tx<'_>,
     visit: &Visit,
     who: ResidentId,
-    deed: Deed,
+    deed: Occasion,
     occasion: &str,
 ) -> Result<Vec<(AccountId, JobId)>> {
     let (today, mut sent) = (visit.today, Vec::new());

@@ -1,7 +1,7 @@
 //! Entering what an organisation does or did: how many came is a number, who came is asked nowhere.
 
 use super::pages::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -12,9 +12,9 @@ use civic::people::activity::{
 };
 use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::{Post, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::token::Token;
-use store::people::{activity, organisation, place};
+use store::people::place;
 use store::{Tx, decide::matter};
 
 /// Places to choose from.
@@ -37,13 +37,11 @@ async fn kept(visit: &Visit, id: &str) -> Result<(Loaded, Vec<Place>, Option<Pos
     let id = id_of(id)?;
     let today = visit.today;
     let (loaded, places) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
             let mut places: Vec<Place> = loaded.line.first().cloned().into_iter().collect();
             places.extend(place::children(tx, loaded.noun.place, today, "", PLACES_MAX)?);
-            Ok::<_, Error>((loaded, places))
+            Ok((loaded, places))
         })
         .await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
@@ -107,7 +105,7 @@ pub(super) async fn new(visit: Visit, Path(id): Path<String>, mut f: Fields) -> 
         typed if typed.is_empty() => None,
         typed => {
             let found = match PublicNumber::parse(&typed) {
-                Ok(number) => visit.app.db().read(visit.county.id, move |tx| public_matter(tx, &number)).await?,
+                Ok(number) => visit.read(move |tx| public_matter(tx, &number)).await?,
                 Err(_) => None,
             };
             if found.is_none() {
@@ -119,20 +117,15 @@ pub(super) async fn new(visit: Visit, Path(id): Path<String>, mut f: Fields) -> 
     if let (Some(kind), Some(open_to), Some(held), Some(place), true) = (kind, open_to, held, at, f.ok()) {
         let form = ActivityForm { kind, held, place, purpose: f.value("purpose").to_owned(), open_to, matter, came };
         let id = loaded.noun.id;
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let organisation = organisation::get(tx, id)?;
-            let new = ActivityId::fresh(now, &mut chance);
-            let made = law::enter(new, &organisation, &form, today, now).map_err(|faults| Error::faults(&faults))?;
-            activity::put(tx, &made)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/organisations/{id}") })
+        let written = once(&visit, post, &f, move |deed| {
+            let organisation = deed.get(id)?;
+            let made = law::enter(deed.id(), &organisation, &form, deed.today, deed.now)?;
+            deed.put(&made, Verb::Create)?;
+            Ok(format!("/organisations/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "purpose", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "purpose", &visit)? {
+            return Ok(done);
         }
     }
     activity_page(&visit, &loaded, &places, f).again()
@@ -156,12 +149,10 @@ struct KeepPage {
 async fn one(visit: &Visit, id: &str) -> Result<(Activity, Loaded, Option<Post>)> {
     let id = ActivityId::parse(id).ok_or(Error::Hidden)?;
     let (activity, loaded) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let activity = activity::get(tx, id)?;
+        .read(move |tx| {
+            let activity = tx.get(id)?;
             let loaded = load(tx, activity.organisation)?;
-            Ok::<_, Error>((activity, loaded))
+            Ok((activity, loaded))
         })
         .await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
@@ -193,20 +184,16 @@ pub(super) async fn keep_form(visit: Visit, Path(id): Path<String>) -> Result<Re
 /// Says how many came to one that was planned.
 pub(super) async fn held(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (activity, loaded, post) = one(&visit, &id).await?;
-    let w = visit.w();
     if let Some(came) = came_of(&mut f, &visit) {
         let (id, back) = (activity.id, activity.organisation);
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let new = activity::get(tx, id)?.held(came, today).refuse()?;
-            activity::change(tx, &new)?;
-            let entry = Entry::of(&new, Verb::Change, actor, now, &mut app.chance());
-            Ok(Once { entries: vec![entry], to: format!("/organisations/{back}") })
+        let written = once(&visit, post, &f, move |deed| {
+            let new = deed.get(id)?.held(came, deed.today).refuse()?;
+            deed.change(&new, Verb::Change)?;
+            Ok(format!("/organisations/{back}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "people", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "people", &visit)? {
+            return Ok(done);
         }
     }
     let g = Fields::empty(&visit.app);
@@ -216,19 +203,15 @@ pub(super) async fn held(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
 /// Strikes an activity out, with the reason.
 pub(super) async fn strike(visit: Visit, Path(id): Path<String>, mut g: Fields) -> Result<Response> {
     let (activity, loaded, post) = one(&visit, &id).await?;
-    let w = visit.w();
     let (id, back, reason) = (activity.id, activity.organisation, g.value("reason").to_owned());
-    let (actor, now, app) = (visit.actor(post), visit.now, visit.app.clone());
-    let written = once(&visit, &g, move |tx| {
-        let new = activity::get(tx, id)?.struck(&reason).refuse()?;
-        activity::change(tx, &new)?;
-        let entry = Entry::of(&new, Verb::Cancel, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/organisations/{back}") })
+    let written = once(&visit, post, &g, move |deed| {
+        let new = deed.get(id)?.struck(&reason).refuse()?;
+        deed.change(&new, Verb::Cancel)?;
+        Ok(format!("/organisations/{back}"))
     })
     .await;
-    match written {
-        Err(error) => g.take(error, "reason", &w, &visit.today)?,
-        done => return done,
+    if let Some(done) = g.accepted(written, "reason", &visit)? {
+        return Ok(done);
     }
     let f = Fields::empty(&visit.app);
     keep_page(&visit, &activity, &loaded, f, g).again()

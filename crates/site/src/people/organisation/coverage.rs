@@ -1,22 +1,22 @@
 //! How far associations are where they should be, and do what they should: two shares of places and organisations with their
-//! definitions, of one place beside its own past and the county as a whole. Places are not put in an order (domain: M35, M37, AF7).
+//! definitions, of one place beside its own past and the county as a whole. Places are not put in an order (limit AF7).
 
 use super::forms::{chosen, ground};
-use crate::frame::{Error, Fields, ListFile, Once, Page, Result, View, Visit, W, list_file, once};
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, list_file, once};
 use crate::people::place::{brand, read_at};
 use askama::Template;
 use axum::response::Response;
-use civic::id::{OrganisationId, PlaceId, ShouldBuildId};
+use civic::id::{OrganisationId, PlaceId};
 use civic::people::organisation::{OrganisationKind, OrganisationState};
 use civic::people::should_build::{self as law, Coverage, Ratio, Seen, coverage, exists, works};
 use civic::people::standing::{Action, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::rules::{EffectiveCoverage, Ruled};
 use civic::time::Day;
 use civic::token::Token;
 use std::collections::BTreeMap;
 use store::Tx;
-use store::people::organisation::{LifeStep, Line};
+use store::people::organisation::{LifeStep, ListedOrganisation};
 use store::people::{activity, organisation, should_build};
 
 /// How many days ago the past lies that a place is shown beside.
@@ -26,8 +26,8 @@ const MONTH_DAYS: i32 = 30;
 
 /// Everything that the shares of a place are counted from.
 struct Facts {
-    judgements: Vec<should_build::Line>,
-    associations: Vec<Line>,
+    judgements: Vec<should_build::ListedShouldBuild>,
+    associations: Vec<ListedOrganisation>,
     lives: Vec<LifeStep>,
     /// What was done before each of the days looked at.
     done: Vec<(Day, Vec<activity::Done>)>,
@@ -194,7 +194,7 @@ pub(super) async fn show(visit: Visit, asked: Fields) -> Result<Response> {
         here: format!("/coverage?at={at}"),
         judge: visit.could(Action::KeepOrganisation, &path).then(|| format!("/coverage/judge?at={at}")),
         register: format!("/organisations?at={at}"),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::new(&visit).under(&brand),
     };
     Page(page).ok()
 }
@@ -206,7 +206,9 @@ fn units(facts: &Facts, w: &W, today: Day, conditions: Option<EffectiveCoverage>
     for (at, line) in facts.judgements.iter().enumerate() {
         let one = &line.judgement;
         // The last judgement of a place and kind counts; earlier ones stand before it.
-        let same = |other: &should_build::Line| other.judgement.place == one.place && other.judgement.kind == one.kind;
+        let same = |other: &should_build::ListedShouldBuild| {
+            other.judgement.place == one.place && other.judgement.kind == one.kind
+        };
         if facts.judgements.get(at + 1).is_some_and(same) {
             continue;
         }
@@ -250,7 +252,6 @@ struct JudgePage {
 async fn judge_page(visit: &Visit, f: Fields) -> Result<Page<JudgePage>> {
     let ground = ground(visit, f.value("at")).await?;
     let w = visit.w();
-    let brand = brand(&ground.line);
     let at = ground.line.first().map(|p| p.code.to_string()).unwrap_or_default();
     Ok(Page(JudgePage {
         kinds: OrganisationKind::ALL
@@ -262,7 +263,7 @@ async fn judge_page(visit: &Visit, f: Fields) -> Result<Page<JudgePage>> {
         answers: ["yes", "no"].map(|word| (word.to_owned(), w.t(&format!("coverage-judge-{word}")))).to_vec(),
         back: format!("/coverage?at={at}"),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &ground.line),
     }))
 }
 
@@ -289,20 +290,14 @@ pub(super) async fn judge(visit: Visit, mut f: Fields) -> Result<Response> {
     if let (Some((place, post)), Some(kind), Some(should)) = (chosen, kind, should) {
         let reason = f.value("reason").to_owned();
         let to = format!("/coverage?at={}", place.code);
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let id = ShouldBuildId::fresh(now, &mut chance);
-            let made =
-                law::judge(id, place.id, kind, should, &reason, today, now).map_err(|faults| Error::faults(&faults))?;
-            should_build::put(tx, &made)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: to.clone() })
+        let written = once(&visit, post, &f, move |deed| {
+            let made = law::judge(deed.id(), place.id, kind, should, &reason, deed.today, deed.now)?;
+            deed.put(&made, Verb::Create)?;
+            Ok(to.clone())
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "reason", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "reason", &visit)? {
+            return Ok(done);
         }
     }
     judge_page(&visit, f).await?.again()

@@ -1,8 +1,8 @@
 //! Entering an organisation, writing it anew, moving it along its life.
 
 use super::pages::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
-use crate::people::place::{brand, entered};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
+use crate::people::place::entered;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -10,7 +10,7 @@ use civic::id::{OrganisationId, PlaceId};
 use civic::people::organisation::{self as law, Organisation, OrganisationForm, OrganisationKind, OrganisationState};
 use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::{Post, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::token::Token;
 use store::Tx;
 use store::people::{organisation, place};
@@ -30,9 +30,7 @@ pub(crate) async fn ground(visit: &Visit, typed: &str) -> Result<Ground> {
     let own = visit.asker().standings.first().map(|s| s.place);
     let (code, today) = (PlaceCode::parse(typed), visit.today);
     let ground = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let id = match (code, own) {
                 (Some(code), _) => place::by_code(tx, code, today)?.id,
                 (None, Some(own)) => own,
@@ -41,7 +39,7 @@ pub(crate) async fn ground(visit: &Visit, typed: &str) -> Result<Ground> {
             let line = place::line(tx, id)?;
             let mut places = line.first().cloned().into_iter().collect::<Vec<_>>();
             places.extend(place::children(tx, id, today, "", PLACES_MAX)?);
-            Ok::<_, Error>(Ground { line, places })
+            Ok(Ground { line, places })
         })
         .await?;
     let path: Vec<PlaceId> = ground.line.iter().map(|p| p.id).collect();
@@ -61,10 +59,8 @@ struct NewPage {
 }
 
 async fn new_page(visit: &Visit, ground: &Ground, f: Fields) -> Result<Page<NewPage>> {
-    let associations =
-        visit.app.db().read(visit.county.id, |tx| organisation::associations(tx).map_err(Error::from)).await?;
+    let associations = visit.read(|tx| Ok(organisation::associations(tx)?)).await?;
     let w = visit.w();
-    let brand = brand(&ground.line);
     let at = ground.line.first().map(|p| p.code.to_string()).unwrap_or_default();
     Ok(Page(NewPage {
         kinds: OrganisationKind::ALL.iter().map(|k| (k.as_str().to_owned(), w.token(*k))).collect(),
@@ -74,7 +70,7 @@ async fn new_page(visit: &Visit, ground: &Ground, f: Fields) -> Result<Page<NewP
             .collect(),
         back: format!("/organisations?at={at}"),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &ground.line),
     }))
 }
 
@@ -93,12 +89,10 @@ pub(crate) async fn chosen(visit: &Visit, f: &mut Fields) -> Result<Option<(Plac
     };
     let today = visit.today;
     let (own, path) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let path = place::path(tx, own.id)?;
-            Ok::<_, Error>((own, path))
+            Ok((own, path))
         })
         .await?;
     let post = visit.may(&path, Visibility::Public)?;
@@ -108,7 +102,7 @@ pub(crate) async fn chosen(visit: &Visit, f: &mut Fields) -> Result<Option<(Plac
 fn parent_of(tx: &mut Tx<'_>, typed: &str) -> Result<Option<Organisation>> {
     match typed {
         "" => Ok(None),
-        id => Ok(Some(organisation::get(tx, OrganisationId::parse(id).ok_or(Error::Malformed)?)?)),
+        id => Ok(Some(tx.get(OrganisationId::parse(id).ok_or(Error::Malformed)?)?)),
     }
 }
 
@@ -121,10 +115,8 @@ pub(super) async fn new(visit: Visit, mut f: Fields) -> Result<Response> {
     if let (Some((place, post)), Some(kind)) = (chosen, kind) {
         let (name, contact) = (f.value("name").to_owned(), f.value("contact").to_owned());
         let (parent, branch) = (f.value("parent").to_owned(), f.is("branch", "1"));
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let parent = parent_of(tx, &parent)?;
+        let written = once(&visit, post, &f, move |deed| {
+            let parent = parent_of(deed.tx, &parent)?;
             let form = OrganisationForm {
                 kind,
                 name: &name,
@@ -133,16 +125,14 @@ pub(super) async fn new(visit: Visit, mut f: Fields) -> Result<Response> {
                 branch,
                 contact: &contact,
             };
-            let id = OrganisationId::fresh(now, &mut chance);
-            let made = law::enter(id, &form, today).map_err(|faults| Error::faults(&faults))?;
-            organisation::put(tx, &made)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/organisations/{id}") })
+            let id = deed.id();
+            let made = law::enter(id, &form, deed.today)?;
+            deed.put(&made, Verb::Create)?;
+            Ok(format!("/organisations/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "name", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "name", &visit)? {
+            return Ok(done);
         }
     }
     let ground = ground(&visit, f.value("at")).await?;
@@ -195,21 +185,17 @@ pub(super) async fn keep_form(visit: Visit, Path(id): Path<String>) -> Result<Re
 /// Writes name and contact anew.
 pub(super) async fn change(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, id_of(&id)?, load).await?;
-    let w = visit.w();
     let id = loaded.noun.id;
     let (name, contact) = (f.value("name").to_owned(), f.value("contact").to_owned());
-    let (actor, now, app) = (visit.actor(post), visit.now, visit.app.clone());
-    let written = once(&visit, &f, move |tx| {
-        let old = organisation::get(tx, id)?;
-        let new = old.renamed(&name, &contact).map_err(|faults| Error::faults(&faults))?;
-        organisation::change(tx, &new)?;
-        let entry = Entry::of(&new, Verb::Change, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/organisations/{id}") })
+    let written = once(&visit, post, &f, move |deed| {
+        let old = deed.get(id)?;
+        let new = old.renamed(&name, &contact)?;
+        deed.change(&new, Verb::Change)?;
+        Ok(format!("/organisations/{id}"))
     })
     .await;
-    match written {
-        Err(error) => f.take(error, "name", &w, &visit.today)?,
-        done => return done,
+    if let Some(done) = f.accepted(written, "name", &visit)? {
+        return Ok(done);
     }
     let g = moving(&visit);
     keep_page(&visit, &loaded, f, g).again()
@@ -223,17 +209,14 @@ pub(super) async fn move_on(visit: Visit, Path(id): Path<String>, mut g: Fields)
     let since = g.day("since", &w);
     if let (Some(to), Some(since)) = (to, since) {
         let id = loaded.noun.id;
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &g, move |tx| {
-            let new = organisation::get(tx, id)?.moved(to, since, today).refuse()?;
-            organisation::change(tx, &new)?;
-            let entry = Entry::of(&new, Verb::Change, actor, now, &mut app.chance());
-            Ok(Once { entries: vec![entry], to: format!("/organisations/{id}") })
+        let written = once(&visit, post, &g, move |deed| {
+            let new = deed.get(id)?.moved(to, since, deed.today).refuse()?;
+            deed.change(&new, Verb::Change)?;
+            Ok(format!("/organisations/{id}"))
         })
         .await;
-        match written {
-            Err(error) => g.take(error, "state", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = g.accepted(written, "state", &visit)? {
+            return Ok(done);
         }
     }
     let f = as_it_is(&visit, &loaded);

@@ -1,5 +1,5 @@
 //! Organisations: a public register by place and kind, what each of them does, and how far associations are where they should be. Of
-//! members there is nothing (domain: M34-M38, M57, M65, M66, E1).
+//! members there is nothing (limit E1).
 
 mod activities;
 mod coverage;

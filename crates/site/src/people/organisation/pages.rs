@@ -23,7 +23,7 @@ const ACTIVITIES_MAX: u32 = 20;
 pub(super) type Loaded = Placed<Organisation>;
 
 pub(super) fn load(tx: &mut Tx<'_>, id: OrganisationId) -> Result<Loaded> {
-    let one = organisation::get(tx, id)?;
+    let one = tx.get(id)?;
     let place = one.place;
     Placed::at(tx, one, place)
 }
@@ -44,7 +44,7 @@ struct ActivityView {
     keep: Option<String>,
 }
 
-fn activity_view(line: &activity::Line, w: &W, today: Day, keeps: bool) -> ActivityView {
+fn activity_view(line: &activity::ListedActivity, w: &W, today: Day, keeps: bool) -> ActivityView {
     let one = &line.activity;
     let came = one
         .people
@@ -91,19 +91,17 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         asked.value("after").split_once('.').and_then(|(day, id)| Some((Day::parse(day)?, ActivityId::parse(id)?)));
     let (going_on, file) = (after.is_some(), ListFile::asked(&asked));
     let (loaded, parent, branches, mut activities, bases, tasks) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
             let parent = match loaded.noun.parent {
-                Some(parent) => Some(organisation::get(tx, parent)?),
+                Some(parent) => Some(tx.get(parent)?),
                 None => None,
             };
             let branches = organisation::of_parent(tx, id)?;
             let activities = activity::of_organisation(tx, id, after, rows_to_read(file, ACTIVITIES_MAX))?;
             let bases = practice_base::of_organisation(tx, id)?;
             let tasks = work_plan::of_organisation(tx, id)?;
-            Ok::<_, Error>((loaded, parent, branches, activities, bases, tasks))
+            Ok((loaded, parent, branches, activities, bases, tasks))
         })
         .await?;
     let path = loaded.path();

@@ -1,7 +1,7 @@
 //! The register: counts by kind and by the places below, then the organisations one by one.
 
 use crate::frame::{Fields, ItemView, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
-use crate::people::place::{brand, read_at};
+use crate::people::place::read_at;
 use askama::Template;
 use axum::response::Response;
 use civic::id::{OrganisationId, PlaceId};
@@ -9,7 +9,7 @@ use civic::people::organisation::{OrganisationKind, OrganisationState};
 use civic::people::place::village_of;
 use civic::people::standing::{Action, Visibility};
 use civic::token::Token;
-use store::people::organisation::{self, Line};
+use store::people::organisation::{self, ListedOrganisation};
 use store::people::place;
 
 /// Organisations on one page.
@@ -17,7 +17,7 @@ const LINES_MAX: u32 = 30;
 /// Places below that are counted.
 const PLACES_MAX: u32 = 200;
 
-pub(super) fn line_view(line: &Line, w: &W) -> ItemView {
+pub(super) fn line_view(line: &ListedOrganisation, w: &W) -> ItemView {
     let one = &line.organisation;
     ItemView {
         href: format!("/organisations/{}", one.id),
@@ -93,7 +93,6 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         });
         return list_file(&w, file, "organisations", head, rows).await;
     }
-    let brand = brand(&line);
     let at = line.first().map(|p| p.code.to_string()).unwrap_or_default();
     let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
     let more = cut(&mut lines, LINES_MAX);
@@ -152,7 +151,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
             .filter(|href| visit.leads_on(href)),
         coverage: format!("/coverage?at={at}"),
         at,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &line),
     };
     Page(page).ok()
 }

@@ -1,14 +1,14 @@
 //! The places below one's own: added, named and ended. A village knows its hamlets; what has an official code is the county's.
 
-use super::{asked_or_own, brand, reached_above};
-use crate::frame::{Error, Fields, Once, Page, Result, Route, View, Visit, once};
+use super::{asked_or_own, reached_above};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::PlaceId;
 use civic::people::place::{Abbreviation, Left, Level, Naming, Place, PlaceCode};
 use civic::people::standing::{Action, Post, Visibility, arranges};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use store::people::{household, place, standing};
 use store::{Tx, people::standing::Held};
 
@@ -54,11 +54,9 @@ impl Above {
 async fn above(visit: &Visit, code: &str) -> Result<Above> {
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::Hidden)?, visit.today);
     let (line, below) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
-            Ok::<_, Error>((place::line(tx, own.id)?, place::ever_below(tx, own.id)?))
+            Ok((place::line(tx, own.id)?, place::ever_below(tx, own.id)?))
         })
         .await?;
     let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
@@ -120,7 +118,6 @@ impl ArrangePage {
 }
 
 fn page(visit: &Visit, above: &Above, back: Option<(String, Fields)>, done: bool) -> ArrangePage {
-    let brand = brand(&above.line);
     let href = |p: &Place| format!("/places?at={}", p.code);
     let deeper = !matches!(above.level(), None | Some(Level::Hamlet));
     let view = |p: &Place| BelowView {
@@ -132,7 +129,7 @@ fn page(visit: &Visit, above: &Above, back: Option<(String, Fields)>, done: bool
         href: deeper.then(|| href(p)),
     };
     ArrangePage {
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &above.line),
         fresh: Fields::empty(&visit.app),
         back,
         code: above.own.code.to_string(),
@@ -187,17 +184,13 @@ async fn found(visit: Visit, fields: Fields) -> Result<Response> {
         return Err(Error::Forbidden);
     }
     let [name, letters, code] = ["name", "letters", "code"].map(|name| fields.value(name).to_owned());
-    let (own, there) = (visit.clone(), above.clone());
-    let done = once(&visit, &fields, move |tx| {
-        let mut chance = own.app.chance();
-        let id = PlaceId::fresh(own.now, &mut chance);
+    let there = above.clone();
+    let done = once(&visit, Some(above.post), &fields, move |deed| {
         // Read anew: two who add a hamlet at once get two codes.
-        let below = place::ever_below(tx, there.own.id)?;
-        let new = there.own.founded_below(id, naming(tx, &name, &letters)?, &code, &below, own.today);
-        let new = new.map_err(|refusals| Error::faults(&refusals))?;
-        place::put(tx, &new)?;
-        let entry = Entry::of(&new, Verb::Create, own.actor(Some(there.post)), own.now, &mut chance);
-        Ok(Once { entries: vec![entry], to: there.done() })
+        let below = place::ever_below(deed.tx, there.own.id)?;
+        let new = there.own.founded_below(deed.id(), naming(deed.tx, &name, &letters)?, &code, &below, deed.today)?;
+        deed.put(&new, Verb::Create)?;
+        Ok(there.done())
     })
     .await;
     answer(&visit, &above, ADD, fields, done)
@@ -207,24 +200,22 @@ async fn found(visit: Visit, fields: Fields) -> Result<Response> {
 async fn one_below(visit: &Visit, id: &str) -> Result<(Above, PlaceId)> {
     let id = PlaceId::parse(id).ok_or(Error::Hidden)?;
     let read = move |tx: &mut Tx<'_>| {
-        let parent = place::get(tx, id)?.parent.ok_or(Error::Hidden)?;
-        Ok::<_, Error>(place::get(tx, parent)?.code.to_string())
+        let parent = tx.get(id)?.parent.ok_or(Error::Hidden)?;
+        Ok::<_, Error>(tx.get(parent)?.code.to_string())
     };
-    let above = above(visit, &visit.app.db().read(visit.county.id, read).await?).await?;
+    let above = above(visit, &visit.read(read).await?).await?;
     if above.arranges() { Ok((above, id)) } else { Err(Error::Forbidden) }
 }
 
 async fn rename(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
     let (above, id) = one_below(&visit, &id).await?;
     let [name, letters] = ["name", "letters"].map(|name| fields.value(name).to_owned());
-    let (own, there) = (visit.clone(), above.clone());
-    let done = once(&visit, &fields, move |tx| {
-        let named = naming(tx, &name, &letters)?;
-        let after = place::get(tx, id)?.renamed(named, &there.below, own.today);
-        let after = after.map_err(|refusals| Error::faults(&refusals))?;
-        place::change(tx, &after)?;
-        let entry = Entry::of(&after, Verb::Change, own.actor(Some(there.post)), own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: there.done() })
+    let there = above.clone();
+    let done = once(&visit, Some(above.post), &fields, move |deed| {
+        let named = naming(deed.tx, &name, &letters)?;
+        let after = deed.get(id)?.renamed(named, &there.below, deed.today)?;
+        deed.change(&after, Verb::Change)?;
+        Ok(there.done())
     })
     .await;
     answer(&visit, &above, &id.to_string(), fields, done)
@@ -237,18 +228,17 @@ async fn end(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Res
         "" => None,
         other => Some(above.below.iter().find(|p| p.id.to_string() == other).ok_or(Error::Malformed)?.id),
     };
-    let (own, there) = (visit.clone(), above.clone());
-    let done = once(&visit, &fields, move |tx| {
-        let held = |one: &Held| one.standing.until.is_none_or(|until| own.today < until);
+    let there = above.clone();
+    let done = once(&visit, Some(above.post), &fields, move |deed| {
+        let held = |one: &Held| one.standing.until.is_none_or(|until| deed.today < until);
         let left = Left {
-            places: count(place::children(tx, id, own.today, "", 100)?.len()),
-            households: household::count_at(tx, id, own.today)?,
-            posts: count(standing::held_at(tx, id, own.today, 100)?.iter().filter(|one| held(one)).count()),
+            places: count(place::children(deed.tx, id, deed.today, "", 100)?.len()),
+            households: household::count_at(deed.tx, id, deed.today)?,
+            posts: count(standing::held_at(deed.tx, id, deed.today, 100)?.iter().filter(|one| held(one)).count()),
         };
-        let after = place::get(tx, id)?.end(own.today, became, left).map_err(|refusal| Error::refused(&refusal))?;
-        place::change(tx, &after)?;
-        let entry = Entry::of(&after, Verb::End, own.actor(Some(there.post)), own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: there.done() })
+        let after = deed.get(id)?.end(deed.today, became, left).refuse()?;
+        deed.change(&after, Verb::End)?;
+        Ok(there.done())
     })
     .await;
     answer(&visit, &above, &format!("{END}{id}"), fields, done)

@@ -58,9 +58,7 @@ where
 {
     let (code, today) = (asked_at(asked)?, visit.today);
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = match code {
                 Some(code) => place::by_code(tx, code, today)?,
                 None => place::root(tx)?,
@@ -75,11 +73,9 @@ where
 /// Name, name above and page of a place, for the header.
 #[derive(Clone, Debug)]
 pub struct Brand {
-    /// Its name.
     pub name: String,
     /// The names above it, up to the township.
     pub above: String,
-    /// Its page.
     pub href: String,
 }
 
@@ -102,17 +98,15 @@ pub fn brand(line: &[Place]) -> Brand {
 pub async fn own_places(visit: &Visit, fits: fn(&Place, Post) -> bool) -> Result<Vec<Place>> {
     let held: Vec<(PlaceId, Post)> = visit.asker().standings.iter().map(|s| (s.place, s.post)).collect();
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let mut places: Vec<Place> = Vec::new();
             for (id, post) in &held {
-                let one = place::get(tx, *id)?;
+                let one = tx.get(*id)?;
                 if fits(&one, *post) && places.iter().all(|known| known.id != one.id) {
                     places.push(one);
                 }
             }
-            Ok::<_, Error>(places)
+            Ok(places)
         })
         .await
 }
@@ -156,7 +150,7 @@ fn stage_views(visit: &Visit, own: &Place, talking_n: i64, loaded: &Loaded) -> V
         let open = |stages: &Stages| stages.get(*stage) == StageState::Open;
         let n = if *stage == Stage::Decide { talking_n } else { loaded.counts.at_work(*stage) };
         let here = loaded.at_work.iter().filter(|line| *stage != Stage::Decide && open(&line.matter.stages));
-        let here: Vec<matter::Line> = here.take(OF_STAGE_MAX).cloned().collect();
+        let here: Vec<matter::ListedMatter> = here.take(OF_STAGE_MAX).cloned().collect();
         StageView {
             key: stage.as_str(),
             name: w.token(*stage),
@@ -229,11 +223,7 @@ async fn home(visit: Visit) -> Result<Response> {
     }
     if let Some(code) = visit.cookie("place").and_then(PlaceCode::parse) {
         let today = visit.today;
-        let known = visit
-            .app
-            .db()
-            .read(visit.county.id, move |tx| Ok::<_, Error>(place::by_code(tx, code, today).ok()))
-            .await?;
+        let known = visit.read(move |tx| Ok(place::by_code(tx, code, today).ok())).await?;
         if let Some(place) = known {
             return page(&visit, place.id).await;
         }
@@ -241,7 +231,7 @@ async fn home(visit: Visit) -> Result<Response> {
     if let Some(post) = visit.signed.as_ref().and_then(|s| s.standings.first()) {
         return page(&visit, post.place).await;
     }
-    let root = visit.app.db().read(visit.county.id, |tx| place::root(tx).map_err(Error::from)).await?;
+    let root = visit.read(|tx| Ok(place::root(tx)?)).await?;
     page(&visit, root.id).await
 }
 
@@ -251,16 +241,14 @@ async fn show(visit: Visit, Path(code): Path<String>) -> Result<Response> {
     let code = PlaceCode::parse(&code).ok_or(Error::Hidden)?;
     let today = visit.today;
     let (place, cookie) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             // An old link to what was merged leads to what it became.
             let place = match place::by_code(tx, code, today) {
                 Err(store::Error::Missing) => place::today_for(tx, code, today)?,
                 known => known?,
             };
             let cookie = format!("place={}; Path=/; Max-Age=31536000; SameSite=Lax", place.code);
-            Ok::<_, Error>((place, cookie))
+            Ok((place, cookie))
         })
         .await?;
     let mut response = page(&visit, place.id).await?;
@@ -273,22 +261,20 @@ async fn show(visit: Visit, Path(code): Path<String>) -> Result<Response> {
 struct Loaded {
     line: Vec<Place>,
     counts: matter::Counts,
-    talking: Vec<matter::Line>,
-    settled: Vec<matter::Line>,
-    at_work: Vec<matter::Line>,
+    talking: Vec<matter::ListedMatter>,
+    settled: Vec<matter::ListedMatter>,
+    at_work: Vec<matter::ListedMatter>,
     waiting: Vec<need::Waiting>,
-    postings: Vec<posting::Line>,
-    news: Vec<store::programme::announcement::Line>,
-    meetings: Vec<store::decide::meeting::Line>,
+    postings: Vec<posting::ListedPosting>,
+    news: Vec<store::programme::announcement::ListedAnnouncement>,
+    meetings: Vec<store::decide::meeting::ListedMeeting>,
     places: Vec<Place>,
 }
 
 async fn page(visit: &Visit, id: PlaceId) -> Result<Response> {
     let today = visit.today;
     let loaded = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let line = place::line(tx, id)?;
             let village = village_of(&line).map(|p| p.id);
             let within = Within::of(&line);
@@ -302,31 +288,19 @@ async fn page(visit: &Visit, id: PlaceId) -> Result<Response> {
             };
             // What waits for the reader is shown where people live; higher up it would only be long.
             let postings = match village {
-                Some(_) => posting::open(tx, within, today, None, POSTINGS_MAX)?,
+                Some(_) => posting::hanging(tx, within, today, None, POSTINGS_MAX)?,
                 None => Vec::new(),
             };
             let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
             let news = announced(tx, &path, today)?;
             let meetings = meetings::near(tx, within, today)?;
             let places = place::children(tx, id, today, "", PLACES_MAX)?;
-            Ok::<_, Error>(Loaded {
-                line,
-                counts,
-                talking,
-                settled,
-                at_work,
-                waiting,
-                postings,
-                news,
-                meetings,
-                places,
-            })
+            Ok(Loaded { line, counts, talking, settled, at_work, waiting, postings, news, meetings, places })
         })
         .await?;
     let w = visit.w();
     let own = loaded.line.first().ok_or(Error::Hidden)?;
     let level = own.kind.level();
-    let brand = brand(&loaded.line);
     let near = matches!(level, Level::Hamlet | Level::Village);
     let waiting = loaded
         .waiting
@@ -395,6 +369,6 @@ async fn page(visit: &Visit, id: PlaceId) -> Result<Response> {
             .collect(),
         near,
     };
-    let v = View::new(visit).at(&brand.name, &brand.above, &brand.href);
+    let v = View::of(visit, &loaded.line);
     if v.elder { Page(ElderPage { v, p: shown }).ok() } else { Page(PlacePage { v, p: shown }).ok() }
 }

@@ -36,7 +36,7 @@ impl<T> Placed<T> {
     /// The frame of a page about it.
     pub fn view(&self, visit: &Visit) -> View {
         let brand = brand(&self.line);
-        View::new(visit).at(&brand.name, &brand.above, &brand.href)
+        View::new(visit).under(&brand)
     }
 }
 
@@ -50,7 +50,7 @@ where
     T: Send + 'static,
     I: Copy + Send + 'static,
 {
-    let placed = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let placed = visit.read(move |tx| load(tx, id)).await?;
     let post = visit.may(&placed.path(), Visibility::Public)?;
     Ok((placed, post))
 }

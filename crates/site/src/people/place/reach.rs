@@ -5,15 +5,14 @@ use civic::id::PlaceId;
 use civic::people::place::Place;
 use civic::people::standing::{Action, posts};
 use store::Tx;
-use store::people::place;
 
 /// The code of the place that an address asks for with `at`, or else of one where a post of the reader is for an action.
 pub async fn asked_or_own(visit: &Visit, action: Action, asked: &Fields) -> Result<String> {
     let own = visit.asker().standings.into_iter().find(|s| posts(action).contains(&s.post));
     Ok(match (asked.value("at"), own) {
         ("", Some(standing)) => {
-            let read = move |tx: &mut Tx<'_>| place::get(tx, standing.place).map_err(Error::from);
-            visit.app.db().read(visit.county.id, read).await?.code.to_string()
+            let read = move |tx: &mut Tx<'_>| tx.get(standing.place).map_err(Error::from);
+            visit.read(read).await?.code.to_string()
         }
         (code, _) => code.to_owned(),
     })

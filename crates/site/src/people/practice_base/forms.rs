@@ -1,19 +1,19 @@
 //! Entering a base, writing it anew, taking it to work or to its end.
 
 use super::pages::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
+use crate::frame::{Fields, OrRefuse, Page, Result, View, Visit, once};
 use crate::people::organisation::{Ground, chosen, ground};
-use crate::people::place::{brand, entered};
+use crate::people::place::entered;
 use crate::programme::link;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{BaseId, OrganisationId, PlaceId};
+use civic::id::{OrganisationId, PlaceId};
 use civic::people::practice_base::{self as law, BaseForm, BaseState, Theme};
 use civic::programme::evidence::Evidence;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::token::Token;
-use store::people::{organisation, practice_base};
+use store::people::organisation;
 
 /// Organisations to choose from.
 const ORGANISATIONS_MAX: u32 = 200;
@@ -22,9 +22,7 @@ const ORGANISATIONS_MAX: u32 = 200;
 async fn organisations(visit: &Visit, path: &[PlaceId]) -> Result<Vec<(String, String)>> {
     let path = path.to_vec();
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let mut found = Vec::new();
             // The county's own first, then everything below the township, so that a village finds those beside it.
             let (root, near) = (path.last().copied(), path.iter().rev().nth(1).or(path.first()).copied());
@@ -38,7 +36,7 @@ async fn organisations(visit: &Visit, path: &[PlaceId]) -> Result<Vec<(String, S
                     found.push((line.organisation.id.to_string(), line.organisation.name));
                 }
             }
-            Ok::<_, Error>(found)
+            Ok(found)
         })
         .await
 }
@@ -74,7 +72,6 @@ struct NewPage {
 async fn new_page(visit: &Visit, ground: &Ground, f: Fields) -> Result<Page<NewPage>> {
     let w = visit.w();
     let path: Vec<PlaceId> = ground.line.iter().map(|p| p.id).collect();
-    let brand = brand(&ground.line);
     let at = ground.line.first().map(|p| p.code.to_string()).unwrap_or_default();
     Ok(Page(NewPage {
         places: ground.places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect(),
@@ -82,7 +79,7 @@ async fn new_page(visit: &Visit, ground: &Ground, f: Fields) -> Result<Page<NewP
         organisations: organisations(visit, &path).await?,
         back: format!("/bases?at={at}"),
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &ground.line),
     }))
 }
 
@@ -104,20 +101,16 @@ pub(super) async fn new(visit: Visit, mut f: Fields) -> Result<Response> {
     }
     let form = form_of(&visit, &mut f).await?;
     if let (Some((at, post)), Some(host), Some(form)) = (chosen, host, form) {
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let host = organisation::get(tx, host)?;
-            let id = BaseId::fresh(now, &mut chance);
-            let made = law::enter(id, at.id, &host, &form, today).map_err(|faults| Error::faults(&faults))?;
-            practice_base::put(tx, &made)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/bases/{id}") })
+        let written = once(&visit, post, &f, move |deed| {
+            let host = deed.get(host)?;
+            let id = deed.id();
+            let made = law::enter(id, at.id, &host, &form, deed.today)?;
+            deed.put(&made, Verb::Create)?;
+            Ok(format!("/bases/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "name", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "name", &visit)? {
+            return Ok(done);
         }
     }
     let ground = ground(&visit, f.value("at")).await?;
@@ -166,8 +159,7 @@ async fn keep_page(visit: &Visit, loaded: &Loaded, f: Fields, g: Fields) -> Resu
 async fn as_it_is(visit: &Visit, loaded: &Loaded) -> Result<Fields> {
     let one = loaded.noun.clone();
     let (w, today, links) = (visit.w(), visit.today, one.links.clone());
-    let links =
-        visit.app.db().read(visit.county.id, move |tx| link::views(tx, &links, &w, today).map_err(Error::from)).await?;
+    let links = visit.read(move |tx| Ok(link::views(tx, &links, &w, today)?)).await?;
     let mut f = Fields::empty(&visit.app)
         .with("name", one.name.as_str())
         .with("theme", one.theme.as_str())
@@ -194,20 +186,16 @@ pub(super) async fn keep_form(visit: Visit, Path(id): Path<String>) -> Result<Re
 /// Writes it anew.
 pub(super) async fn change(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, id_of(&id)?, load).await?;
-    let w = visit.w();
     if let Some(form) = form_of(&visit, &mut f).await? {
         let id = loaded.noun.id;
-        let (actor, now, app) = (visit.actor(post), visit.now, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let new = practice_base::get(tx, id)?.changed(&form).map_err(|faults| Error::faults(&faults))?;
-            practice_base::change(tx, &new)?;
-            let entry = Entry::of(&new, Verb::Change, actor, now, &mut app.chance());
-            Ok(Once { entries: vec![entry], to: format!("/bases/{id}") })
+        let written = once(&visit, post, &f, move |deed| {
+            let new = deed.get(id)?.changed(&form)?;
+            deed.change(&new, Verb::Change)?;
+            Ok(format!("/bases/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "name", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "name", &visit)? {
+            return Ok(done);
         }
     }
     let g = moving(&visit);
@@ -222,17 +210,14 @@ pub(super) async fn move_on(visit: Visit, Path(id): Path<String>, mut g: Fields)
     let since = g.day("since", &w);
     if let (Some(to), Some(since)) = (to, since) {
         let id = loaded.noun.id;
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &g, move |tx| {
-            let new = practice_base::get(tx, id)?.moved(to, since, today).refuse()?;
-            practice_base::change(tx, &new)?;
-            let entry = Entry::of(&new, Verb::Change, actor, now, &mut app.chance());
-            Ok(Once { entries: vec![entry], to: format!("/bases/{id}") })
+        let written = once(&visit, post, &g, move |deed| {
+            let new = deed.get(id)?.moved(to, since, deed.today).refuse()?;
+            deed.change(&new, Verb::Change)?;
+            Ok(format!("/bases/{id}"))
         })
         .await;
-        match written {
-            Err(error) => g.take(error, "state", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = g.accepted(written, "state", &visit)? {
+            return Ok(done);
         }
     }
     let f = as_it_is(&visit, &loaded).await?;

@@ -1,4 +1,4 @@
-//! Practice bases: a list by place, the page of one with whom it serves, and the forms (domain: M59, M60).
+//! Practice bases: a list by place, the page of one with whom it serves, and the forms.
 
 mod forms;
 mod pages;

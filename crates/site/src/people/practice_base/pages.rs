@@ -1,17 +1,17 @@
 //! The list of bases, and the page of one: what one finds there, which needs it serves, where people met over it.
 
 use crate::frame::{Error, Fields, ItemView, ListFile, Page, Result, View, Visit, cut, list_file, rows_to_read};
-use crate::people::place::{Placed, brand, read_at};
+use crate::people::place::{Placed, read_at};
 use crate::programme::link::{self, LinkView};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{BaseId, PlaceId};
+use civic::id::{BaseId, OrganisationId, PlaceId};
 use civic::people::place::whole_name;
 use civic::people::practice_base::PracticeBase;
 use civic::people::standing::{Action, Visibility};
 use store::Tx;
-use store::people::{organisation, practice_base};
+use store::people::practice_base;
 
 /// Bases on one page.
 const LINES_MAX: u32 = 30;
@@ -47,7 +47,6 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         });
         return list_file(&w, file, "bases", head, rows).await;
     }
-    let brand = brand(&line);
     let at = line.first().map(|p| p.code.to_string()).unwrap_or_default();
     let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
     let more = cut(&mut lines, LINES_MAX);
@@ -72,7 +71,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
             .then(|| format!("/bases/new?at={at}"))
             .filter(|href| visit.leads_on(href)),
         here,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &line),
     };
     Page(page).ok()
 }
@@ -86,7 +85,7 @@ pub(super) fn id_of(text: &str) -> Result<BaseId> {
 }
 
 pub(super) fn load(tx: &mut Tx<'_>, id: BaseId) -> Result<Loaded> {
-    let one = practice_base::get(tx, id)?;
+    let one = tx.get(id)?;
     let place = one.place;
     Placed::at(tx, one, place)
 }
@@ -115,12 +114,10 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Respons
     let (w, today) = (visit.w(), visit.today);
     let words = w.clone();
     let (loaded, host, partners, links) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
-            let named = |tx: &mut Tx<'_>, id| {
-                organisation::get(tx, id).map(|one| (format!("/organisations/{}", one.id), one.name))
+            let named = |tx: &mut Tx<'_>, id: OrganisationId| {
+                tx.get(id).map(|one| (format!("/organisations/{}", one.id), one.name))
             };
             let host = named(tx, loaded.noun.host)?;
             let mut partners = Vec::new();
@@ -128,7 +125,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Respons
                 partners.push(named(tx, *partner)?);
             }
             let links = link::views(tx, &loaded.noun.links, &words, today)?;
-            Ok::<_, Error>((loaded, host, partners, links))
+            Ok((loaded, host, partners, links))
         })
         .await?;
     let path = loaded.path();

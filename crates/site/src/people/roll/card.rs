@@ -6,10 +6,9 @@ use crate::people::notification::tell;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::CardId;
 use civic::people::card::{CardCode, issue};
-use civic::people::notification::Deed;
-use civic::record::{Entry, Verb};
+use civic::people::notification::Occasion;
+use civic::record::Verb;
 use store::people::card;
 use store::{Quiet, form_key};
 
@@ -40,26 +39,20 @@ pub(super) async fn issue_card(visit: Visit, Path(id): Path<String>, fields: Fie
     let to = back.clone();
     // As `once`, but the first answer is a page with a code that is kept nowhere: a second press is told to ask for another card.
     let issued = visit
-        .app
-        .db()
-        .write(visit.county.id, move |tx| {
+        .deed(post, Quiet::Nothing, move |deed| {
             let owner = own.form_owner();
-            if form_key::seen(tx, &owner, key, digest)? != form_key::Seen::Fresh {
-                return Ok(tx.commit_quiet(Quiet::Nothing, None));
+            if form_key::seen(deed.tx, &owner, key, digest)? != form_key::Seen::Fresh {
+                return Ok(None);
             }
-            form_key::keep(tx, &owner, key, digest, &to, own.now)?;
-            let mut chance = own.app.chance();
-            let before = card::of_resident(tx, id)?;
-            let (new, replaced) = issue(CardId::fresh(own.now, &mut chance), id, &kept, &secret, &before, own.today);
-            let mut entries = Vec::new();
+            form_key::keep(deed.tx, &owner, key, digest, &to, deed.now)?;
+            let before = card::of_resident(deed.tx, id)?;
+            let (new, replaced) = issue(deed.id(), id, &kept, &secret, &before, deed.today);
             for old in &replaced {
-                card::change(tx, old)?;
-                entries.push(Entry::of(old, Verb::End, own.actor(post), own.now, &mut chance));
+                deed.change(old, Verb::End)?;
             }
-            card::put(tx, &new)?;
-            tell(tx, &own, id, Deed::Card)?;
-            entries.push(Entry::of(&new, Verb::Create, own.actor(post), own.now, &mut chance));
-            Ok::<_, Error>(tx.commit(&entries, Some(new.until))?)
+            deed.put(&new, Verb::Create)?;
+            tell(deed.tx, &own, id, Occasion::Card)?;
+            Ok(Some(new.until))
         })
         .await?;
     let Some(until) = issued else { return Ok(see_other(&format!("{back}?done=card"))) };

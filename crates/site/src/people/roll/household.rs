@@ -1,18 +1,18 @@
 //! A household: who belongs to it, one more, another label, its end.
 
 use super::{Village, adult_from, list_page, village};
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, once};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{HouseholdId, MembershipId, PlaceId, ResidentId};
+use civic::id::{HouseholdId, PlaceId, ResidentId};
 use civic::people::household::{Household, note};
 use civic::people::membership::{Basis, Membership, MembershipKind, begin};
 use civic::people::place::{Place, PlaceKind, village_of};
 use civic::people::resident;
 use civic::people::standing::{Action, Post, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
+use store::Deed;
 use store::people::resident::Member;
 use store::people::{household as rows, membership, place, resident as people};
 
@@ -31,24 +31,17 @@ pub(super) async fn add(visit: Visit, mut fields: Fields) -> Result<Response> {
     let (Some(place), Some(label), Some(from)) = (chosen, label, from) else {
         return again(&visit, &village, fields).await;
     };
-    let own = visit.clone();
-    let done = once(&visit, &fields, move |tx| {
-        let mut chance = own.app.chance();
-        let others = rows::of_label(tx, place, &label)?;
-        let new = note(HouseholdId::fresh(own.now, &mut chance), place, &label, from, &others);
-        let new = new.map_err(|refusal| Error::refused(&refusal))?;
-        rows::put(tx, &new)?;
-        let entry = Entry::of(&new, Verb::Create, own.actor(post), own.now, &mut chance);
-        Ok(Once { entries: vec![entry], to: format!("/roll/household/{}", new.id) })
+    let done = once(&visit, post, &fields, move |deed| {
+        let others = rows::of_label(deed.tx, place, &label)?;
+        let new = note(deed.id(), place, &label, from, &others).refuse()?;
+        deed.put(&new, Verb::Create)?;
+        Ok(format!("/roll/household/{}", new.id))
     })
     .await;
-    match done {
-        Ok(done) => Ok(done),
-        Err(error) => {
-            fields.take(error, "label", &w, &visit.today)?;
-            again(&visit, &village, fields).await
-        }
+    if let Some(done) = fields.accepted(done, "label", &visit)? {
+        return Ok(done);
     }
+    again(&visit, &village, fields).await
 }
 
 async fn again(visit: &Visit, village: &Village, fields: Fields) -> Result<Response> {
@@ -79,13 +72,11 @@ async fn home(visit: &Visit, id: &str) -> Result<(Home, Option<Post>)> {
     visit.account()?;
     let id = HouseholdId::parse(id).ok_or(Error::Hidden)?;
     let home = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let household = rows::get(tx, id)?;
+        .read(move |tx| {
+            let household = tx.get(id)?;
             let line = place::line(tx, household.place)?;
             let members = people::of_household(tx, id)?;
-            Ok::<_, Error>(Home { household, line, members })
+            Ok(Home { household, line, members })
         })
         .await?;
     let post = visit.may(&home.path(), Visibility::Draft)?;
@@ -118,7 +109,6 @@ struct HouseholdPage {
 
 fn page(visit: &Visit, home: &Home, f: Fields) -> HouseholdPage {
     let w = visit.w();
-    let brand = brand(&home.line);
     let village = village_of(&home.line);
     let people = home
         .members
@@ -139,7 +129,7 @@ fn page(visit: &Visit, home: &Home, f: Fields) -> HouseholdPage {
         })
         .collect();
     HouseholdPage {
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &home.line),
         f,
         id: home.household.id.to_string(),
         code: village.map(|p| p.code.to_string()).unwrap_or_default(),
@@ -165,17 +155,22 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Respons
 }
 
 /// A form about a household that is shown again when it is refused.
-async fn change<F>(visit: &Visit, home: &Home, mut fields: Fields, fallback: &str, f: F) -> Result<Response>
+async fn change<F>(
+    visit: &Visit,
+    post: Option<Post>,
+    home: &Home,
+    mut fields: Fields,
+    fallback: &str,
+    f: F,
+) -> Result<Response>
 where
-    F: Fn(&mut store::Tx<'_>) -> Result<Once> + Send + 'static,
+    F: Fn(&mut Deed<'_, '_>) -> Result<String> + Send + 'static,
 {
-    match once(visit, &fields, f).await {
-        Ok(done) => Ok(done),
-        Err(error) => {
-            fields.take(error, fallback, &visit.w(), &visit.today)?;
-            Page(page(visit, home, fields)).again()
-        }
+    let written = once(visit, post, &fields, f).await;
+    if let Some(done) = fields.accepted(written, fallback, visit)? {
+        return Ok(done);
     }
+    Page(page(visit, home, fields)).again()
 }
 
 pub(super) async fn relabel(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> Result<Response> {
@@ -184,14 +179,13 @@ pub(super) async fn relabel(visit: Visit, Path(id): Path<String>, mut fields: Fi
     let Some(label) = fields.line("label", civic::people::household::LABEL_MAX, &visit.w()) else {
         return Page(page(&visit, &home, fields)).again();
     };
-    let (own, id) = (visit.clone(), home.household.id);
-    change(&visit, &home, fields, "label", move |tx| {
-        let before = rows::get(tx, id)?;
-        let others = rows::of_label(tx, before.place, &label)?;
-        let after = before.relabelled(&label, &others).map_err(|refusal| Error::refused(&refusal))?;
-        rows::change(tx, &after)?;
-        let entry = Entry::of(&after, Verb::Correct, own.actor(post), own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/roll/household/{id}") })
+    let id = home.household.id;
+    change(&visit, post, &home, fields, "label", move |deed| {
+        let before = deed.get(id)?;
+        let others = rows::of_label(deed.tx, before.place, &label)?;
+        let after = before.relabelled(&label, &others).refuse()?;
+        deed.change(&after, Verb::Correct)?;
+        Ok(format!("/roll/household/{id}"))
     })
     .await
 }
@@ -201,13 +195,12 @@ pub(super) async fn end(visit: Visit, Path(id): Path<String>, mut fields: Fields
     let Some(until) = fields.day("until", &visit.w()) else {
         return Page(page(&visit, &home, fields)).again();
     };
-    let (own, id) = (visit.clone(), home.household.id);
-    change(&visit, &home, fields, "until", move |tx| {
-        let people = membership::people_after(tx, id, until)?;
-        let after = rows::get(tx, id)?.ended(until, people).map_err(|refusal| Error::refused(&refusal))?;
-        rows::change(tx, &after)?;
-        let entry = Entry::of(&after, Verb::End, own.actor(post), own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/roll/household/{id}") })
+    let id = home.household.id;
+    change(&visit, post, &home, fields, "until", move |deed| {
+        let people = membership::people_after(deed.tx, id, until)?;
+        let after = deed.get(id)?.ended(until, people).refuse()?;
+        deed.change(&after, Verb::End)?;
+        Ok(format!("/roll/household/{id}"))
     })
     .await
 }
@@ -237,11 +230,10 @@ pub(super) async fn add_person(visit: Visit, Path(id): Path<String>, mut fields:
     let (Some((Ok(new), _)), Some(from), true) = (noted, from, fields.ok()) else {
         return Page(page(&visit, &home, fields)).again();
     };
-    let (own, household, place, kind) = (visit.clone(), home.household.id, home.household.place, home.kind());
-    change(&visit, &home, fields, "name", move |tx| {
-        let mut chance = own.app.chance();
+    let (household, place, kind) = (home.household.id, home.household.place, home.kind());
+    change(&visit, post, &home, fields, "name", move |deed| {
         let membership = Membership {
-            id: MembershipId::fresh(own.now, &mut chance),
+            id: deed.id(),
             resident: new.id,
             kind,
             place,
@@ -253,17 +245,13 @@ pub(super) async fn add_person(visit: Visit, Path(id): Path<String>, mut fields:
             represents: Vec::new(),
             version: 1,
         };
-        let membership = begin(membership, &[]).map_err(|refusal| Error::refused(&refusal))?;
-        if rows::get(tx, household)?.until.is_some() {
+        let membership = begin(membership, &[]).refuse()?;
+        if deed.get(household)?.until.is_some() {
             return Err(Error::Store(store::Error::Clash));
         }
-        people::put(tx, &new)?;
-        membership::put(tx, &membership)?;
-        let entries = vec![
-            Entry::of(&new, Verb::Create, own.actor(post), own.now, &mut chance),
-            Entry::of(&membership, Verb::Create, own.actor(post), own.now, &mut chance),
-        ];
-        Ok(Once { entries, to: format!("/roll/household/{household}") })
+        deed.put(&new, Verb::Create)?;
+        deed.put(&membership, Verb::Create)?;
+        Ok(format!("/roll/household/{household}"))
     })
     .await
 }

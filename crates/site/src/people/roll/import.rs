@@ -1,7 +1,7 @@
 //! Taking in a roll: typed, pasted or from a file; read whole, shown as what it would do, and taken in whole or not at all.
 
 use super::{Village, village};
-use crate::frame::{Answer, Error, Fields, Once, Page, Result, View, Visit, once, table_file};
+use crate::frame::{Answer, Error, Fields, Page, Result, View, Visit, once, table_file};
 use askama::Template;
 use axum::response::Response;
 use civic::hex::hex;
@@ -95,7 +95,7 @@ async fn table(visit: &Visit, fields: &mut Fields) -> Result<Option<String>> {
 
 async fn load(visit: &Visit, village: &Village) -> Result<Held> {
     let (id, today) = (village.own.id, visit.today);
-    visit.app.db().read(visit.county.id, move |tx| rows::load(tx, id, today).map_err(Error::from)).await
+    visit.read(move |tx| Ok(rows::load(tx, id, today)?)).await
 }
 
 pub(super) async fn preview(visit: Visit, mut fields: Fields) -> Result<Response> {
@@ -198,23 +198,21 @@ async fn take_in(
     source: String,
     extent: Extent,
 ) -> Result<Response> {
-    let (own, id, shown) = (visit.clone(), village.own.id, fields.value("digest").to_owned());
+    let (id, shown) = (village.own.id, fields.value("digest").to_owned());
     let to = format!("/roll?village={}", village.own.code);
-    once(visit, fields, move |tx| {
-        let mut chance = own.app.chance();
-        let held = rows::load(tx, id, own.today)?;
+    once(visit, post, fields, move |deed| {
+        let held = rows::load(deed.tx, id, deed.today)?;
         let changed = || {
             let (kind, key) = (Kind::Conflict, CHANGED);
             Error::Refused(Box::new(Answer { kind, key, values: Vec::new(), field: None, rule: None }))
         };
-        let plan = plan(&source, &held.roll(), extent, own.today).map_err(|_| changed())?;
+        let plan = plan(&source, &held.roll(), extent, deed.today).map_err(|_| changed())?;
         if hex(&plan.digest()) != shown || plan.is_empty() {
             return Err(changed());
         }
-        let changes = carry_out(&plan, &held.roll(), extent, own.today, own.now, &mut chance);
-        rows::put(tx, &changes)?;
-        let entries = changes.entries(own.actor(post), own.now, &mut chance);
-        Ok(Once { entries, to: to.clone() })
+        let changes = carry_out(&plan, &held.roll(), extent, deed.today, deed.now, deed.chance);
+        rows::put(deed, &changes)?;
+        Ok(to.clone())
     })
     .await
 }

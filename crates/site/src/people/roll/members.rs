@@ -3,7 +3,7 @@
 
 use super::{Village, village};
 use crate::frame::{
-    Answer, Error, Fields, ListFile, Once, Page, Result, View, Visit, W, list_file, once, rows_to_read,
+    Answer, Error, Fields, ListFile, OrRefuse, Page, Result, View, Visit, W, list_file, once, rows_to_read,
 };
 use crate::record::{rule_href, rule_words};
 use askama::Template;
@@ -15,17 +15,17 @@ use civic::people::membership::{Basis, Membership, MembershipKind, MembershipRef
 use civic::people::place::{PlaceKind, village_of};
 use civic::people::representative::{self, RepresentativeRefusal, SEATED_MAX, SeatsLack};
 use civic::people::resident::{self, NAME_MAX, Resident, long_adult};
-use civic::people::standing::{Action, Post, Visibility};
-use civic::record::{Entry, Verb};
+use civic::people::standing::{Action, Visibility};
+use civic::record::Verb;
 use civic::refusal::{Kind, Value};
 use civic::rules::{Body, Ruled};
 use civic::time::Day;
 use civic::token::Token;
 use std::collections::BTreeMap;
-use store::Tx;
 use store::people::membership::Named;
 use store::people::resident::Found;
 use store::people::{household as households, membership as rows, place, resident as people};
+use store::{Deed, Tx};
 
 /// Lines taken in at once.
 const LINES_MAX: usize = 300;
@@ -158,7 +158,7 @@ async fn named(
         let homes = if noted { all_households(tx, village)? } else { Vec::new() };
         Ok::<_, Error>((named, homes.into_iter().map(|home| (home.id, home.label)).collect()))
     };
-    visit.app.db().read(visit.county.id, read).await
+    visit.read(read).await
 }
 
 /// The list as a file, those before too.
@@ -283,7 +283,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
 
 /// One line as typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Line {
+struct TypedMember {
     name: String,
     /// The label of the person's household, to tell namesakes apart.
     home: Option<String>,
@@ -294,7 +294,7 @@ struct Line {
 }
 
 /// Reads a line; `None` when it says nothing that can be read.
-fn line(kind: MembershipKind, typed: &str) -> Option<Line> {
+fn line(kind: MembershipKind, typed: &str) -> Option<TypedMember> {
     let parts: Vec<&str> = typed.split([',', '，', '\t', ';', '；']).map(str::trim).collect();
     let mut parts = parts.into_iter();
     let name = civic::text::line(parts.next()?, NAME_MAX).ok()?;
@@ -317,10 +317,10 @@ fn line(kind: MembershipKind, typed: &str) -> Option<Line> {
     if parts.next().is_some_and(|rest| !rest.is_empty()) || name.is_empty() {
         return None;
     }
-    Some(Line { name, home, houses, area_cm2 })
+    Some(TypedMember { name, home, houses, area_cm2 })
 }
 
-fn lines(fields: &mut Fields, kind: MembershipKind, w: &W) -> Option<Vec<(usize, Line)>> {
+fn lines(fields: &mut Fields, kind: MembershipKind, w: &W) -> Option<Vec<(usize, TypedMember)>> {
     let typed = fields.block("people", LINES_MAX * 400, w)?;
     let mut found = Vec::new();
     for (at, text) in typed.lines().enumerate().filter(|(_, text)| !text.trim().is_empty()) {
@@ -347,7 +347,7 @@ fn wrong(key: &'static str, row: usize, text: &str) -> Error {
 }
 
 /// The one person of that name and household.
-fn who(tx: &mut Tx<'_>, village: PlaceId, day: Day, row: usize, line: &Line) -> Result<Option<Found>> {
+fn who(tx: &mut Tx<'_>, village: PlaceId, day: Day, row: usize, line: &TypedMember) -> Result<Option<Found>> {
     let mut found: BTreeMap<ResidentId, Found> = BTreeMap::new();
     for one in people::named(tx, village, day, &line.name, NAMESAKES_MAX)? {
         if line.home.is_some() && one.label != line.home {
@@ -366,7 +366,7 @@ fn who(tx: &mut Tx<'_>, village: PlaceId, day: Day, row: usize, line: &Line) -> 
 }
 
 /// The households named in a line: those of the person's own hamlet before others of the same label.
-fn houses(all: &[Household], row: usize, line: &Line, own: PlaceId) -> Result<Vec<HouseholdId>> {
+fn houses(all: &[Household], row: usize, line: &TypedMember, own: PlaceId) -> Result<Vec<HouseholdId>> {
     let mut ids = Vec::new();
     for label in &line.houses {
         let of_label: Vec<&Household> = all.iter().filter(|h| h.label == *label).collect();
@@ -397,36 +397,26 @@ struct Terms {
 
 /// Takes in one line.
 fn take(
-    tx: &mut Tx<'_>,
+    deed: &mut Deed<'_, '_>,
     village: PlaceId,
     terms: Terms,
-    (row, line): (usize, &Line),
+    (row, line): (usize, &TypedMember),
     (homes, seated): (&[Household], &mut Vec<Membership>),
-    (visit, post): (&Visit, Option<Post>),
-) -> Result<Vec<Entry>> {
-    let mut chance = visit.app.chance();
-    let mut entries = Vec::new();
-    let actor = visit.actor(post);
-    let known = who(tx, village, terms.from, row, line)?;
+) -> Result<()> {
+    let known = who(deed.tx, village, terms.from, row, line)?;
     let (id, own_place, household) = match known {
         Some(found) => (found.id, found.place, found.household),
         None if terms.kind == MembershipKind::Owner && terms.strangers => {
-            let new: Resident = resident::note(
-                ResidentId::fresh(visit.now, &mut chance),
-                &line.name,
-                long_adult().unwrap_or(visit.today),
-                visit.today,
-            )
-            .map_err(|refusals| refusals.first().map_or(Error::Malformed, |r| Error::refused(r)))?;
-            people::put(tx, &new)?;
-            entries.push(Entry::of(&new, Verb::Create, actor, visit.now, &mut chance));
+            let new: Resident = resident::note(deed.id(), &line.name, long_adult().unwrap_or(deed.today), deed.today)
+                .map_err(|refusals| refusals.first().map_or(Error::Malformed, |r| Error::refused(r)))?;
+            deed.put(&new, Verb::Create)?;
             (new.id, village, None)
         }
         None => return Err(wrong("members-nobody", row, &line.name)),
     };
-    let own = rows::of_resident(tx, id)?;
+    let own = rows::of_resident(deed.tx, id)?;
     let membership = Membership {
-        id: MembershipId::fresh(visit.now, &mut chance),
+        id: deed.id(),
         resident: id,
         kind: terms.kind,
         place: match terms.kind {
@@ -458,10 +448,9 @@ fn take(
         }
         other => Error::refused(&other),
     })?;
-    rows::put(tx, &membership)?;
-    entries.push(Entry::of(&membership, Verb::Create, actor, visit.now, &mut chance));
+    deed.put(&membership, Verb::Create)?;
     seated.push(membership);
-    Ok(entries)
+    Ok(())
 }
 
 /// Takes in the lines: all of them or none.
@@ -500,30 +489,23 @@ pub(super) async fn add(visit: Visit, mut fields: Fields) -> Result<Response> {
         return page(&visit, &village, kind, fields, false).await?.again();
     };
     let terms = Terms { kind, basis, from, until, place: at, strangers: fields.is("strangers", "1") };
-    let (own, id) = (visit.clone(), village.own.id);
+    let id = village.own.id;
     let to = format!("/roll/members?village={}&as={}&done=1", village.own.code, kind.as_str());
-    let done = once(&visit, &fields, move |tx| {
+    let done = once(&visit, post, &fields, move |deed| {
         let houses = found.iter().any(|(_, line)| !line.houses.is_empty());
-        let homes = if houses { all_households(tx, id)? } else { Vec::new() };
+        let homes = if houses { all_households(deed.tx, id)? } else { Vec::new() };
         let mut seated: Vec<Membership> = Vec::new();
         if kind == MembershipKind::Representative {
             let rows_max = u32::try_from(SEATED_MAX).unwrap_or(u32::MAX);
-            seated = rows::of_kind(tx, id, kind, rows_max)?.into_iter().map(|one| one.membership).collect();
+            seated = rows::of_kind(deed.tx, id, kind, rows_max)?.into_iter().map(|one| one.membership).collect();
         }
-        let mut entries = Vec::new();
         for (row, line) in &found {
-            entries.extend(take(tx, id, terms, (*row, line), (&homes, &mut seated), (&own, post))?);
+            take(deed, id, terms, (*row, line), (&homes, &mut seated))?;
         }
-        Ok(Once { entries, to: to.clone() })
+        Ok(to.clone())
     })
     .await;
-    match done {
-        Ok(done) => Ok(done),
-        Err(error) => {
-            fields.take(error, "people", &w, &visit.today)?;
-            page(&visit, &village, kind, fields, false).await?.again()
-        }
-    }
+    fields.or_again(done, "people", &visit, |fields| page(&visit, &village, kind, fields, false)).await
 }
 
 /// Ends one with a last day. Whoever left the village is ended with everything else on the page of the person.
@@ -531,12 +513,10 @@ pub(super) async fn end(visit: Visit, Path(id): Path<String>, mut fields: Fields
     visit.account()?;
     let id = MembershipId::parse(&id).ok_or(Error::Hidden)?;
     let (membership, line) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let membership = rows::get(tx, id)?;
+        .read(move |tx| {
+            let membership = tx.get(id)?;
             let line = place::line(tx, membership.place)?;
-            Ok::<_, Error>((membership, line))
+            Ok((membership, line))
         })
         .await?;
     let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
@@ -551,22 +531,14 @@ pub(super) async fn end(visit: Visit, Path(id): Path<String>, mut fields: Fields
     let Some(until) = fields.day("until", &w) else {
         return page(&visit, &village, kind, fields, false).await?.again();
     };
-    let own = visit.clone();
     let to = format!("/roll/members?village={}&as={}&done=1", village.own.code, kind.as_str());
-    let done = once(&visit, &fields, move |tx| {
-        let after = rows::get(tx, id)?.ended(until).map_err(|refusal| Error::refused(&refusal))?;
-        rows::change(tx, &after)?;
-        let entry = Entry::of(&after, Verb::End, own.actor(post), own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: to.clone() })
+    let done = once(&visit, post, &fields, move |deed| {
+        let after = deed.get(id)?.ended(until).refuse()?;
+        deed.change(&after, Verb::End)?;
+        Ok(to.clone())
     })
     .await;
-    match done {
-        Ok(done) => Ok(done),
-        Err(error) => {
-            fields.take(error, "until", &w, &visit.today)?;
-            page(&visit, &village, kind, fields, false).await?.again()
-        }
-    }
+    fields.or_again(done, "until", &visit, |fields| page(&visit, &village, kind, fields, false)).await
 }
 
 #[cfg(test)]

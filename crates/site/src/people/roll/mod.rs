@@ -64,7 +64,7 @@ impl Village {
     }
     fn view(&self, visit: &Visit) -> View {
         let brand = brand(&self.line);
-        View::new(visit).at(&brand.name, &brand.above, &brand.href)
+        View::new(visit).under(&brand)
     }
     /// Its hamlets as options; the village itself where there are none.
     fn options(&self) -> Vec<(String, String)> {
@@ -79,13 +79,11 @@ async fn village(visit: &Visit, code: &str) -> Result<(Village, Option<Post>)> {
     let code = PlaceCode::parse(code).ok_or(Error::Hidden)?;
     let today = visit.today;
     let village = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let line = place::line(tx, own.id)?;
             let hamlets = place::children(tx, own.id, today, "", HAMLETS_MAX)?;
-            Ok::<_, Error>(Village { line, own, hamlets })
+            Ok(Village { line, own, hamlets })
         })
         .await?;
     if village.own.code.level() != civic::people::place::Level::Village {
@@ -132,16 +130,14 @@ async fn reach(visit: &Visit) -> Result<Vec<Place>> {
     let places: Vec<PlaceId> =
         visit.asker().standings.iter().filter(|s| posts(Action::ReadRoll).contains(&s.post)).map(|s| s.place).collect();
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let mut villages = Vec::new();
             for id in &places {
                 villages.extend(place::villages(tx, *id, today, "", 1000)?);
             }
             villages.sort_by_key(|v| v.code);
             villages.dedup_by_key(|v| v.id);
-            Ok::<_, Error>(villages)
+            Ok(villages)
         })
         .await
 }
@@ -172,7 +168,7 @@ async fn list(visit: Visit, fields: Fields) -> Result<Response> {
 async fn export(visit: &Visit, village: &Village, file: ListFile) -> Result<Response> {
     let (id, today) = (village.own.id, visit.today);
     let load = move |tx: &mut store::Tx<'_>| store::people::roll_import::load(tx, id, today).map_err(Error::from);
-    let held = visit.app.db().read(visit.county.id, load).await?;
+    let held = visit.read(load).await?;
     let w = visit.w();
     let head = ["hamlet", "household", "name", "adult"].map(|key| w.t(&format!("roll-file-{key}"))).to_vec();
     let yes = w.t("roll-file-yes");
@@ -192,21 +188,19 @@ async fn list_page(visit: &Visit, village: &Village, f: Fields, asked: &Fields) 
     let after = HouseholdId::parse(asked.value("after"));
     let searched = text.clone();
     let (lines, counts, waiting_n) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let after = match after {
                 None => None,
                 Some(after) => {
-                    let last = rows::get(tx, after)?;
-                    let code = place::get(tx, last.place)?.code.to_string();
+                    let last = tx.get(after)?;
+                    let code = tx.get(last.place)?.code.to_string();
                     Some(After { code, label: last.label, id: last.id })
                 }
             };
             let lines = rows::page(tx, id, today, Filter { hamlet, text: &searched }, after.as_ref())?;
             let counts = rows::counts(tx, id, today)?;
             let waiting = account::waiting(tx, id, None, 100)?.len() + name_request::of_village(tx, id, 100)?.len();
-            Ok::<_, Error>((lines, counts, waiting))
+            Ok((lines, counts, waiting))
         })
         .await?;
     let full = lines.len() >= usize::try_from(PAGE).unwrap_or(usize::MAX);

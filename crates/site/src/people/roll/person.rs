@@ -1,13 +1,12 @@
 //! Somebody on the roll: put right, gone with a date, gone to another household, a phone to sign in with, erased on a paper's wish.
 
 use super::adult_from;
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, W, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once};
 use crate::people::notification::tell;
-use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{AccountId, MembershipId, PlaceId, ResidentId};
+use civic::id::{PlaceId, ResidentId};
 use civic::people::account::{Account, AccountKind, AccountState, with_phone};
 use civic::people::card::{Card, CardState};
 use civic::people::household::LABEL_MAX;
@@ -16,10 +15,11 @@ use civic::people::notification;
 use civic::people::place::{Place, village_of, whole_name};
 use civic::people::resident::{Resident, long_adult, old_enough};
 use civic::people::standing::{Action, Post, Visibility};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::time::Day;
-use store::people::erasure::{self, Deed};
-use store::people::{account, card, household, membership, place, resident};
+use store::Deed;
+use store::people::erasure;
+use store::people::{account, card, household, membership, place};
 
 /// Somebody with everything that the committee keeps of the person.
 pub(super) struct Person {
@@ -51,19 +51,17 @@ pub(super) async fn person(visit: &Visit, id: &str) -> Result<(Person, Option<Po
     let id = ResidentId::parse(id).ok_or(Error::Hidden)?;
     let today = visit.today;
     let person = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let resident = resident::get(tx, id)?;
+        .read(move |tx| {
+            let resident = tx.get(id)?;
             let memberships = membership::of_resident(tx, id)?;
             let last = memberships.first().ok_or(Error::Hidden)?;
             let line = place::line(tx, last.place)?;
             let village = village_of(&line).map_or(last.place, |p| p.id);
             let mut homes = Vec::new();
             for one in &memberships {
-                homes.push(one.household.map(|h| household::get(tx, h)).transpose()?.map(|h| h.label));
+                homes.push(one.household.map(|h| tx.get(h)).transpose()?.map(|h| h.label));
             }
-            Ok::<_, Error>(Person {
+            Ok(Person {
                 hamlets: place::children(tx, village, today, "", super::HAMLETS_MAX)?,
                 accounts: account::of_resident(tx, id, today)?,
                 cards: card::of_resident(tx, id)?,
@@ -115,7 +113,6 @@ struct PersonPage {
 
 fn page(visit: &Visit, person: &Person, f: Fields, done: Option<String>) -> PersonPage {
     let w = visit.w();
-    let brand = brand(&person.line);
     let memberships = person
         .memberships
         .iter()
@@ -141,7 +138,7 @@ fn page(visit: &Visit, person: &Person, f: Fields, done: Option<String>) -> Pers
         w.t3("roll-card-state", "day", w.full_day(&c.issued), "state", w.token(c.state), "until", w.full_day(&c.until))
     });
     PersonPage {
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &person.line),
         f,
         id: person.resident.id.to_string(),
         name: if person.resident.name.is_empty() { w.t("roll-erased") } else { person.resident.name.clone() },
@@ -177,17 +174,22 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, fields: Fields) -
 }
 
 /// A form about somebody that is shown again when it is refused.
-async fn change<F>(visit: &Visit, person: &Person, mut fields: Fields, fallback: &str, f: F) -> Result<Response>
+async fn change<F>(
+    visit: &Visit,
+    post: Option<Post>,
+    person: &Person,
+    mut fields: Fields,
+    fallback: &str,
+    f: F,
+) -> Result<Response>
 where
-    F: Fn(&mut store::Tx<'_>) -> Result<Once> + Send + 'static,
+    F: Fn(&mut Deed<'_, '_>) -> Result<String> + Send + 'static,
 {
-    match once(visit, &fields, f).await {
-        Ok(done) => Ok(done),
-        Err(error) => {
-            fields.take(error, fallback, &visit.w(), &visit.today)?;
-            Page(page(visit, person, fields, None)).again()
-        }
+    let written = once(visit, post, &fields, f).await;
+    if let Some(done) = fields.accepted(written, fallback, visit)? {
+        return Ok(done);
     }
+    Page(page(visit, person, fields, None)).again()
 }
 
 fn back(id: ResidentId, done: &str) -> String {
@@ -210,15 +212,14 @@ pub(super) async fn correct(visit: Visit, Path(id): Path<String>, mut fields: Fi
     if !fields.ok() {
         return Page(page(&visit, &person, fields, None)).again();
     }
-    let (own, id, name) = (visit.clone(), person.resident.id, fields.value("name").to_owned());
+    let (id, name) = (person.resident.id, fields.value("name").to_owned());
     let day = adult_from(&mut fields, &visit).ok_or(Error::Malformed)?;
-    change(&visit, &person, fields, "name", move |tx| {
-        let before = resident::get(tx, id)?;
-        let right = before.corrected(&name, day, own.today);
+    change(&visit, post, &person, fields, "name", move |deed| {
+        let before = deed.get(id)?;
+        let right = before.corrected(&name, day, deed.today);
         let right = right.map_err(|refusals| refusals.first().map_or(Error::Malformed, |r| Error::refused(r)))?;
-        resident::change(tx, &right)?;
-        let entry = Entry::of(&right, Verb::Correct, own.actor(post), own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: back(id, "correct") })
+        deed.change(&right, Verb::Correct)?;
+        Ok(back(id, "correct"))
     })
     .await
 }
@@ -229,20 +230,18 @@ pub(super) async fn leave(visit: Visit, Path(id): Path<String>, mut fields: Fiel
     let Some(until) = fields.day("until", &visit.w()) else {
         return Page(page(&visit, &person, fields, None)).again();
     };
-    let (own, id) = (visit.clone(), person.resident.id);
-    change(&visit, &person, fields, "until", move |tx| {
-        let mut entries = Vec::new();
+    let id = person.resident.id;
+    change(&visit, post, &person, fields, "until", move |deed| {
         // What was given for a time that is not over yet ends with the rest.
         let holds = |m: &Membership| m.until.is_none_or(|last| until < last && m.from <= until);
-        for before in membership::of_resident(tx, id)?.into_iter().filter(holds) {
-            let after = before.ended(until).map_err(|refusal| Error::refused(&refusal))?;
-            membership::change(tx, &after)?;
-            entries.push(Entry::of(&after, Verb::End, own.actor(post), own.now, &mut own.app.chance()));
+        for before in membership::of_resident(deed.tx, id)?.into_iter().filter(holds) {
+            let after = before.ended(until).refuse()?;
+            deed.change(&after, Verb::End)?;
         }
-        if entries.is_empty() {
+        if deed.written().is_empty() {
             return Err(Error::Store(store::Error::Clash));
         }
-        Ok(Once { entries, to: back(id, "leave") })
+        Ok(back(id, "leave"))
     })
     .await
 }
@@ -263,28 +262,22 @@ pub(super) async fn move_home(visit: Visit, Path(id): Path<String>, mut fields: 
     };
     let found = {
         let label = label.clone();
-        visit
-            .app
-            .db()
-            .read(visit.county.id, move |tx| household::of_label(tx, place, &label).map_err(Error::from))
-            .await?
+        visit.read(move |tx| Ok(household::of_label(tx, place, &label)?)).await?
     };
     let Some(home) = found.first().map(|h| h.id) else {
         fields.wrong("to", w.t("roll-move-none"));
         return Page(page(&visit, &person, fields, None)).again();
     };
-    let (own, id) = (visit.clone(), person.resident.id);
-    change(&visit, &person, fields, "day", move |tx| {
-        let mut chance = own.app.chance();
-        let memberships = membership::of_resident(tx, id)?;
+    let id = person.resident.id;
+    change(&visit, post, &person, fields, "day", move |deed| {
+        let memberships = membership::of_resident(deed.tx, id)?;
         // A home that somebody owns stays where it is.
         let goes = |m: &&Membership| m.until.is_none() && m.household.is_some() && m.kind != MembershipKind::Owner;
-        let mut entries = Vec::new();
         for before in memberships.iter().filter(goes) {
-            let ended = before.ended(day.plus(-1)).map_err(|refusal| Error::refused(&refusal))?;
+            let ended = before.ended(day.plus(-1)).refuse()?;
             let others: Vec<Membership> = memberships.iter().filter(|m| m.id != before.id).cloned().collect();
             let next = Membership {
-                id: MembershipId::fresh(own.now, &mut chance),
+                id: deed.id(),
                 place,
                 household: Some(home),
                 from: day,
@@ -292,16 +285,14 @@ pub(super) async fn move_home(visit: Visit, Path(id): Path<String>, mut fields: 
                 version: 1,
                 ..before.clone()
             };
-            let next = begin(next, &others).map_err(|refusal| Error::refused(&refusal))?;
-            membership::change(tx, &ended)?;
-            membership::put(tx, &next)?;
-            entries.push(Entry::of(&ended, Verb::End, own.actor(post), own.now, &mut chance));
-            entries.push(Entry::of(&next, Verb::Create, own.actor(post), own.now, &mut chance));
+            let next = begin(next, &others).refuse()?;
+            deed.change(&ended, Verb::End)?;
+            deed.put(&next, Verb::Create)?;
         }
-        if entries.is_empty() {
+        if deed.written().is_empty() {
             return Err(Error::Store(store::Error::Clash));
         }
-        Ok(Once { entries, to: back(id, "move") })
+        Ok(back(id, "move"))
     })
     .await
 }
@@ -311,39 +302,37 @@ pub(super) async fn phone(visit: Visit, Path(id): Path<String>, fields: Fields) 
     let (person, post) = person(&visit, &id).await?;
     let (own, id, typed) = (visit.clone(), person.resident.id, fields.value("phone").to_owned());
     let place = person.line.first().map(|p| p.id).ok_or(Error::Hidden)?;
-    change(&visit, &person, fields, "phone", move |tx| {
-        let mut chance = own.app.chance();
-        let new = with_phone(AccountId::fresh(own.now, &mut chance), &typed, place, own.today);
-        let new = new.map_err(|refusal| Error::refused(&refusal))?;
+    change(&visit, post, &person, fields, "phone", move |deed| {
+        let new = with_phone(deed.id(), &typed, place, deed.today).refuse()?;
         let phone = new.phone.clone().unwrap_or_default();
-        let (account, verb) = match account::by_phone(tx, &phone)? {
+        let account = match account::by_phone(deed.tx, &phone)? {
             // Registered alone and waiting: the village's word comes by this very form.
             Some(known) if known.state == AccountState::Waiting => {
-                let confirmed = known.confirmed().map_err(|refusal| Error::refused(&refusal))?;
-                account::change(tx, &confirmed)?;
-                (confirmed, Verb::Change)
+                deed.change(&known.confirmed().refuse()?, Verb::Change)?
             }
-            Some(known) => (known, Verb::Change),
+            Some(known) => deed.change(&known, Verb::Change)?,
             None => {
-                account::put(tx, &new)?;
-                (new, Verb::Create)
+                deed.put(&new, Verb::Create)?;
+                new
             }
         };
         // Told first, so that the message goes to the old number.
-        tell(tx, &own, id, notification::Deed::Phone)?;
+        tell(deed.tx, &own, id, notification::Occasion::Phone)?;
         // The old number of the same person opens nothing more, unless it serves others.
-        for old in account::of_resident(tx, id, own.today)? {
+        for old in account::of_resident(deed.tx, id, deed.today)? {
             if old.kind == AccountKind::Phone && old.id != account.id {
-                for link in account::links(tx, old.id)?.iter().filter(|l| l.resident == id && l.holds_on(own.today)) {
-                    account::change_link(tx, &link.ended(own.today))?;
+                for link in
+                    account::links(deed.tx, old.id)?.iter().filter(|l| l.resident == id && l.holds_on(deed.today))
+                {
+                    account::change_link(deed.tx, &link.ended(deed.today))?;
                 }
             }
         }
-        let links = account::links(tx, account.id)?;
-        let link = account.serve(id, &links, own.today).map_err(|refusal| Error::refused(&refusal))?;
-        account::link(tx, &link)?;
-        let entry = Entry::of(&account::get(tx, account.id)?, verb, own.actor(post), own.now, &mut chance);
-        Ok(Once { entries: vec![entry], to: back(id, "phone") })
+        let links = account::links(deed.tx, account.id)?;
+        let link = account.serve(id, &links, deed.today).refuse()?;
+        account::link(deed.tx, &link)?;
+
+        Ok(back(id, "phone"))
     })
     .await
 }
@@ -357,15 +346,13 @@ pub(super) async fn erase(visit: Visit, Path(id): Path<String>, mut fields: Fiel
     }
     let code = village_of(&person.line).map(|p| p.code.to_string());
     let (own, id) = (visit.clone(), person.resident.id);
-    once(&visit, &fields, move |tx| {
-        let mut chance = own.app.chance();
-        let mut deed = Deed { today: own.today, now: own.now, actor: own.actor(post), chance: &mut chance };
-        tell(tx, &own, id, notification::Deed::Erased)?;
-        let entries = erasure::resident(tx, id, &mut deed)?;
-        if entries.is_empty() {
+    once(&visit, post, &fields, move |deed| {
+        tell(deed.tx, &own, id, notification::Occasion::Erased)?;
+        erasure::resident(deed, id)?;
+        if deed.written().is_empty() {
             return Err(Error::Store(store::Error::Clash));
         }
-        Ok(Once { entries, to: format!("/roll?village={}", code.clone().unwrap_or_default()) })
+        Ok(format!("/roll?village={}", code.clone().unwrap_or_default()))
     })
     .await
 }

@@ -1,7 +1,7 @@
 //! Who waits for the committee's word: those who registered alone, and names that residents asked to have corrected.
 
 use super::{Village, village};
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, once, see_other};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once, see_other};
 use crate::people::notification::tell;
 use askama::Template;
 use axum::response::Response;
@@ -9,8 +9,8 @@ use civic::id::{AccountId, ResidentId};
 use civic::people::account::{Account, AccountState};
 use civic::people::household::LABEL_MAX;
 use civic::people::notification;
-use civic::record::{Entry, Verb};
-use store::people::erasure::{self, Deed};
+use civic::record::Verb;
+use store::people::erasure;
 use store::people::name_request::{self, Asked};
 use store::people::resident::{self, Found};
 use store::people::{account, session, signed};
@@ -57,9 +57,7 @@ async fn page(visit: &Visit, village: &Village, f: Fields, asked: &Fields) -> Re
     let searched = text.clone();
     type Rows = (Vec<(Account, String, Vec<Found>)>, Vec<Asked>);
     let (accounts, names): Rows = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let waiting = account::waiting(tx, id, None, ROWS_MAX)?;
             let named = resident::named_like_waiting(tx, id, today)?;
             let looked_for = match searched.as_str() {
@@ -76,7 +74,7 @@ async fn page(visit: &Visit, village: &Village, f: Fields, asked: &Fields) -> Re
                 };
                 (one, place, people)
             });
-            Ok::<_, Error>((accounts.collect(), name_request::of_village(tx, id, ROWS_MAX)?))
+            Ok((accounts.collect(), name_request::of_village(tx, id, ROWS_MAX)?))
         })
         .await?;
     let w = visit.w();
@@ -134,11 +132,10 @@ pub(super) async fn decide_account(visit: Visit, mut fields: Fields) -> Result<R
     let to = format!("/roll/waiting?village={}&done={}", village.own.code, if yes { "yes" } else { "no" });
     let (own, path, name) = (visit.clone(), village.path(), village.own.name.clone());
     let village_id = village.own.id;
-    once(&visit, &fields, move |tx| {
-        let mut chance = own.app.chance();
-        let before = account::get(tx, id)?;
+    once(&visit, post, &fields, move |deed| {
+        let before = deed.get(id)?;
         // Somebody of another village waits for that village's word.
-        if !store::people::place::path(tx, before.place)?.contains(&village_id) {
+        if !store::people::place::path(deed.tx, before.place)?.contains(&village_id) {
             return Err(Error::Hidden);
         }
         if before.state != AccountState::Waiting {
@@ -146,27 +143,25 @@ pub(super) async fn decide_account(visit: Visit, mut fields: Fields) -> Result<R
         }
         let phone = before.phone.clone().unwrap_or_default();
         let words = own.w();
-        let (entries, text) = if let Some(who) = who.filter(|_| yes) {
-            let (_, home) = signed::name_and_home(tx, who, own.today)?.ok_or(Error::Hidden)?;
+        let text = if let Some(who) = who.filter(|_| yes) {
+            let (_, home) = signed::name_and_home(deed.tx, who, deed.today)?.ok_or(Error::Hidden)?;
             if !home.iter().any(|place| path.first() == Some(place)) {
                 return Err(Error::Hidden);
             }
-            let confirmed = before.confirmed().map_err(|refusal| Error::refused(&refusal))?;
-            let link = confirmed.serve(who, &[], own.today).map_err(|refusal| Error::refused(&refusal))?;
-            account::change(tx, &confirmed)?;
-            tell(tx, &own, who, notification::Deed::Phone)?;
-            account::link(tx, &link)?;
+            let confirmed = before.confirmed().refuse()?;
+            let link = confirmed.serve(who, &[], deed.today).refuse()?;
+            deed.change(&confirmed, Verb::Change)?;
+            tell(deed.tx, &own, who, notification::Occasion::Phone)?;
+            account::link(deed.tx, &link)?;
             // Whoever waited is signed in already, as nobody yet.
-            session::know(tx, confirmed.id, who)?;
-            let entry = Entry::of(&confirmed, Verb::Change, own.actor(post), own.now, &mut chance);
-            (vec![entry], words.t1("waiting-message-yes", "village", &name))
+            session::know(deed.tx, confirmed.id, who)?;
+            words.t1("waiting-message-yes", "village", &name)
         } else {
-            let mut deed = Deed { today: own.today, now: own.now, actor: own.actor(post), chance: &mut chance };
-            let entries = erasure::account(tx, id, &mut deed)?;
-            (entries, words.t1("waiting-message-no", "village", &name))
+            erasure::account(deed, id)?;
+            words.t1("waiting-message-no", "village", &name)
         };
-        messages::send(tx, &phone, &text, own.now, &mut chance)?;
-        Ok(Once { entries, to: to.clone() })
+        messages::send(deed.tx, &phone, &text, deed.now, deed.chance)?;
+        Ok(to.clone())
     })
     .await
 }
@@ -177,7 +172,7 @@ pub(super) async fn decide_name(visit: Visit, fields: Fields) -> Result<Response
     let (village, post) = village(&visit, fields.value("village")).await?;
     let who = ResidentId::parse(fields.value("resident")).ok_or(Error::Malformed)?;
     let to = format!("/roll/waiting?village={}&done=name", village.own.code);
-    let (own, village_id) = (visit.clone(), village.own.id);
+    let village_id = village.own.id;
     if !fields.is("do", "yes") {
         visit
             .app
@@ -192,15 +187,14 @@ pub(super) async fn decide_name(visit: Visit, fields: Fields) -> Result<Response
             .await?;
         return Ok(see_other(&to));
     }
-    once(&visit, &fields, move |tx| {
-        let asked = name_request::get(tx, who)?.filter(|a| a.village == village_id).ok_or(Error::Hidden)?;
-        let before = resident::get(tx, who)?;
-        let right = before.corrected(&asked.name, before.adult_from, own.today);
+    once(&visit, post, &fields, move |deed| {
+        let asked = name_request::get(deed.tx, who)?.filter(|a| a.village == village_id).ok_or(Error::Hidden)?;
+        let before = deed.get(who)?;
+        let right = before.corrected(&asked.name, before.adult_from, deed.today);
         let right = right.map_err(|refusals| refusals.first().map_or(Error::Malformed, |r| Error::refused(r)))?;
-        resident::change(tx, &right)?;
-        name_request::end(tx, who)?;
-        let entry = Entry::of(&right, Verb::Correct, own.actor(post), own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: to.clone() })
+        deed.change(&right, Verb::Correct)?;
+        name_request::end(deed.tx, who)?;
+        Ok(to.clone())
     })
     .await
 }

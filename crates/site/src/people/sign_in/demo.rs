@@ -46,7 +46,7 @@ async fn known(visit: &Visit) -> Result<Vec<DemoRole>> {
         return Err(Error::Hidden);
     }
     let today = visit.today;
-    visit.app.db().read(visit.county.id, move |tx| account::demo_roles(tx, today).map_err(Error::from)).await
+    visit.read(move |tx| Ok(account::demo_roles(tx, today)?)).await
 }
 
 pub(super) async fn roles(visit: Visit) -> Result<Response> {

@@ -10,7 +10,7 @@ use civic::people::account::{AccountRefusal, register as note};
 use civic::people::place::Level;
 use civic::people::sign_in::{CODE_SECONDS, SignInRefusal, keyed, send_code};
 use civic::people::standing::Visibility;
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use civic::text;
 use civic::time::Timestamp;
 use store::people::{account, phone_code, place};
@@ -75,26 +75,23 @@ pub(super) async fn send(visit: Visit, mut fields: Fields) -> Result<Response> {
     };
     let (own, number, secret) = (visit.clone(), phone.clone(), visit.app.code_secret(visit.county.id));
     let sent = visit
-        .app
-        .db()
-        .write(visit.county.id, move |tx| {
+        .deed(None, Quiet::Code, move |deed| {
             let limits = [(format!("code-to:{number}"), 24 * 60, 10), (format!("code-from:{}", own.client), 60, 60)];
-            if !within(tx, &own, &limits)? {
-                return Ok(tx.commit_quiet(Quiet::Limit, Sent::TooMany));
+            if !within(deed.tx, &own, &limits)? {
+                return Ok(Sent::TooMany);
             }
-            let before = phone_code::get(tx, &number)?;
-            let mut chance = own.app.chance();
-            let sent = match send_code(&number, before.as_ref(), &secret, own.now, &mut chance) {
+            let before = phone_code::get(deed.tx, &number)?;
+            let sent = match send_code(&number, before.as_ref(), &secret, deed.now, deed.chance) {
                 Err(refusal) => Sent::Refused(refusal),
                 Ok((code, kept)) => {
-                    phone_code::put(tx, &kept)?;
+                    phone_code::put(deed.tx, &kept)?;
                     let text = own.w().t2("sign-in-message", "code", &code, "minutes", CODE_SECONDS / 60);
-                    let until = own.now.plus_seconds(CODE_SECONDS);
-                    messages::send_code(tx, until, &number, &text, own.now, &mut chance)?;
+                    let until = deed.now.plus_seconds(CODE_SECONDS);
+                    messages::send_code(deed.tx, until, &number, &text, deed.now, deed.chance)?;
                     Sent::Code(code)
                 }
             };
-            Ok::<_, Error>(tx.commit_quiet(Quiet::Code, sent))
+            Ok(sent)
         })
         .await?;
     match sent {
@@ -122,25 +119,21 @@ pub(super) async fn check(visit: Visit, mut fields: Fields) -> Result<Response> 
     let (own, number, secret) = (visit.clone(), phone.clone(), visit.app.code_secret(visit.county.id));
     let (typed, back, lasting) = (fields.value("code").to_owned(), fields.value("back").to_owned(), lasting(&fields));
     let checked = visit
-        .app
-        .db()
-        .write(visit.county.id, move |tx| {
-            if !within(tx, &own, &[(format!("code-try:{}", own.client), 10, 120)])? {
-                return Ok(tx.commit_quiet(Quiet::Limit, Checked::TooMany));
+        .deed(None, Quiet::Session, move |deed| {
+            if !within(deed.tx, &own, &[(format!("code-try:{}", own.client), 10, 120)])? {
+                return Ok(Checked::TooMany);
             }
-            let Some(kept) = phone_code::get(tx, &number)? else {
-                return Ok(tx.commit_quiet(Quiet::Limit, Checked::Refused(SignInRefusal::CodeGone)));
+            let Some(kept) = phone_code::get(deed.tx, &number)? else {
+                return Ok(Checked::Refused(SignInRefusal::CodeGone));
             };
-            let (kept, result) = kept.check(&typed, &secret, own.now);
-            phone_code::put(tx, &kept)?;
-            let checked = match (result, account::by_phone(tx, &number)?) {
+            let (kept, result) = kept.check(&typed, &secret, deed.now);
+            phone_code::put(deed.tx, &kept)?;
+            let checked = match (result, account::by_phone(deed.tx, &number)?) {
                 (Err(refusal), _) => Checked::Refused(refusal),
                 (Ok(()), None) => Checked::Unknown,
-                (Ok(()), Some(known)) => {
-                    Checked::In(sign_in(tx, &own, known.id, lasting, &back, &mut own.app.chance())?)
-                }
+                (Ok(()), Some(known)) => Checked::In(sign_in(deed.tx, &own, known.id, lasting, &back, deed.chance)?),
             };
-            Ok::<_, Error>(tx.commit_quiet(Quiet::Session, checked))
+            Ok(checked)
         })
         .await?;
     match checked {
@@ -175,13 +168,11 @@ fn proof(visit: &Visit, phone: &str, until: Timestamp) -> String {
 async fn register_page(visit: &Visit, f: Fields) -> Result<RegisterPage> {
     let today = visit.today;
     let villages = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let root = place::root(tx)?;
             let townships = place::children(tx, root.id, today, "", 200)?;
             let villages = place::villages(tx, root.id, today, "", VILLAGES_MAX)?;
-            Ok::<_, Error>((townships, villages))
+            Ok((townships, villages))
         })
         .await?;
     let (townships, villages) = villages;
@@ -207,7 +198,7 @@ pub(super) async fn register(visit: Visit, mut fields: Fields) -> Result<Respons
     let known = match village {
         None => None,
         Some(id) => {
-            let found = visit.app.db().read(visit.county.id, move |tx| place::get(tx, id)).await;
+            let found = visit.read(move |tx| Ok(tx.get(id)?)).await;
             found.ok().filter(|p| p.kind.level() == Level::Village && p.holds_on(visit.today)).map(|p| p.id)
         }
     };
@@ -225,20 +216,14 @@ pub(super) async fn register(visit: Visit, mut fields: Fields) -> Result<Respons
     };
     let (own, back, lasting) = (visit.clone(), own_path(fields.value("back")).to_owned(), lasting(&fields));
     let signed = visit
-        .app
-        .db()
-        .write(visit.county.id, move |tx| {
-            let mut chance = own.app.chance();
+        .deed(None, Quiet::Session, move |deed| {
             // The form sent twice, or the village has noted the phone meanwhile: the phone is proved, so it is signed in.
-            if let Some(known) = account::by_phone(tx, &phone)? {
-                let signed = sign_in(tx, &own, known.id, lasting, &back, &mut chance)?;
-                return Ok(tx.commit_quiet(Quiet::Session, signed));
+            if let Some(known) = account::by_phone(deed.tx, &phone)? {
+                return Ok(sign_in(deed.tx, &own, known.id, lasting, &back, deed.chance)?);
             }
-            account::put(tx, &new)?;
-            let signed = sign_in(tx, &own, new.id, lasting, "/mine", &mut chance)?;
-            let actor = civic::record::Actor { account: Some(new.id), post: None };
-            let entry = Entry::of(&new, Verb::Create, actor, own.now, &mut chance);
-            Ok::<_, Error>(tx.commit(&[entry], signed)?)
+            deed.actor.account = Some(new.id);
+            deed.put(&new, Verb::Create)?;
+            Ok(sign_in(deed.tx, &own, new.id, lasting, "/mine", deed.chance)?)
         })
         .await?;
     signed.response(&visit, &fields)

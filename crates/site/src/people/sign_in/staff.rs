@@ -1,15 +1,15 @@
 //! Staff: name and password, the one-time link that sets the first one, and changing it.
 
 use super::{By, SignInPage, count, password, sign_in};
-use crate::frame::{Error, Fields, Page, Result, View, Visit, see_other};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::Chance;
 use civic::people::account::{Account, AccountKind, AccountState, read_login};
-use civic::people::sign_in::{self as rule, Lasting, SignInRefusal};
+use civic::people::sign_in::{self as law, Lasting, SignInRefusal};
 use civic::people::standing::Visibility;
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use store::Quiet;
 use store::people::{account, password_link, session};
 
@@ -27,13 +27,11 @@ pub(super) async fn open(visit: Visit, mut fields: Fields) -> Result<Response> {
     count(&visit, limits).await?;
     let found = match login {
         None => None,
-        Some(login) => {
-            visit.app.db().read(visit.county.id, move |tx| account::by_login(tx, &login).map_err(Error::from)).await?
-        }
+        Some(login) => visit.read(move |tx| Ok(account::by_login(tx, &login)?)).await?,
     };
     let usable = |a: &Account| a.kind == AccountKind::Staff && a.state == AccountState::Active;
     let found = found.filter(usable);
-    let typed = rule::typed_password(fields.value("password")).unwrap_or_default();
+    let typed = law::typed_password(fields.value("password")).unwrap_or_default();
     let fits = password::fits(typed, found.as_ref().and_then(|a| a.password.clone())).await?;
     let Some(found) = found.filter(|_| fits) else {
         fields.refuse(&SignInRefusal::NameOrPassword, "password", &visit.w(), &visit.today);
@@ -67,14 +65,14 @@ struct PasswordPage {
 
 fn page(visit: &Visit, f: Fields, action: &str, account: &Account, old: bool) -> PasswordPage {
     let login = account.login.clone().unwrap_or_default();
-    PasswordPage { v: View::new(visit), f, action: action.to_owned(), login, old, min: rule::PASSWORD_MIN }
+    PasswordPage { v: View::new(visit), f, action: action.to_owned(), login, old, min: law::PASSWORD_MIN }
 }
 
 /// The password typed twice, if it may be set.
 fn chosen(visit: &Visit, fields: &mut Fields, account: &Account) -> Option<String> {
     let w = visit.w();
     let names = [&account.login, &account.name, &account.phone].map(|n| n.as_deref().unwrap_or_default());
-    match rule::password(fields.value("password"), &names) {
+    match law::password(fields.value("password"), &names) {
         Err(refusal) => {
             fields.refuse(&refusal, "password", &w, &visit.today);
             None
@@ -90,12 +88,10 @@ fn chosen(visit: &Visit, fields: &mut Fields, account: &Account) -> Option<Strin
 async fn by_token(visit: &Visit, token: &str) -> Result<Account> {
     let (token, now) = (token.to_owned(), visit.now);
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let link = password_link::get(tx, &token)?.ok_or_else(|| Error::refused(&SignInRefusal::LinkGone))?;
             link.used(now).map_err(|refusal| Error::refused(&refusal))?;
-            Ok(account::get(tx, link.account)?)
+            Ok(tx.get(link.account)?)
         })
         .await
 }
@@ -117,21 +113,16 @@ pub(super) async fn set_by_link(visit: Visit, Path(token): Path<String>, mut fie
     let hash = password::hash(chosen, visit.app.chance().salt()).await?;
     let own = visit.clone();
     let signed = visit
-        .app
-        .db()
-        .write(visit.county.id, move |tx| {
-            let link = password_link::get(tx, &token)?.ok_or_else(|| Error::refused(&SignInRefusal::LinkGone))?;
-            let link = link.used(own.now).map_err(|refusal| Error::refused(&refusal))?;
-            password_link::spend(tx, &link)?;
-            let before = account::get(tx, link.account)?;
-            let changed = before.with_password(hash.clone()).map_err(|refusal| Error::refused(&refusal))?;
-            account::change(tx, &changed)?;
-            session::end_all(tx, changed.id, None)?;
-            let mut chance = own.app.chance();
-            let signed = sign_in(tx, &own, changed.id, Lasting::Short, "/work", &mut chance)?;
-            let actor = Actor { account: Some(changed.id), post: None };
-            let entry = Entry::of(&changed, Verb::Change, actor, own.now, &mut chance);
-            Ok::<_, Error>(tx.commit(&[entry], signed)?)
+        .deed(None, Quiet::Session, move |deed| {
+            let link = password_link::get(deed.tx, &token)?.ok_or_else(|| Error::refused(&SignInRefusal::LinkGone))?;
+            let link = link.used(deed.now).refuse()?;
+            password_link::spend(deed.tx, &link)?;
+            let before = deed.get(link.account)?;
+            let changed = before.with_password(hash.clone()).refuse()?;
+            deed.actor.account = Some(changed.id);
+            deed.change(&changed, Verb::Change)?;
+            session::end_all(deed.tx, changed.id, None)?;
+            Ok(sign_in(deed.tx, &own, changed.id, Lasting::Short, "/work", deed.chance)?)
         })
         .await?;
     signed.response(&visit, &fields)
@@ -139,7 +130,7 @@ pub(super) async fn set_by_link(visit: Visit, Path(token): Path<String>, mut fie
 
 async fn own_staff(visit: &Visit) -> Result<Account> {
     let id = visit.account()?;
-    let account = visit.app.db().read(visit.county.id, move |tx| account::get(tx, id).map_err(Error::from)).await?;
+    let account = visit.read(move |tx| Ok(tx.get(id)?)).await?;
     if account.kind == AccountKind::Staff { Ok(account) } else { Err(Error::Hidden) }
 }
 
@@ -155,7 +146,7 @@ pub(super) async fn set_password(visit: Visit, mut fields: Fields) -> Result<Res
     visit.may(&[], Visibility::Public)?;
     let account = own_staff(&visit).await?;
     count(&visit, vec![(format!("password-of:{}", account.id), 15, 10)]).await?;
-    let typed = rule::typed_password(fields.value("old")).unwrap_or_default();
+    let typed = law::typed_password(fields.value("old")).unwrap_or_default();
     if !password::fits(typed, account.password.clone()).await? {
         fields.wrong("old", visit.w().t("password-old-wrong"));
     }
@@ -164,18 +155,15 @@ pub(super) async fn set_password(visit: Visit, mut fields: Fields) -> Result<Res
         return Page(page(&visit, fields, "/password", &account, true)).again();
     };
     let hash = password::hash(chosen, visit.app.chance().salt()).await?;
-    let (own, id) = (visit.clone(), account.id);
+    let id = account.id;
     let here = visit.signed.as_ref().map(|s| s.session.hash);
     visit
-        .app
-        .db()
-        .write(visit.county.id, move |tx| {
-            let before = account::get(tx, id)?;
-            let changed = before.with_password(hash.clone()).map_err(|refusal| Error::refused(&refusal))?;
-            account::change(tx, &changed)?;
-            session::end_all(tx, id, here)?;
-            let entry = Entry::of(&changed, Verb::Change, own.actor(None), own.now, &mut own.app.chance());
-            Ok::<_, Error>(tx.commit(&[entry], ())?)
+        .deed(None, Quiet::Session, move |deed| {
+            let before = deed.get(id)?;
+            let changed = before.with_password(hash.clone()).refuse()?;
+            deed.change(&changed, Verb::Change)?;
+            session::end_all(deed.tx, id, here)?;
+            Ok(())
         })
         .await?;
     Ok(see_other("/mine?done=password"))

@@ -29,8 +29,7 @@ pub(super) fn carry(visit: &Visit, token: &str, serves: &[(ResidentId, String)],
 pub(super) async fn ask(visit: Visit, fields: Fields) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let (id, today) = (visit.account()?, visit.today);
-    let serves =
-        visit.app.db().read(visit.county.id, move |tx| account::serves(tx, id, today).map_err(Error::from)).await?;
+    let serves = visit.read(move |tx| Ok(account::serves(tx, id, today)?)).await?;
     let back = own_path(fields.value("back"));
     if serves.is_empty() {
         return Ok(see_other(back));
@@ -48,7 +47,7 @@ pub(super) async fn choose(visit: Visit, fields: Fields) -> Result<Response> {
         .app
         .db()
         .write(visit.county.id, move |tx| {
-            let account = account::get(tx, signed.account)?;
+            let account = tx.get(signed.account)?;
             let links = account::links(tx, signed.account)?;
             // Somebody who is not served is not known here.
             let chosen = account.choose(resident, &links, own.today).map_err(|_| Error::Hidden)?;

@@ -1,7 +1,7 @@
 //! The account of somebody who holds posts: a one-time link for its password, closing it when every post is over.
 
 use super::time;
-use crate::frame::{Error, Fields, Once, Page, Result, View, Visit, address, once, post_name};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, address, once, post_name};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -10,8 +10,8 @@ use civic::people::account::{Account, AccountKind, AccountState};
 use civic::people::sign_in::LINK_SECONDS;
 use civic::people::standing::{Post, Standing, StandingRefusal, Visibility, gives};
 use store::Quiet;
-use store::people::erasure::{self, Deed};
-use store::people::{account, password_link, place, standing};
+use store::people::erasure;
+use store::people::{password_link, place, standing};
 
 struct Staff {
     account: Account,
@@ -26,16 +26,14 @@ async fn staff(visit: &Visit, id: &str, hands_on: bool) -> Result<Staff> {
     visit.account()?;
     let id = AccountId::parse(id).ok_or(Error::Hidden)?;
     let (account, standings, path) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let account = account::get(tx, id)?;
+        .read(move |tx| {
+            let account = tx.get(id)?;
             if account.kind != AccountKind::Staff {
                 return Err(Error::Hidden);
             }
             let mut standings = Vec::new();
             for one in standing::all_of_account(tx, id)? {
-                let place = place::get(tx, one.place)?;
+                let place = tx.get(one.place)?;
                 let path = place::path(tx, one.place)?;
                 standings.push((one, place.name, path));
             }
@@ -150,18 +148,15 @@ pub(super) async fn close(visit: Visit, Path(id): Path<String>, mut fields: Fiel
     }
     let code = {
         let first = staff.path.first().copied().ok_or(Error::Hidden)?;
-        visit.app.db().read(visit.county.id, move |tx| place::get(tx, first).map_err(Error::from)).await?.code
+        visit.read(move |tx| Ok(tx.get(first)?)).await?.code
     };
-    let (own, id, giver) = (visit.clone(), staff.account.id, staff.giver);
-    once(&visit, &fields, move |tx| {
-        let mut chance = own.app.chance();
-        let actor = own.actor(Some(giver));
-        let mut deed = Deed { today: own.today, now: own.now, actor, chance: &mut chance };
-        let entries = erasure::account(tx, id, &mut deed)?;
-        if entries.is_empty() {
+    let (id, giver) = (staff.account.id, staff.giver);
+    once(&visit, Some(giver), &fields, move |deed| {
+        erasure::account(deed, id)?;
+        if deed.written().is_empty() {
             return Err(Error::Store(store::Error::Clash));
         }
-        Ok(Once { entries, to: format!("/standings?at={code}&done=1") })
+        Ok(format!("/standings?at={code}&done=1"))
     })
     .await
 }

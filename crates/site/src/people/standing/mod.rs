@@ -4,10 +4,10 @@
 mod account;
 
 use crate::frame::{
-    Answer, Error, Fields, ListFile, Once, Page, Result, Route, View, Visit, W, list_file, once, post_name,
+    Answer, Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, W, list_file, once, post_name,
     rows_to_read,
 };
-use crate::people::place::{asked_or_own, brand, reached_above};
+use crate::people::place::{asked_or_own, reached_above};
 use crate::record::{DutyView, duties};
 use askama::Template;
 use axum::extract::Path;
@@ -17,16 +17,16 @@ use civic::people::account::{Account, AccountKind, AccountState, LOGIN_MAX, read
 use civic::people::place::{Place, PlaceCode};
 use civic::people::resident::NAME_MAX;
 use civic::people::standing::{
-    Action, DOCUMENT_MAX, Post, Standing, StandingRefusal, Visibility, begin as rule, gives, posts_at,
+    self as law, Action, DOCUMENT_MAX, Post, Standing, StandingRefusal, Visibility, gives, posts_at,
 };
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::refusal::Kind;
 use civic::rules::Concern;
 use civic::time::Day;
 use civic::token::Token;
-use store::Tx;
 use store::people::standing::Held;
 use store::people::{account as accounts, place, standing as rows};
+use store::{Deed, Tx};
 
 /// Standings shown of one place, past ones too.
 const ROWS_MAX: u32 = 100;
@@ -62,14 +62,12 @@ async fn seat(visit: &Visit, code: &str) -> Result<Seat> {
     visit.account()?;
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::Hidden)?, visit.today);
     let (line, held, below) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let line = place::line(tx, own.id)?;
             let held = rows::held_at(tx, own.id, today, ROWS_MAX)?;
             let below = place::children(tx, own.id, today, "", PLACES_MAX)?;
-            Ok::<_, Error>((line, held, below))
+            Ok((line, held, below))
         })
         .await?;
     let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
@@ -145,7 +143,6 @@ fn time(w: &W, standing: &Standing) -> String {
 
 fn page(visit: &Visit, seat: &Seat, back: Option<(String, Fields)>, done: bool) -> ListPage {
     let w = visit.w();
-    let brand = brand(&seat.line);
     let view = |held: &Held| {
         let s = &held.standing;
         HeldView {
@@ -184,7 +181,7 @@ fn page(visit: &Visit, seat: &Seat, back: Option<(String, Fields)>, done: bool) 
         posts: given.iter().map(|post| (post.as_str().to_owned(), post_name(&w, Some(*post)))).collect(),
         bodies,
         duties: seat.duties.clone(),
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &seat.line),
         fresh: fresh(visit),
         back,
         done,
@@ -211,7 +208,7 @@ async fn list(visit: Visit, fields: Fields) -> Result<Response> {
 async fn export(visit: &Visit, seat: &Seat, file: ListFile) -> Result<Response> {
     let (place, today, rows_max) = (seat.own.id, visit.today, rows_to_read(Some(file), 0));
     let read = move |tx: &mut Tx<'_>| rows::held_at(tx, place, today, rows_max).map_err(Error::from);
-    let held = visit.app.db().read(visit.county.id, read).await?;
+    let held = visit.read(read).await?;
     let w = visit.w();
     let head = ["standing-name", "list-post", "list-from", "list-until", "standing-document"];
     let rows = held.into_iter().map(|held| {
@@ -244,36 +241,27 @@ fn free_login(tx: &mut Tx<'_>, name: &str) -> Result<String> {
     Err(Error::Store(store::Error::Clash))
 }
 
-/// The account of a newcomer: the one of that staff name, or a new one with its entry.
-fn account_of(
-    tx: &mut Tx<'_>,
-    newcomer: &Newcomer,
-    place: PlaceId,
-    visit: &Visit,
-    actor: Actor,
-    chance: &mut dyn Chance,
-) -> Result<(Account, Option<Entry>)> {
+/// The account of a newcomer: the one of that staff name, or a new one.
+fn account_of(deed: &mut Deed<'_, '_>, newcomer: &Newcomer, place: PlaceId) -> Result<Account> {
     if let Some(login) = &newcomer.login {
-        let login = read_login(login).map_err(|refusal| Error::refused(&refusal))?;
-        if let Some(known) = accounts::by_login(tx, &login)? {
+        let login = read_login(login).refuse()?;
+        if let Some(known) = accounts::by_login(deed.tx, &login)? {
             // The same staff name and the same name: the same person. Anything else is somebody else's name.
             let same = known.name.as_deref() == Some(newcomer.name.as_str());
             if same && known.kind == AccountKind::Staff && known.state == AccountState::Active {
-                return Ok((known, None));
+                return Ok(known);
             }
             return Err(said(Kind::Invalid, "standing-login-taken", "login"));
         }
     }
     let login = match &newcomer.login {
         Some(login) => login.clone(),
-        None => free_login(tx, &newcomer.name)?,
+        None => free_login(deed.tx, &newcomer.name)?,
     };
-    let id = AccountId::fresh(visit.now, chance);
-    let new = staff(id, &login, &newcomer.name, place, visit.today);
+    let new = staff(deed.id(), &login, &newcomer.name, place, deed.today);
     let new = new.map_err(|refusals| refusals.first().map_or(Error::Malformed, |r| Error::refused(r)))?;
-    accounts::put(tx, &new)?;
-    let entry = Entry::of(&new, Verb::Create, actor, visit.now, chance);
-    Ok((new, Some(entry)))
+    deed.put(&new, Verb::Create)?;
+    Ok(new)
 }
 
 fn said(kind: Kind, key: &'static str, field: &'static str) -> Error {
@@ -290,18 +278,11 @@ struct Beginning {
     document: Option<String>,
 }
 
-fn begin_one(
-    tx: &mut Tx<'_>,
-    newcomer: &Newcomer,
-    what: &Beginning,
-    visit: &Visit,
-    actor: Actor,
-    chance: &mut dyn Chance,
-) -> Result<(AccountId, Vec<Entry>)> {
-    let (account, created) = account_of(tx, newcomer, what.place.id, visit, actor, chance)?;
-    let others = rows::all_of_account(tx, account.id)?;
+fn begin_one(deed: &mut Deed<'_, '_>, newcomer: &Newcomer, what: &Beginning) -> Result<AccountId> {
+    let account = account_of(deed, newcomer, what.place.id)?;
+    let others = rows::all_of_account(deed.tx, account.id)?;
     let standing = Standing {
-        id: StandingId::fresh(visit.now, chance),
+        id: deed.id(),
         account: account.id,
         place: what.place.id,
         organisation: None,
@@ -310,12 +291,9 @@ fn begin_one(
         until: what.until,
         document: what.document.clone(),
     };
-    let standing = rule(standing, what.place.kind.level(), what.giver, &others);
-    let standing = standing.map_err(|refusal| Error::refused(&refusal))?;
-    rows::put(tx, &standing)?;
-    let mut entries: Vec<Entry> = created.into_iter().collect();
-    entries.push(Entry::of(&standing, Verb::Create, actor, visit.now, chance));
-    Ok((account.id, entries))
+    let standing = law::begin(standing, what.place.kind.level(), what.giver, &others).refuse()?;
+    deed.put(&standing, Verb::Create)?;
+    Ok(account.id)
 }
 
 async fn begin(visit: Visit, mut fields: Fields) -> Result<Response> {
@@ -335,12 +313,9 @@ async fn begin(visit: Visit, mut fields: Fields) -> Result<Response> {
     };
     let newcomer = Newcomer { name, login };
     let what = Beginning { place: seat.own.clone(), giver: seat.giver, post, from, until, document: Some(document) };
-    let own = visit.clone();
-    let actor = visit.actor(Some(seat.giver));
-    let done = once(&visit, &fields, move |tx| {
-        let mut chance = own.app.chance();
-        let (account, entries) = begin_one(tx, &newcomer, &what, &own, actor, &mut chance)?;
-        Ok(Once { entries, to: format!("/standings/account/{account}") })
+    let done = once(&visit, Some(seat.giver), &fields, move |deed| {
+        let account = begin_one(deed, &newcomer, &what)?;
+        Ok(format!("/standings/account/{account}"))
     })
     .await;
     again_if_refused(&visit, &seat, BEGIN, fields, done, "name")
@@ -372,24 +347,21 @@ async fn end(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> Result
     let account = visit.account()?;
     let id = StandingId::parse(&id).ok_or(Error::Hidden)?;
     let code = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let standing = rows::get(tx, id)?;
-            Ok::<_, Error>(place::get(tx, standing.place)?.code.to_string())
+        .read(move |tx| {
+            let standing = tx.get(id)?;
+            Ok(tx.get(standing.place)?.code.to_string())
         })
         .await?;
     let seat = seat(&visit, &code).await?;
     let Some(until) = fields.day("until", &visit.w()) else {
         return again(&visit, &seat, &id.to_string(), fields);
     };
-    let (own, giver) = (visit.clone(), seat.giver);
-    let done = once(&visit, &fields, move |tx| {
-        let before = rows::get(tx, id)?;
-        let after = before.ended(until, (account, giver)).map_err(|refusal| Error::refused(&refusal))?;
-        rows::end(tx, &before, until)?;
-        let entry = Entry::of(&after, Verb::End, own.actor(Some(giver)), own.now, &mut own.app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/standings?at={code}&done=1") })
+    let giver = seat.giver;
+    let done = once(&visit, Some(seat.giver), &fields, move |deed| {
+        let before = deed.get(id)?;
+        let after = before.ended(until, (account, giver)).refuse()?;
+        deed.change(&after, Verb::End)?;
+        Ok(format!("/standings?at={code}&done=1"))
     })
     .await;
     again_if_refused(&visit, &seat, &id.to_string(), fields, done, "until")
@@ -441,14 +413,10 @@ async fn change(visit: Visit, mut fields: Fields) -> Result<Response> {
     };
     let what =
         Beginning { place: seat.own.clone(), giver: seat.giver, post, from, until: None, document: Some(document) };
-    let (own, today) = (visit.clone(), visit.today);
-    let actor = visit.actor(Some(seat.giver));
     let to = format!("/standings?at={}&done=1", seat.own.code);
-    let done = once(&visit, &fields, move |tx| {
-        let mut chance = own.app.chance();
-        let mut entries = Vec::new();
+    let done = once(&visit, Some(seat.giver), &fields, move |deed| {
         let last = what.from.plus(-1);
-        for held in rows::held_at(tx, what.place.id, today, ROWS_MAX)? {
+        for held in rows::held_at(deed.tx, what.place.id, deed.today, ROWS_MAX)? {
             let before = held.standing;
             let over = before.until.is_some_and(|until| until <= last);
             if before.post != what.post || over || stays.contains(&before.id.to_string()) {
@@ -459,16 +427,15 @@ async fn change(visit: Visit, mut fields: Fields) -> Result<Response> {
                 StandingRefusal::EndsBeforeItBegins { .. } => said(Kind::Invalid, "standing-too-early", "from"),
                 other => Error::refused(&other),
             })?;
-            rows::end(tx, &before, last)?;
-            entries.push(Entry::of(&after, Verb::End, actor, own.now, &mut chance));
+            deed.change(&after, Verb::End)?;
         }
         for newcomer in &people {
-            entries.extend(begin_one(tx, newcomer, &what, &own, actor, &mut chance)?.1);
+            begin_one(deed, newcomer, &what)?;
         }
-        if entries.is_empty() {
+        if deed.written().is_empty() {
             return Err(said(Kind::Invalid, "standing-no-change", "people"));
         }
-        Ok(Once { entries, to: to.clone() })
+        Ok(to.clone())
     })
     .await;
     again_if_refused(&visit, &seat, post.as_str(), fields, done, "people")

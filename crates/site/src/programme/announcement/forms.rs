@@ -1,18 +1,17 @@
 //! Announcing something, correcting it, ending it before its last day.
 
 use super::pages::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
+use crate::frame::{Fields, OrRefuse, Page, Result, View, Visit, once};
 use crate::people::place::{entered, own_places};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{AnnouncementCorrectionId, AnnouncementId};
 use civic::people::place::PlaceCode;
 use civic::people::standing::{Visibility, speaks_for};
 use civic::programme::announcement::{self as law, Announced, Correct, PLAIN_MAX};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use store::people::place;
-use store::programme::{announcement, disclosure};
+use store::programme::disclosure;
 
 /// For how many days something is announced, where nobody says otherwise.
 const DAYS: i32 = 15;
@@ -48,12 +47,10 @@ pub(super) async fn new(visit: Visit, mut f: Fields) -> Result<Response> {
         Some(code) => {
             let today = visit.today;
             let found = visit
-                .app
-                .db()
-                .read(visit.county.id, move |tx| {
+                .read(move |tx| {
                     let own = place::by_code(tx, code, today)?;
                     let path = place::path(tx, own.id)?;
-                    Ok::<_, Error>((own, path))
+                    Ok((own, path))
                 })
                 .await?;
             visit.may(&found.1, Visibility::Public)?;
@@ -80,19 +77,15 @@ pub(super) async fn new(visit: Visit, mut f: Fields) -> Result<Response> {
             document: f.value("document").to_owned(),
             until,
         };
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let id = AnnouncementId::fresh(now, &mut chance);
-            let made = law::announce(id, &said, today, now).map_err(|faults| Error::faults(&faults))?;
-            announcement::put(tx, &made)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/announcements/{id}") })
+        let written = once(&visit, post, &f, move |deed| {
+            let id = deed.id();
+            let made = law::announce(id, &said, deed.today, deed.now)?;
+            deed.put(&made, Verb::Create)?;
+            Ok(format!("/announcements/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "plain", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "plain", &visit)? {
+            return Ok(done);
         }
     }
     new_page(&visit, f).await?.again()
@@ -136,27 +129,19 @@ pub(super) async fn correct(visit: Visit, Path(id): Path<String>, mut f: Fields)
     if let Some(until) = f.day("until", &w) {
         let typed = Correct { plain: f.value("plain").to_owned(), until, reason: f.value("reason").to_owned() };
         let id = loaded.noun.id;
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let new = AnnouncementCorrectionId::fresh(now, &mut chance);
-            let old = announcement::get(tx, id)?;
-            let (next, correction) = old.correct(&typed, new, today, now).map_err(|faults| Error::faults(&faults))?;
-            if let Some(disclosed) = disclosure::by_announcement(tx, id)? {
+        let written = once(&visit, post, &f, move |deed| {
+            let old = deed.get(id)?;
+            let (next, correction) = old.correct(&typed, deed.id(), deed.today, deed.now)?;
+            if let Some(disclosed) = disclosure::by_announcement(deed.tx, id)? {
                 disclosed.hangs_to(next.until).refuse()?;
             }
-            announcement::change(tx, &next)?;
-            announcement::put_correction(tx, &correction)?;
-            let entries = vec![
-                Entry::of(&next, Verb::Correct, actor, now, &mut chance),
-                Entry::of(&correction, Verb::Create, actor, now, &mut chance),
-            ];
-            Ok(Once { entries, to: format!("/announcements/{id}") })
+            deed.change(&next, Verb::Correct)?;
+            deed.put(&correction, Verb::Create)?;
+            Ok(format!("/announcements/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "plain", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "plain", &visit)? {
+            return Ok(done);
         }
     }
     correct_page(&visit, &loaded, f).again()
@@ -193,23 +178,19 @@ pub(super) async fn end_form(visit: Visit, Path(id): Path<String>) -> Result<Res
 /// Ends it before its last day.
 pub(super) async fn end(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, id_of(&id)?, load).await?;
-    let w = visit.w();
     let (id, reason) = (loaded.noun.id, f.value("reason").to_owned());
-    let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-    let written = once(&visit, &f, move |tx| {
-        let ended = announcement::get(tx, id)?.end(&reason, today).refuse()?;
-        if let Some(disclosed) = disclosure::by_announcement(tx, id)? {
+    let written = once(&visit, post, &f, move |deed| {
+        let ended = deed.get(id)?.end(&reason, deed.today).refuse()?;
+        if let Some(disclosed) = disclosure::by_announcement(deed.tx, id)? {
             // On the day on which it ends it hangs no full day.
-            disclosed.hangs_to(today.plus(-1)).refuse()?;
+            disclosed.hangs_to(deed.today.plus(-1)).refuse()?;
         }
-        announcement::change(tx, &ended)?;
-        let entry = Entry::of(&ended, Verb::End, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/announcements/{id}") })
+        deed.change(&ended, Verb::End)?;
+        Ok(format!("/announcements/{id}"))
     })
     .await;
-    match written {
-        Err(error) => f.take(error, "reason", &w, &visit.today)?,
-        done => return done,
+    if let Some(done) = f.accepted(written, "reason", &visit)? {
+        return Ok(done);
     }
     end_page(&visit, &loaded, f).again()
 }

@@ -1,7 +1,7 @@
 //! The list of what is announced to a place, and the few that its page shows.
 
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
-use crate::people::place::{asked_at, brand};
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::people::place::asked_at;
 use askama::Template;
 use axum::response::Response;
 use civic::id::{AnnouncementId, PlaceId};
@@ -9,7 +9,7 @@ use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
 use store::Tx;
 use store::people::place;
-use store::programme::announcement::{self, Holding, Line};
+use store::programme::announcement::{self, Holding, ListedAnnouncement};
 
 /// Announcements on one page of the list.
 const LINES_MAX: u32 = 20;
@@ -21,9 +21,7 @@ const NEAR_MAX: u32 = 3;
 /// An announcement on the page of a place, or one line of the list.
 #[derive(Clone, Debug)]
 pub(crate) struct Near {
-    /// Its page.
     pub(crate) href: String,
-    /// Its title.
     pub(crate) title: String,
     /// From whom and until when.
     pub(crate) text: String,
@@ -34,13 +32,13 @@ pub(crate) struct Near {
 }
 
 /// What is announced to a place today, the newest first.
-pub(crate) fn near(tx: &mut Tx<'_>, path: &[PlaceId], today: Day) -> store::Result<Vec<Line>> {
+pub(crate) fn near(tx: &mut Tx<'_>, path: &[PlaceId], today: Day) -> store::Result<Vec<ListedAnnouncement>> {
     announcement::of_path(tx, path, Holding::Now, today, None, NEAR_MAX)
 }
 
 impl Near {
     /// A line in the reader's words.
-    pub(crate) fn new(line: &Line, w: &W, today: Day) -> Self {
+    pub(crate) fn new(line: &ListedAnnouncement, w: &W, today: Day) -> Self {
         let one = &line.announcement;
         let until = match one.ended {
             Some(day) => w.t1("announcement-ended-on", "day", w.day(&day, &today)),
@@ -87,9 +85,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
     let after = after_of(asked.value("after"));
     let (today, file) = (visit.today, ListFile::asked(&asked));
     let (line, now, mut past) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let id = match (code, own) {
                 (Some(code), _) => place::by_code(tx, code, today)?.id,
                 (None, Some(own)) => own,
@@ -102,7 +98,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
                 Some(_) => Vec::new(),
             };
             let past = announcement::of_path(tx, &path, Holding::Past, today, after, rows_to_read(file, LINES_MAX))?;
-            Ok::<_, Error>((line, now, past))
+            Ok((line, now, past))
         })
         .await?;
     let w = visit.w();
@@ -115,7 +111,6 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         });
         return list_file(&w, file, "announcements", head, rows).await;
     }
-    let brand = brand(&line);
     let code = line.first().map(|p| p.code.to_string()).unwrap_or_default();
     let more = cut(&mut past, LINES_MAX);
     let anywhere: Vec<PlaceId> = visit.asker().standings.iter().map(|s| s.place).collect();
@@ -134,7 +129,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
             .could(Action::Announce, &anywhere)
             .then(|| "/announcements/new".to_owned())
             .filter(|href| visit.leads_on(href)),
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &line),
     };
     Page(page).ok()
 }

@@ -1,5 +1,5 @@
 //! Announcements: written in the name of a county, a township or a village, shown at every place below, questioned by anybody and
-//! answered in public. Nothing here knows who read one (domain: M46, M55, AF1).
+//! answered in public. Nothing here knows who read one (limit AF1).
 
 mod forms;
 mod list;

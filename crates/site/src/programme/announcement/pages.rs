@@ -26,7 +26,7 @@ pub(super) fn id_of(text: &str) -> Result<AnnouncementId> {
 }
 
 pub(super) fn load(tx: &mut Tx<'_>, id: AnnouncementId) -> Result<Loaded> {
-    let one = announcement::get(tx, id)?;
+    let one = tx.get(id)?;
     let place = one.place;
     Placed::at(tx, one, place)
 }
@@ -122,14 +122,12 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let id = id_of(&id)?;
     let (after, file) = (QuestionId::parse(asked.value("after")), ListFile::asked(&asked));
     let (loaded, disclosed, corrections, mut questions) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
             let disclosed = disclosure::by_announcement(tx, id)?;
             let corrections = announcement::corrections(tx, id)?;
             let questions = question::of_announcement(tx, id, after, rows_to_read(file, QUESTIONS_MAX))?;
-            Ok::<_, Error>((loaded, disclosed, corrections, questions))
+            Ok((loaded, disclosed, corrections, questions))
         })
         .await?;
     let path = loaded.path();

@@ -2,7 +2,7 @@
 
 use super::pages::{Loaded, id_of, load};
 use crate::decide::need::{Whose, whose};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, address, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, address, once};
 use crate::people::place::entered;
 use askama::Template;
 use axum::extract::Path;
@@ -13,13 +13,13 @@ use civic::people::standing::{Post, Visibility};
 use civic::programme::question::{
     self as law, ANSWER_MAX, Asked, QUESTION_MAX, Question, QuestionChannel, QuestionState,
 };
-use civic::record::{Actor, Entry, Verb};
+use civic::record::{Actor, Verb};
 use civic::rules::Rules;
 use civic::token::Token;
-use store::people::erasure::{self, Deed};
+use store::people::erasure;
 use store::people::place;
-use store::programme::{announcement, question};
-use store::{Tx, limit};
+use store::programme::question;
+use store::{Deed, Tx, limit};
 
 /// Questions from one address or account in an hour.
 const TRIES_MAX: i64 = 20;
@@ -68,31 +68,20 @@ pub(super) async fn ask_form(visit: Visit, Path(id): Path<String>) -> Result<Res
     ask_page(&visit, &loaded, Fields::empty(&visit.app)).await?.ok()
 }
 
-/// Writes a question and answers its entry and its code.
-fn take(
-    tx: &mut Tx<'_>,
-    visit: &Visit,
-    rules: &Rules,
-    id: AnnouncementId,
-    asked: &Asked,
-    actor: Actor,
-) -> Result<(SlipCode, Entry)> {
-    let mut chance = visit.app.chance();
-    let about = announcement::get(tx, id)?;
-    let path = place::path(tx, about.place)?;
+/// Writes a question and answers its code.
+fn take(deed: &mut Deed<'_, '_>, rules: &Rules, id: AnnouncementId, asked: &Asked) -> Result<SlipCode> {
+    let about = deed.get(id)?;
+    let path = place::path(deed.tx, about.place)?;
     let force = rules.on(&path, asked.received);
-    let code = question::fresh_code(tx, &mut chance)?;
-    let new = QuestionId::fresh(visit.now, &mut chance);
-    let made =
-        law::ask(&about, asked, &force, code, new, visit.today, visit.now).map_err(|faults| Error::faults(&faults))?;
-    question::put(tx, &made)?;
-    Ok((code, Entry::of(&made, Verb::Create, actor, visit.now, &mut chance)))
+    let code = question::fresh_code(deed.tx, deed.chance)?;
+    let made = law::ask(&about, asked, &force, code, deed.id(), deed.today, deed.now)?;
+    deed.put(&made, Verb::Create)?;
+    Ok(code)
 }
 
 /// Takes a question on the site. Who asked is kept nowhere: neither in the row, nor in the record, nor beside the form's key.
-pub(super) async fn ask(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
+pub(super) async fn ask(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let (loaded, _) = entered(&visit, id_of(&id)?, load).await?;
-    let w = visit.w();
     let (channel, actor) = if helped(&visit) {
         // What a helper does is written down as a helper's act.
         (QuestionChannel::Helper, visit.actor(None))
@@ -103,21 +92,18 @@ pub(super) async fn ask(visit: Visit, Path(id): Path<String>, mut f: Fields) -> 
         Asked { channel, received: visit.today, text: f.value("text").to_owned(), phone: f.value("phone").to_owned() };
     let rules = visit.app.rules(visit.county.id).await?;
     let (own, id) = (visit.clone(), loaded.noun.id);
-    let written = once(&visit.nobody(), &f, move |tx| {
+    let written = once(&visit.nobody(), None, &f, move |deed| {
         if let Some(subject) = own.limited("ask")
-            && !limit::take(tx, &subject, own.now, HOUR_MS, TRIES_MAX)?
+            && !limit::take(deed.tx, &subject, deed.now, HOUR_MS, TRIES_MAX)?
         {
             return Err(Error::TooMany);
         }
-        let (code, entry) = take(tx, &own, &rules, id, &asked, actor)?;
-        Ok(Once { entries: vec![entry], to: format!("/q/{}?sent=1", code.digits()) })
+        deed.actor = actor;
+        let code = take(deed, &rules, id, &asked)?;
+        Ok(format!("/q/{}?sent=1", code.digits()))
     })
     .await;
-    match written {
-        Err(error) => f.take(error, "text", &w, &visit.today)?,
-        done => return done,
-    }
-    ask_page(&visit, &loaded, f).await?.again()
+    f.or_again(written, "text", &visit, |f| ask_page(&visit, &loaded, f)).await
 }
 
 #[derive(Template)]
@@ -137,7 +123,7 @@ struct AskForPage {
 async fn anywhere(visit: &Visit, id: &str) -> Result<(Loaded, Option<Post>)> {
     let post = visit.may_anywhere()?;
     let id = id_of(id)?;
-    let loaded = visit.app.db().read(visit.county.id, move |tx| load(tx, id)).await?;
+    let loaded = visit.read(move |tx| load(tx, id)).await?;
     Ok((loaded, post))
 }
 
@@ -175,15 +161,14 @@ pub(super) async fn ask_for(visit: Visit, Path(id): Path<String>, mut f: Fields)
     if let (Some(received), Some(channel), true) = (received, channel, f.ok()) {
         let asked = Asked { channel, received, text: f.value("text").to_owned(), phone: f.value("phone").to_owned() };
         let rules = visit.app.rules(visit.county.id).await?;
-        let (own, id, actor) = (visit.clone(), loaded.noun.id, visit.actor(post));
-        let written = once(&visit, &f, move |tx| {
-            let (code, entry) = take(tx, &own, &rules, id, &asked, actor)?;
-            Ok(Once { entries: vec![entry], to: format!("/q/{}?sent=1", code.digits()) })
+        let id = loaded.noun.id;
+        let written = once(&visit, post, &f, move |deed| {
+            let code = take(deed, &rules, id, &asked)?;
+            Ok(format!("/q/{}?sent=1", code.digits()))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "text", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "text", &visit)? {
+            return Ok(done);
         }
     }
     ask_for_page(&visit, &loaded, f).again()
@@ -211,36 +196,34 @@ struct AnswerPage {
     answer_max: usize,
 }
 
-struct Case {
+struct Answering {
     question: Question,
     loaded: Loaded,
     post: Option<Post>,
 }
 
-async fn case(visit: &Visit, id: &str) -> Result<Case> {
+async fn answering(visit: &Visit, id: &str) -> Result<Answering> {
     let id = QuestionId::parse(id).ok_or(Error::Hidden)?;
     let (question, loaded) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let question = question::get(tx, id)?;
+        .read(move |tx| {
+            let question = tx.get(id)?;
             let loaded = load(tx, question.announcement)?;
-            Ok::<_, Error>((question, loaded))
+            Ok((question, loaded))
         })
         .await?;
     // That there is a question everybody knows; its words and a number to call back are for those who answer.
     let post = visit.may(&loaded.path(), Visibility::Public)?;
-    Ok(Case { question, loaded, post })
+    Ok(Answering { question, loaded, post })
 }
 
-fn answer_page(visit: &Visit, case: &Case, f: Fields) -> Page<AnswerPage> {
+fn answer_page(visit: &Visit, answering: &Answering, f: Fields) -> Page<AnswerPage> {
     let (w, today) = (visit.w(), visit.today);
-    let one = &case.question;
+    let one = &answering.question;
     let over = one.overdue(today);
     let waits = one.state == QuestionState::Waiting;
     let due = one.due.filter(|_| waits);
     Page(AnswerPage {
-        about: case.loaded.noun.title.clone(),
+        about: answering.loaded.noun.title.clone(),
         action: format!("/questions/{}", one.id),
         back: format!("/announcements/{}", one.announcement),
         text: one.text.clone(),
@@ -256,54 +239,48 @@ fn answer_page(visit: &Visit, case: &Case, f: Fields) -> Page<AnswerPage> {
         question_max: QUESTION_MAX,
         answer_max: ANSWER_MAX,
         f,
-        v: case.loaded.view(visit),
+        v: answering.loaded.view(visit),
     })
 }
 
 /// The words of who asked, for those who answer, and the form for the answer.
 pub(super) async fn answer_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
-    let case = case(&visit, &id).await?;
+    let answering = answering(&visit, &id).await?;
     // Asked without a name: counted, and on nobody's list.
-    visit.opened([case.question.id.uuid()]);
-    let f = Fields::empty(&visit.app).with("public_text", case.question.text.as_str());
-    answer_page(&visit, &case, f).ok()
+    visit.opened([answering.question.id.uuid()]);
+    let f = Fields::empty(&visit.app).with("public_text", answering.question.text.as_str());
+    answer_page(&visit, &answering, f).ok()
 }
 
 /// Answers in public.
 pub(super) async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
-    let case = case(&visit, &id).await?;
-    let w = visit.w();
-    let (id, about) = (case.question.id, case.question.announcement);
+    let answering = answering(&visit, &id).await?;
+    let (id, about) = (answering.question.id, answering.question.announcement);
     let (public_text, answer) = (f.value("public_text").to_owned(), f.value("answer").to_owned());
-    let (actor, now, today, app) = (visit.actor(case.post), visit.now, visit.today, visit.app.clone());
-    let calls_back = case.question.phone.is_some();
-    let written = once(&visit, &f, move |tx| {
-        let waiting = question::get(tx, id)?;
-        let answered = waiting.answer(&public_text, &answer, today).map_err(|faults| Error::faults(&faults))?;
-        question::change(tx, &answered)?;
-        let entry = Entry::of(&answered, Verb::Answer, actor, now, &mut app.chance());
+    let calls_back = answering.question.phone.is_some();
+    let written = once(&visit, answering.post, &f, move |deed| {
+        let waiting = deed.get(id)?;
+        let answered = waiting.answer(&public_text, &answer, deed.today)?;
+        deed.change(&answered, Verb::Answer)?;
         let to =
             if calls_back { format!("/questions/{id}") } else { format!("/announcements/{about}#q-{}", id.alias()) };
-        Ok(Once { entries: vec![entry], to })
+        Ok(to)
     })
     .await;
-    match written {
-        Err(error) => f.take(error, "answer", &w, &visit.today)?,
-        done => return done,
+    if let Some(done) = f.accepted(written, "answer", &visit)? {
+        return Ok(done);
     }
-    answer_page(&visit, &case, f).again()
+    answer_page(&visit, &answering, f).again()
 }
 
 /// Notes that the answer was told by telephone; the number goes.
 pub(super) async fn told(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
-    let case = case(&visit, &id).await?;
-    let (id, about) = (case.question.id, case.question.announcement);
-    let (actor, now, today, app) = (visit.actor(case.post), visit.now, visit.today, visit.app.clone());
-    once(&visit, &f, move |tx| {
-        let told = question::get(tx, id)?.told(today).refuse()?;
-        question::change(tx, &told)?;
-        let entry = Entry::of(&told, Verb::Deliver, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/announcements/{about}#q-{}", id.alias()) })
+    let answering = answering(&visit, &id).await?;
+    let (id, about) = (answering.question.id, answering.question.announcement);
+    once(&visit, answering.post, &f, move |deed| {
+        let told = deed.get(id)?.told(deed.today).refuse()?;
+        deed.change(&told, Verb::Deliver)?;
+        Ok(format!("/announcements/{about}#q-{}", id.alias()))
     })
     .await
 }
@@ -320,7 +297,7 @@ async fn held(visit: &Visit, code: &str) -> Result<(Question, Loaded)> {
         let loaded = load(tx, question.announcement)?;
         Ok::<_, Error>((question, loaded))
     };
-    visit.app.db().read(visit.county.id, read).await
+    visit.read(read).await
 }
 
 #[derive(Template)]
@@ -386,15 +363,12 @@ pub(super) async fn withdraw(visit: Visit, Path(code): Path<String>, mut f: Fiel
         return slip_page(&visit, &question, &loaded, false, f)?.again();
     }
     let (id, digits) = (question.id, question.code.digits());
-    let (now, today, app) = (visit.now, visit.today, visit.app.clone());
-    once(&visit.nobody(), &f, move |tx| {
-        let old = question::get(tx, id)?;
+    once(&visit.nobody(), None, &f, move |deed| {
+        let old = deed.get(id)?;
         old.withdrawn().refuse()?;
-        let mut chance = app.chance();
-        // Whoever holds the slip does it; who that is, nobody asks.
-        let mut deed = Deed { today, now, actor: Actor::NOBODY, chance: &mut chance };
-        let entries = erasure::question(tx, &old, &mut deed)?;
-        Ok(Once { entries, to: format!("/q/{digits}") })
+        // The slip is enough; the record names nobody.
+        erasure::question(deed, &old)?;
+        Ok(format!("/q/{digits}"))
     })
     .await
 }

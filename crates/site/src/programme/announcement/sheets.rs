@@ -35,7 +35,7 @@ pub(super) async fn board(visit: Visit, Path(id): Path<String>) -> Result<Respon
     let (loaded, _) = entered(&visit, id_of(&id)?, load).await?;
     let (w, id) = (visit.w(), loaded.noun.id);
     let read = move |tx: &mut Tx<'_>| disclosure::by_announcement(tx, id).map_err(Error::from);
-    let disclosed = visit.app.db().read(visit.county.id, read).await?.is_some();
+    let disclosed = visit.read(read).await?.is_some();
     let one = &loaded.noun;
     // The lines of a village's affairs are what hangs there; the text of a document would fill the board.
     let details = one.original.clone().filter(|_| disclosed);

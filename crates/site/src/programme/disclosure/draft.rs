@@ -14,7 +14,6 @@ const ROOM: usize = 1_000;
 /// A sheet to be read over.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Draft {
-    /// What it is called.
     pub title: String,
     /// What is read aloud: a few short sentences.
     pub plain: String,
@@ -53,7 +52,7 @@ fn sum(all: &[Moved]) -> Fen {
 }
 
 /// Money, work and things of one matter or of all, each in its own unit: they never mix in a sum.
-fn gifts(w: &W, cash: Fen, quarters: i64, things: i64) -> String {
+fn contributions(w: &W, cash: Fen, quarters: i64, things: i64) -> String {
     let cash = (cash.fen() != 0).then(|| w.t1("disclosure-cash", "money", w.money(&cash)));
     let work = (quarters != 0).then(|| w.t1("disclosure-work", "days", Workdays::quarters(quarters).to_string()));
     let things = (things != 0).then(|| w.t1("disclosure-things", "n", things));
@@ -68,9 +67,9 @@ pub fn draft(w: &W, kind: DisclosureKind, period: Period, told: &Told) -> Draft 
     let total = |of: fn(&Given) -> i64| told.given.iter().map(of).fold(0, i64::saturating_add);
     let (quarters, things) = (total(|one| one.quarters), total(|one| one.things));
     let given = if general {
-        gifts(w, Fen::new(total(|one| one.cash.fen())), quarters, things)
+        contributions(w, Fen::new(total(|one| one.cash.fen())), quarters, things)
     } else {
-        gifts(w, Fen::new(total(|one| one.cash.fen())), 0, 0)
+        contributions(w, Fen::new(total(|one| one.cash.fen())), 0, 0)
     };
     let mut plain = vec![w.t1("disclosure-says", "title", title.as_str())];
     if general && told.raised > 0 {
@@ -102,7 +101,7 @@ pub fn draft(w: &W, kind: DisclosureKind, period: Period, told: &Told) -> Draft 
     }
     let given = told.given.iter().map(|one| {
         let (quarters, things) = if general { (one.quarters, one.things) } else { (0, 0) };
-        (one, gifts(w, one.cash, quarters, things))
+        (one, contributions(w, one.cash, quarters, things))
     });
     let given: Vec<_> = given.filter(|(_, text)| !text.is_empty()).collect();
     if !given.is_empty() {

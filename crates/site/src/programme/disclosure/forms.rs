@@ -2,19 +2,19 @@
 
 use super::draft::draft;
 use super::{id_of, title};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, W, once, see_other};
+use crate::frame::{Fields, OrRefuse, Page, Result, View, Visit, W, once, see_other};
 use crate::people::place::{Placed, entered};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{AnnouncementId, DisclosureId};
+use civic::id::DisclosureId;
 use civic::people::place::Level;
 use civic::people::standing::Post;
 use civic::programme::announcement::{self as law, Announced, ORIGINAL_MAX, PLAIN_MAX};
 use civic::programme::disclosure::{Disclosure, DisclosureKind};
-use civic::record::{Entry, Verb};
+use civic::record::Verb;
 use store::Tx;
-use store::programme::{announcement, disclosure};
+use store::programme::disclosure;
 
 #[derive(Template)]
 #[template(path = "programme/disclosure/hang-out.html")]
@@ -33,7 +33,7 @@ struct HangOutPage {
 }
 
 fn load(tx: &mut Tx<'_>, id: DisclosureId) -> Result<Placed<Disclosure>> {
-    let one = disclosure::get(tx, id)?;
+    let one = tx.get(id)?;
     let village = one.village;
     Placed::at(tx, one, village)
 }
@@ -68,11 +68,7 @@ pub(super) async fn hang_out_form(visit: Visit, Path(id): Path<String>) -> Resul
     let rules = visit.app.rules(visit.county.id).await?;
     let days = rules.on(&loaded.path(), visit.today).posting().refuse()?.value;
     let (village, period) = (one.village, one.period);
-    let told = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| disclosure::told(tx, village, period).map_err(Error::from))
-        .await?;
+    let told = visit.read(move |tx| Ok(disclosure::told(tx, village, period)?)).await?;
     let made = draft(&visit.w(), one.kind, period, &told);
     let f = Fields::empty(&visit.app)
         .with("plain", made.plain)
@@ -103,25 +99,18 @@ pub(super) async fn hang_out(visit: Visit, Path(id): Path<String>, mut f: Fields
     let w = visit.w();
     if let Some(until) = f.day("until", &w) {
         let said = said(&w, &loaded.noun, post, &f, until);
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
         let (id, asked) = (loaded.noun.id, days.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let new = AnnouncementId::fresh(now, &mut chance);
-            let made = law::announce(new, &said, today, now).map_err(|faults| Error::faults(&faults))?;
-            let disclosed = disclosure::get(tx, id)?.disclose(&made, asked.clone()).refuse()?;
-            announcement::put(tx, &made)?;
-            disclosure::change(tx, &disclosed)?;
-            let entries = vec![
-                Entry::of(&made, Verb::Create, actor, now, &mut chance),
-                Entry::of(&disclosed, Verb::Post, actor, now, &mut chance),
-            ];
-            Ok(Once { entries, to: format!("/announcements/{new}") })
+        let written = once(&visit, post, &f, move |deed| {
+            let new = deed.id();
+            let made = law::announce(new, &said, deed.today, deed.now)?;
+            let disclosed = deed.get(id)?.disclose(&made, asked.clone()).refuse()?;
+            deed.put(&made, Verb::Create)?;
+            deed.change(&disclosed, Verb::Post)?;
+            Ok(format!("/announcements/{new}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "plain", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "plain", &visit)? {
+            return Ok(done);
         }
     }
     hang_out_page(&visit, &loaded, days.value, f).again()

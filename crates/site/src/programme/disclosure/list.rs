@@ -2,7 +2,7 @@
 
 use super::title;
 use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
-use crate::people::place::{brand, read_at};
+use crate::people::place::read_at;
 use crate::record::{DutyView, duties};
 use askama::Template;
 use axum::response::Response;
@@ -12,7 +12,7 @@ use civic::people::standing::{Action, Visibility};
 use civic::rules::Concern;
 use civic::time::Day;
 use store::decide::matter::Within;
-use store::programme::disclosure::{self, Line};
+use store::programme::disclosure::{self, ListedDisclosure};
 
 /// Disclosures on one page.
 const LINES_MAX: u32 = 20;
@@ -22,7 +22,6 @@ struct LineView {
     /// The sheet, or for who may write it its form.
     href: Option<String>,
     text: String,
-    /// How late it is.
     late: Option<String>,
 }
 
@@ -37,7 +36,7 @@ struct ListPage {
     duties: Vec<DutyView>,
 }
 
-fn line_view(line: &Line, w: &W, today: Day, named: bool, writes: bool) -> LineView {
+fn line_view(line: &ListedDisclosure, w: &W, today: Day, named: bool, writes: bool) -> LineView {
     let one = &line.disclosure;
     let village = if named { line.village_name.as_str() } else { "" };
     let stands = match one.disclosed {
@@ -77,7 +76,6 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         });
         return list_file(&w, file, "disclosures", head, rows).await;
     }
-    let brand = brand(&line);
     let here = format!("/disclosures?at={}", line.first().map(|place| place.code.to_string()).unwrap_or_default());
     let more = cut(&mut rows, LINES_MAX);
     let last = rows.last().filter(|_| more).map(|last| &last.disclosure);
@@ -91,7 +89,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         duties: duties(&w, &rules, &rules.on(&path, today), Concern::Disclosure, None),
         lines: rows.iter().map(|line| line_view(line, &w, today, !near, writes)).collect(),
         here,
-        v: View::new(&visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(&visit, &line),
     };
     Page(page).ok()
 }

@@ -1,10 +1,10 @@
 //! Opens the sheets of periods that are over.
 
 use crate::frame::{App, Error, Result};
-use civic::id::{DisclosureId, PlaceId};
+use civic::id::PlaceId;
 use civic::people::place::PlaceKind;
 use civic::programme::disclosure::{BACK_MONTHS, DisclosureKind, Period, ended, open};
-use civic::record::{Actor, Entry, Verb};
+use civic::record::Verb;
 use civic::rules::{RuleRef, Rules};
 use civic::time::Day;
 use std::sync::Arc;
@@ -66,16 +66,13 @@ pub fn sweep(app: &App, county: &County) -> Result<usize> {
             Ok::<_, Error>((places.last().map(|place| place.code.to_string()), owing))
         })?;
         for village in owing {
-            let (own, held) = (app.clone(), rules.clone());
-            let done = app.step(county.id, move |tx| {
-                let mut chance = own.chance();
-                let mut entries = Vec::new();
-                for (kind, period, rule) in owed(tx, &held, village, since, today)? {
-                    let one = open(DisclosureId::fresh(now, &mut chance), village, kind, period, rule, now);
-                    disclosure::put(tx, &one)?;
-                    entries.push(Entry::of(&one, Verb::Open, Actor::NOBODY, now, &mut chance));
+            let held = rules.clone();
+            let done = app.step(county, move |deed| {
+                for (kind, period, rule) in owed(deed.tx, &held, village, since, deed.today)? {
+                    let one = open(deed.id(), village, kind, period, rule, deed.now);
+                    deed.put(&one, Verb::Open)?;
                 }
-                Ok(entries)
+                Ok(())
             })?;
             opened += usize::from(done);
         }

@@ -1,20 +1,20 @@
 //! Opening a programme, taking places in, taking up tasks, showing where they were done, closing it.
 
 use super::pages::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, Once, OrRefuse, Page, Result, View, Visit, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use crate::people::place::{entered, own_places};
 use crate::programme::link;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{LocalBrandId, OrganisationId, PlaceId, ProgrammeId, TaskId};
+use civic::id::{OrganisationId, PlaceId, TaskId};
 use civic::people::place::{Level, Place, PlaceCode};
 use civic::people::standing::{Post, Visibility};
 use civic::programme::programme::{self as law, LocalBrand, ProgrammeForm};
-use civic::programme::work_plan::{self as plan, Task, TaskForm};
-use civic::record::{Entry, Verb};
+use civic::programme::work_plan::{self as work_plan_law, Task, TaskForm};
+use civic::record::Verb;
 use store::people::{organisation, place};
-use store::programme::{programme, work_plan};
+use store::programme::programme;
 
 /// Organisations and places to choose from.
 const CHOICES_MAX: u32 = 300;
@@ -58,7 +58,7 @@ pub(super) async fn new(visit: Visit, mut f: Fields) -> Result<Response> {
     }
     let (from, until) = (f.day("from", &w), f.day("until", &w));
     if let (Some(at), Some(from), Some(until)) = (at, from, until) {
-        let path = visit.app.db().read(visit.county.id, move |tx| place::path(tx, at).map_err(Error::from)).await?;
+        let path = visit.read(move |tx| Ok(place::path(tx, at)?)).await?;
         let post = visit.may(&path, Visibility::Public)?;
         let form = ProgrammeForm {
             name: f.value("name").to_owned(),
@@ -68,19 +68,15 @@ pub(super) async fn new(visit: Visit, mut f: Fields) -> Result<Response> {
             from,
             until,
         };
-        let (actor, now, app) = (visit.actor(post), visit.now, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let id = ProgrammeId::fresh(now, &mut chance);
-            let made = law::open(id, at, &form).map_err(|faults| Error::faults(&faults))?;
-            programme::put(tx, &made)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/programmes/{id}") })
+        let written = once(&visit, post, &f, move |deed| {
+            let id = deed.id();
+            let made = law::open(id, at, &form)?;
+            deed.put(&made, Verb::Create)?;
+            Ok(format!("/programmes/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "name", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "name", &visit)? {
+            return Ok(done);
         }
     }
     new_page(&visit, f).await?.again()
@@ -101,15 +97,13 @@ struct KeepPage {
 async fn places_below(visit: &Visit, root: PlaceId) -> Result<Vec<Place>> {
     let today = visit.today;
     visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let mut places = place::children(tx, root, today, "", CHOICES_MAX)?;
             if places.iter().any(|p| p.kind.level() == Level::Township) {
                 places.extend(place::villages(tx, root, today, "", CHOICES_MAX)?);
                 places.sort_by_key(|p| p.code);
             }
-            Ok::<_, Error>(places)
+            Ok(places)
         })
         .await
 }
@@ -145,20 +139,15 @@ pub(super) async fn join(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
     }
     if let Some(at) = at {
         let (id, text) = (loaded.noun.id, f.value("text").to_owned());
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let others: Vec<LocalBrand> = programme::brands(tx, id)?.into_iter().map(|line| line.brand).collect();
-            let new = LocalBrandId::fresh(now, &mut chance);
-            let joined = programme::get(tx, id)?.join(new, at, &text, &others, today).refuse()?;
-            programme::put_brand(tx, &joined)?;
-            let entry = Entry::of(&joined, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/programmes/{id}") })
+        let written = once(&visit, post, &f, move |deed| {
+            let others: Vec<LocalBrand> = programme::brands(deed.tx, id)?.into_iter().map(|line| line.brand).collect();
+            let joined = deed.get(id)?.join(deed.id(), at, &text, &others, deed.today).refuse()?;
+            deed.put(&joined, Verb::Create)?;
+            Ok(format!("/programmes/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "text", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "text", &visit)? {
+            return Ok(done);
         }
     }
     let g = Fields::empty(&visit.app);
@@ -168,19 +157,15 @@ pub(super) async fn join(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
 /// Closes it, with what came of it.
 pub(super) async fn close(visit: Visit, Path(id): Path<String>, mut g: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, id_of(&id)?, load).await?;
-    let w = visit.w();
     let (id, outcome) = (loaded.noun.id, g.value("outcome").to_owned());
-    let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-    let written = once(&visit, &g, move |tx| {
-        let closed = programme::get(tx, id)?.close(&outcome, today).refuse()?;
-        programme::change(tx, &closed)?;
-        let entry = Entry::of(&closed, Verb::Close, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/programmes/{id}") })
+    let written = once(&visit, post, &g, move |deed| {
+        let closed = deed.get(id)?.close(&outcome, deed.today).refuse()?;
+        deed.change(&closed, Verb::Close)?;
+        Ok(format!("/programmes/{id}"))
     })
     .await;
-    match written {
-        Err(error) => g.take(error, "outcome", &w, &visit.today)?,
-        done => return done,
+    if let Some(done) = g.accepted(written, "outcome", &visit)? {
+        return Ok(done);
     }
     let f = Fields::empty(&visit.app);
     keep_page(&visit, &loaded, f, g).await?.again()
@@ -199,13 +184,8 @@ struct TaskPage {
 
 async fn task_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Result<Page<TaskPage>> {
     let root = loaded.noun.place;
-    let lines = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            organisation::list(tx, root, None, None, None, CHOICES_MAX).map_err(Error::from)
-        })
-        .await?;
+    let lines =
+        visit.read(move |tx| organisation::list(tx, root, None, None, None, CHOICES_MAX).map_err(Error::from)).await?;
     let id = loaded.noun.id;
     Ok(Page(TaskPage {
         name: loaded.noun.name.clone(),
@@ -237,30 +217,25 @@ pub(super) async fn task(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
         let id = loaded.noun.id;
         let (goal, document, funding) =
             (f.value("goal").to_owned(), f.value("document").to_owned(), f.value("funding").to_owned());
-        let (actor, now, app) = (visit.actor(post), visit.now, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let mut chance = app.chance();
-            let lies = organisation::get(tx, owner)?.place;
+        let written = once(&visit, post, &f, move |deed| {
+            let lies = deed.get(owner)?.place;
             let form = TaskForm {
                 goal: goal.clone(),
                 owner,
-                owner_level: place::get(tx, lies)?.kind.level(),
+                owner_level: deed.get(lies)?.kind.level(),
                 helpers: helpers.clone(),
                 due,
                 document: document.clone(),
                 funding: funding.clone(),
             };
-            let new = TaskId::fresh(now, &mut chance);
-            let of = programme::get(tx, id)?;
-            let made = plan::take_up(new, &of, &form).map_err(|faults| Error::faults(&faults))?;
-            work_plan::put(tx, &made)?;
-            let entry = Entry::of(&made, Verb::Create, actor, now, &mut chance);
-            Ok(Once { entries: vec![entry], to: format!("/programmes/{id}") })
+            let of = deed.get(id)?;
+            let made = work_plan_law::take_up(deed.id(), &of, &form)?;
+            deed.put(&made, Verb::Create)?;
+            Ok(format!("/programmes/{id}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "goal", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "goal", &visit)? {
+            return Ok(done);
         }
     }
     task_page(&visit, &loaded, f).await?.again()
@@ -281,12 +256,10 @@ struct TaskKeepPage {
 async fn one(visit: &Visit, id: &str) -> Result<(Task, Loaded, Option<Post>)> {
     let id = TaskId::parse(id).ok_or(Error::Hidden)?;
     let (task, loaded) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let task = work_plan::get(tx, id)?;
+        .read(move |tx| {
+            let task = tx.get(id)?;
             let loaded = load(tx, task.programme)?;
-            Ok::<_, Error>((task, loaded))
+            Ok((task, loaded))
         })
         .await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
@@ -308,8 +281,7 @@ fn task_keep_page(visit: &Visit, task: &Task, loaded: &Loaded, f: Fields, g: Fie
 
 async fn as_it_is(visit: &Visit, task: &Task) -> Result<Fields> {
     let (w, today, links) = (visit.w(), visit.today, task.evidence.clone());
-    let links =
-        visit.app.db().read(visit.county.id, move |tx| link::views(tx, &links, &w, today).map_err(Error::from)).await?;
+    let links = visit.read(move |tx| Ok(link::views(tx, &links, &w, today)?)).await?;
     Ok(Fields::empty(&visit.app).with("evidence", link::typed(&links)))
 }
 
@@ -335,17 +307,14 @@ pub(super) async fn show_task(visit: Visit, Path(id): Path<String>, mut f: Field
     let links = link::read(&visit, &mut f, "evidence").await?;
     if let (Some(done), Some(links)) = (done, links) {
         let (id, back) = (task.id, task.programme);
-        let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-        let written = once(&visit, &f, move |tx| {
-            let new = work_plan::get(tx, id)?.shown(&links, done, today).refuse()?;
-            work_plan::change(tx, &new)?;
-            let entry = Entry::of(&new, Verb::Change, actor, now, &mut app.chance());
-            Ok(Once { entries: vec![entry], to: format!("/programmes/{back}") })
+        let written = once(&visit, post, &f, move |deed| {
+            let new = deed.get(id)?.shown(&links, done, deed.today).refuse()?;
+            deed.change(&new, Verb::Change)?;
+            Ok(format!("/programmes/{back}"))
         })
         .await;
-        match written {
-            Err(error) => f.take(error, "evidence", &w, &visit.today)?,
-            done => return done,
+        if let Some(done) = f.accepted(written, "evidence", &visit)? {
+            return Ok(done);
         }
     }
     let g = Fields::empty(&visit.app);
@@ -355,19 +324,15 @@ pub(super) async fn show_task(visit: Visit, Path(id): Path<String>, mut f: Field
 /// Drops a task, with the reason.
 pub(super) async fn drop_task(visit: Visit, Path(id): Path<String>, mut g: Fields) -> Result<Response> {
     let (task, loaded, post) = one(&visit, &id).await?;
-    let w = visit.w();
     let (id, back, reason) = (task.id, task.programme, g.value("reason").to_owned());
-    let (actor, now, today, app) = (visit.actor(post), visit.now, visit.today, visit.app.clone());
-    let written = once(&visit, &g, move |tx| {
-        let new = work_plan::get(tx, id)?.dropped(&reason, today).refuse()?;
-        work_plan::change(tx, &new)?;
-        let entry = Entry::of(&new, Verb::Cancel, actor, now, &mut app.chance());
-        Ok(Once { entries: vec![entry], to: format!("/programmes/{back}") })
+    let written = once(&visit, post, &g, move |deed| {
+        let new = deed.get(id)?.dropped(&reason, deed.today).refuse()?;
+        deed.change(&new, Verb::Cancel)?;
+        Ok(format!("/programmes/{back}"))
     })
     .await;
-    match written {
-        Err(error) => g.take(error, "reason", &w, &visit.today)?,
-        done => return done,
+    if let Some(done) = g.accepted(written, "reason", &visit)? {
+        return Ok(done);
     }
     let f = as_it_is(&visit, &task).await?;
     task_keep_page(&visit, &task, &loaded, f, g).again()

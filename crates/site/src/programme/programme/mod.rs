@@ -1,5 +1,5 @@
 //! Programmes: what county or township invites its places to, what each place makes of it, and the tasks of the work plan with what
-//! shows that they are done (domain: M02, M52).
+//! shows that they are done.
 
 mod forms;
 mod pages;

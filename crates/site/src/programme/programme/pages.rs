@@ -19,7 +19,7 @@ const LINES_MAX: u32 = 20;
 /// Programmes that go on: a county has a few.
 const OPEN_MAX: u32 = 100;
 
-fn line_view(line: &programme::Line, w: &W, today: Day) -> ItemView {
+fn line_view(line: &programme::ListedProgramme, w: &W, today: Day) -> ItemView {
     let one = &line.programme;
     ItemView {
         href: format!("/programmes/{}", one.id),
@@ -50,15 +50,13 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         asked.value("after").split_once('.').and_then(|(day, id)| Some((Day::parse(day)?, ProgrammeId::parse(id)?)));
     let (going_on, file) = (after.is_some(), ListFile::asked(&asked));
     let (open, mut closed) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let open = match after {
                 None => programme::list(tx, ProgrammeState::Open, None, rows_to_read(file, OPEN_MAX))?,
                 Some(_) => Vec::new(),
             };
             let closed = programme::list(tx, ProgrammeState::Closed, after, rows_to_read(file, LINES_MAX))?;
-            Ok::<_, Error>((open, closed))
+            Ok((open, closed))
         })
         .await?;
     let (w, today) = (visit.w(), visit.today);
@@ -98,7 +96,7 @@ pub(super) fn id_of(text: &str) -> Result<ProgrammeId> {
 }
 
 pub(super) fn load(tx: &mut Tx<'_>, id: ProgrammeId) -> Result<Loaded> {
-    let one = programme::get(tx, id)?;
+    let one = tx.get(id)?;
     let place = one.place;
     Placed::at(tx, one, place)
 }
@@ -153,9 +151,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let (w, today) = (visit.w(), visit.today);
     let words = w.clone();
     let (loaded, brands, tasks, names) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let loaded = load(tx, id)?;
             let brands = programme::brands(tx, id)?;
             let tasks = work_plan::of_programme(tx, id)?;
@@ -169,7 +165,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
                 })
                 .collect();
             let names = work_plan::organisations(tx, id)?;
-            Ok::<_, Error>((loaded, brands, tasks, names))
+            Ok((loaded, brands, tasks, names))
         })
         .await?;
     let path = loaded.path();

@@ -153,7 +153,7 @@ fn rule(cited: &RuleRef, rules: &Rules, w: &W) -> Option<RuleView> {
 }
 
 fn entries(collected: &Collected, zone: &Zone, today: Day, w: &W) -> Vec<EntryView> {
-    let view = |(seq, line): &(i64, store::record::entry::Line)| EntryView {
+    let view = |(seq, line): &(i64, store::record::entry::ListedEntry)| EntryView {
         seq: *seq,
         when: w.moment(&line.at, zone, &today),
         what: w.t2("dossier-entry", "noun", w.token(line.noun), "verb", w.token(line.verb)),

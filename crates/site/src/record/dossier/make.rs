@@ -9,10 +9,10 @@ use civic::hex::hex;
 use civic::id::{DossierId, MatterId};
 use civic::people::place::whole_name;
 use civic::people::standing::Post;
+use civic::record::Verb;
 use civic::record::dossier::{
     ABOUT, Dossier, DossierRefusal, FILES, FORMAT, INDEX, RECORD, RULES, SEAL, SUMS, Shows, THINGS, may_take,
 };
-use civic::record::{Actor, Entry, Verb};
 use civic::rules::Pack;
 use paper::archive::Archive;
 use serde_json::{Value as Json, json};
@@ -25,7 +25,7 @@ use store::files::Folder;
 use store::people::county::County;
 use store::record::dossier::{self, Named};
 use store::record::seal;
-use store::{Error as StoreError, Tx};
+use store::{Deed, Error as StoreError};
 use tokio::sync::Semaphore;
 
 /// Archives put together at the same time: each holds its photos in memory.
@@ -211,14 +211,13 @@ fn chosen(folder: &Folder, files: Vec<Named>, papers: &[Shows]) -> Vec<Chosen> {
     files.into_iter().map(|named| Chosen { part: part(&named), named }).collect()
 }
 
-/// Writes that the archive was taken, and its entry: inside a unit of work that ends with it. Refuses when something happened to the
-/// matter since it was read.
-pub fn entry(tx: &mut Tx<'_>, made: &Made, actor: Actor, app: &App) -> Result<Entry> {
-    if dossier::count(tx, &made.matters)? != made.named {
+/// Records that the archive was taken. Refuses if the matter changed since it was read.
+pub fn entry(deed: &mut Deed<'_, '_>, made: &Made) -> Result<()> {
+    if dossier::count(deed.tx, &made.matters)? != made.named {
         return Err(Error::refused(&DossierRefusal::Moved));
     }
-    dossier::put(tx, &made.dossier)?;
-    Ok(Entry::of(&made.dossier, Verb::Create, actor, made.dossier.recorded_at, &mut app.chance()))
+    deed.now = made.dossier.recorded_at;
+    Ok(deed.put(&made.dossier, Verb::Create)?)
 }
 
 /// The archive with its seal.

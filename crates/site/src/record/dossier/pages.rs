@@ -1,8 +1,7 @@
 //! The page on which a dossier is taken, and the archive itself.
 
 use super::{entry, finish, index, make};
-use crate::frame::{Error, Fields, Once, Page, Result, Route, View, Visit, once, see_other};
-use crate::people::place::brand;
+use crate::frame::{Error, Fields, Page, Result, Route, View, Visit, once, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::http::{HeaderValue, header};
@@ -64,12 +63,10 @@ fn papers(visit: &Visit, path: &[PlaceId]) -> Vec<Shows> {
 async fn entered(visit: &Visit, number: &str) -> Result<(Matter, Vec<Place>, Option<Post>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::Hidden)?;
     let (own, line) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
+        .read(move |tx| {
             let own = matter::by_number(tx, &number)?;
             let line = place::line(tx, own.place)?;
-            Ok::<_, Error>((own, line))
+            Ok((own, line))
         })
         .await?;
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
@@ -85,17 +82,16 @@ async fn show(visit: Visit, Path(number): Path<String>) -> Result<Response> {
 async fn page(visit: &Visit, number: &str, f: Fields) -> Result<Response> {
     let (own, line, _) = entered(visit, number).await?;
     if let Some(survivor) = own.merged_into {
-        let survivor = visit.app.db().read(visit.county.id, move |tx| matter::get(tx, survivor).map_err(Error::from));
+        let survivor = visit.read(move |tx| Ok(tx.get(survivor)?));
         let number = survivor.await?.number.ok_or(Error::Hidden)?;
         return Ok(see_other(&format!("/m/{number}/dossier")));
     }
     let id = own.id;
-    let taken = visit.app.db().read(visit.county.id, move |tx| Ok::<_, Error>(dossier::of_matter(tx, id, TAKEN_MAX)?));
+    let taken = visit.read(move |tx| Ok(dossier::of_matter(tx, id, TAKEN_MAX)?));
     let taken = taken.await?;
     let w = visit.w();
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     let papers = !papers(visit, &path).is_empty();
-    let brand = brand(&line);
     let again = !f.errors().is_empty();
     let page = DossierPage {
         title: own.title.clone().unwrap_or_default(),
@@ -123,7 +119,7 @@ async fn page(visit: &Visit, number: &str, f: Fields) -> Result<Response> {
             .collect(),
         papers,
         f,
-        v: View::new(visit).at(&brand.name, &brand.above, &brand.href),
+        v: View::of(visit, &line),
     };
     if again { Page(page).again() } else { Page(page).ok() }
 }
@@ -142,10 +138,9 @@ async fn take(visit: Visit, Path(number): Path<String>, mut fields: Fields) -> R
     let shown = own.number.clone().ok_or(Error::Hidden)?;
     let done = async {
         let made = make(&visit.app, &visit.county, &shown, (post, &papers), &visit.w()).await?;
-        let (app, actor) = (visit.app.clone(), visit.actor(post));
+
         let to = format!("/m/{shown}/dossier#taken");
-        once(&visit, &fields, move |tx| Ok(Once { entries: vec![entry(tx, &made, actor, &app)?], to: to.clone() }))
-            .await
+        once(&visit, post, &fields, move |deed| entry(deed, &made).map(|()| to.clone())).await
     };
     match done.await {
         Ok(response) => Ok(response),
@@ -160,13 +155,11 @@ async fn take(visit: Visit, Path(number): Path<String>, mut fields: Fields) -> R
 async fn download(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = DossierId::parse(&id).ok_or(Error::Hidden)?;
     let (own, number, path, old) = visit
-        .app
-        .db()
-        .read(visit.county.id, move |tx| {
-            let own = dossier::get(tx, id)?;
-            let matter = matter::get(tx, own.matter)?;
+        .read(move |tx| {
+            let own = tx.get(id)?;
+            let matter = tx.get(own.matter)?;
             let path = place::path(tx, matter.place)?;
-            Ok::<_, Error>((own, matter.number.ok_or(Error::Hidden)?, path, dossier::is_old(tx, id)?))
+            Ok((own, matter.number.ok_or(Error::Hidden)?, path, dossier::is_old(tx, id)?))
         })
         .await?;
     visit.may(&path, Visibility::Public)?;

@@ -40,7 +40,6 @@ pub enum Then {
         ago: i32,
         /// The question for everybody.
         public: &'static str,
-        /// The answer.
         answer: &'static str,
     },
     /// It was taken back.
@@ -58,7 +57,6 @@ pub struct Announced {
     pub about: i32,
     /// The last day on which it holds, in so many days from today.
     pub until: i32,
-    /// The title.
     pub title: &'static str,
     /// The plain text.
     pub plain: &'static str,
@@ -70,7 +68,6 @@ pub struct Announced {
     pub corrected: Option<(i32, i32, &'static str)>,
     /// An early end: so many days ago, and why.
     pub ended: Option<(i32, &'static str)>,
-    /// What was asked.
     pub asked: &'static [Asked],
 }
 

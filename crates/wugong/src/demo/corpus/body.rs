@@ -12,9 +12,7 @@ pub enum Association {
 /// A branch of an association at a place.
 #[derive(Clone, Copy, Debug)]
 pub struct Branch {
-    /// Its name.
     pub name: &'static str,
-    /// The association.
     pub association: Association,
     /// The code of the place that it stands at: a township or a village.
     pub place: &'static str,
@@ -66,9 +64,7 @@ pub enum Body {
 /// A post in a village.
 #[derive(Clone, Copy, Debug)]
 pub struct Post {
-    /// Its title.
     pub title: &'static str,
-    /// The body.
     pub body: Body,
     /// How many there are: in a village, or for [`Body::Group`] and [`Body::Council`] in a hamlet.
     pub seats: u8,

@@ -106,7 +106,6 @@ pub struct Task {
     pub helpers: &'static [Owner],
     /// The last day, in so many days from today.
     pub due: i32,
-    /// The document.
     pub document: &'static str,
     /// Who pays; empty where nobody has to.
     pub funding: &'static str,

@@ -11,7 +11,6 @@ pub const COUNTY: (&str, &str) = ("429921000000", "青渡县");
 pub struct Township {
     /// Twelve digits: county, then 100 to 199 for a town and 200 to 399 for a township, then zeros.
     pub code: &'static str,
-    /// Its name.
     pub name: &'static str,
     /// Its villages and communities.
     pub villages: &'static [Village],
@@ -22,7 +21,6 @@ pub struct Township {
 pub struct Village {
     /// The last three digits of its code: below 200 for a community, from 200 on for a village.
     pub number: &'static str,
-    /// Its name.
     pub name: &'static str,
     /// Capital letters for public numbers (`ZX-2026-017`), unique in the county.
     pub abbreviation: &'static str,

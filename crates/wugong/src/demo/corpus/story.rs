@@ -59,7 +59,6 @@ pub struct Point<S = &'static str> {
     pub taker: S,
     /// Within how many days.
     pub days: u8,
-    /// What came of it.
     pub came: S,
 }
 
@@ -70,9 +69,7 @@ pub struct Choice<S = &'static str> {
     pub title: S,
     /// Cost in yuan (the demo turns it into fen); 0 if it costs the village nothing.
     pub yuan: u32,
-    /// Who benefits.
     pub benefits: S,
-    /// Who pays.
     pub pays: S,
     /// Who keeps it up, and how.
     pub upkeep: S,

@@ -11,7 +11,6 @@ use std::ops::RangeInclusive;
 /// A thing.
 #[derive(Debug)]
 pub struct Thing {
-    /// What it is called.
     pub name: &'static str,
     /// What it is about.
     pub category: Category,

@@ -49,7 +49,7 @@ pub fn lay(town: &Town) {
 struct There {
     matters: Vec<(String,)>,
     projects: Vec<(Uuid, String)>,
-    gifts: Vec<(Uuid, String)>,
+    contributions: Vec<(Uuid, String)>,
     claims: Vec<(Uuid, String)>,
     facilities: Vec<(String,)>,
     conventions: Vec<(Uuid, String)>,
@@ -64,7 +64,7 @@ fn there(town: &Town) -> There {
         Ok(There {
             matters: tx.all("SELECT number FROM matter WHERE county_id = $1 AND build <> 'ahead' ORDER BY id", &[])?,
             projects: tx.all("SELECT id, state FROM project WHERE county_id = $1 ORDER BY id", &[])?,
-            gifts: tx.all("SELECT id, state FROM contribution WHERE county_id = $1 ORDER BY id", &[])?,
+            contributions: tx.all("SELECT id, state FROM contribution WHERE county_id = $1 ORDER BY id", &[])?,
             claims: tx.all("SELECT id, state FROM claim WHERE county_id = $1 ORDER BY id", &[])?,
             facilities: tx.all("SELECT number FROM facility WHERE county_id = $1 ORDER BY id", &[])?,
             conventions: tx.all("SELECT id, state FROM convention WHERE county_id = $1 ORDER BY id", &[])?,
@@ -92,18 +92,18 @@ pub fn page(town: &Town, part: Part, lot: &mut Lot) -> Option<String> {
     let of = |all: &[(Uuid,)], path: &str, end: &str, lot: &mut Lot| {
         lot.pick(all).map(|one| format!("/{path}/{}{end}", one.0))
     };
-    let gift = lot.word(&["cash", "labour", "thing"]);
+    let contribution = lot.word(&["cash", "labour", "thing"]);
     match part {
         Part::Visitor => facility(lot, "/report"),
         Part::Resident => match lot.below(6) {
-            0 | 1 => project(lot, &format!("pledge?kind={gift}")),
+            0 | 1 => project(lot, &format!("pledge?kind={contribution}")),
             2 => of(&there.rosters, "rosters", "", lot),
             3 => of(&there.surveys, "surveys", "/answer", lot),
             4 => Some(lot.word(&["/mine/gifts", "/mine/honours"]).to_owned()),
             _ => facility(lot, "/report"),
         },
         Part::Supervision => match lot.below(6) {
-            0 | 1 => waiting(&there.gifts, "entered", lot).map(|id| format!("/gifts/{id}")),
+            0 | 1 => waiting(&there.contributions, "entered", lot).map(|id| format!("/gifts/{id}")),
             2 => project(lot, "acceptance"),
             3 => waiting(&there.claims, "approved", lot).map(|id| format!("/claims/{id}")),
             4 => project(lot, "account"),
@@ -121,12 +121,12 @@ pub fn page(town: &Town, part: Part, lot: &mut Lot) -> Option<String> {
         },
         Part::Facilitator => match lot.below(3) {
             0 => project(lot, "works/new"),
-            1 => project(lot, &format!("gifts/new?kind={gift}")),
+            1 => project(lot, &format!("gifts/new?kind={contribution}")),
             _ => project(lot, "acceptance"),
         },
         Part::Committee => match lot.below(24) {
-            0 | 1 => project(lot, &format!("gifts/new?kind={gift}")),
-            2 | 3 => waiting(&there.gifts, "entered", lot).map(|id| format!("/gifts/{id}")),
+            0 | 1 => project(lot, &format!("gifts/new?kind={contribution}")),
+            2 | 3 => waiting(&there.contributions, "entered", lot).map(|id| format!("/gifts/{id}")),
             4 => project(lot, "works/new"),
             5 => {
                 let end = lot.word(&["state", "change", "state"]);
@@ -309,14 +309,14 @@ pub const NEVER: &[(&str, &str)] = &[
              OR m.share = 'ahead' AND EXISTS (SELECT 1 FROM honour h WHERE h.county_id = m.county_id AND h.matter_id = m.id))",
     ),
     (
-        "a gift that its giver, its house or who wrote it down confirmed",
+        "a contribution that its giver, its house or who wrote it down confirmed",
         "SELECT COUNT(*) FROM contribution c WHERE c.county_id = $1 AND c.confirmed_by IS NOT NULL AND (c.confirmed_by = c.entered_by
              OR EXISTS (SELECT 1 FROM account_resident a WHERE a.county_id = c.county_id AND a.account_id = c.confirmed_by
                  AND (a.resident_id = c.resident_id OR EXISTS (SELECT 1 FROM membership m WHERE m.county_id = a.county_id
                      AND m.resident_id = a.resident_id AND m.household_id = c.household_id))))",
     ),
     (
-        "a gift that is money and work or things at once",
+        "a contribution that is money and work or things at once",
         "SELECT COUNT(*) FROM contribution WHERE county_id = $1 AND (
              kind = 'cash' AND (amount_fen IS NULL OR quarters IS NOT NULL OR item IS NOT NULL)
              OR kind = 'labour' AND (quarters IS NULL OR amount_fen IS NOT NULL OR item IS NOT NULL)

@@ -1,0 +1,66 @@
+//! The person whose need it is, and the helper who may type it in.
+
+use crate::frame::{Result, Visit};
+use civic::id::AccountId;
+use store::people::signed::Resident;
+
+/// Whose need it is.
+#[derive(Clone, Debug)]
+pub(super) enum Raiser {
+    /// Somebody of whom the village does not know who it is.
+    Visitor,
+    /// A resident who is signed in.
+    Own(Resident),
+    /// A resident for whom a helper acts.
+    Helped(Resident, AccountId),
+    /// Somebody for whom a helper fills in this one form.
+    Anybody(AccountId),
+}
+
+impl Raiser {
+    pub(super) fn of(visit: &Visit, help: bool) -> Result<Self> {
+        let resident = visit.signed.as_ref().and_then(|s| s.resident.clone());
+        Ok(match (resident, help) {
+            (Some(resident), _) if !resident.own => Self::Helped(resident, visit.account()?),
+            (_, true) => Self::Anybody(visit.account()?),
+            (Some(resident), false) => Self::Own(resident),
+            (None, false) => Self::Visitor,
+        })
+    }
+    pub(super) fn resident(&self) -> Option<&Resident> {
+        match self {
+            Self::Own(resident) | Self::Helped(resident, _) => Some(resident),
+            Self::Visitor | Self::Anybody(_) => None,
+        }
+    }
+    pub(super) fn helper(&self) -> Option<AccountId> {
+        match self {
+            Self::Helped(_, helper) | Self::Anybody(helper) => Some(*helper),
+            Self::Visitor | Self::Own(_) => None,
+        }
+    }
+    /// Whom the form was opened for, as its hidden field says: whoever has changed it in another window since must not raise this
+    /// need in somebody else's name.
+    pub(super) fn word(&self) -> String {
+        self.resident().map(|resident| resident.id.to_string()).unwrap_or_default()
+    }
+    /// The name on the roll.
+    pub(super) fn name(&self) -> Option<&str> {
+        self.resident().and_then(|resident| resident.name.as_deref())
+    }
+    pub(super) const fn path(&self) -> &'static str {
+        match self {
+            Self::Helped(..) | Self::Anybody(_) => "/need/help",
+            Self::Visitor | Self::Own(_) => "/need",
+        }
+    }
+}
+
+pub(super) fn title_key(raiser: &Raiser, opinion: bool) -> &'static str {
+    match (raiser.helper().is_some(), opinion) {
+        (true, true) => "need-help-opinion-title",
+        (true, false) => "need-help-title",
+        (false, true) => "need-opinion-title",
+        (false, false) => "need-title",
+    }
+}

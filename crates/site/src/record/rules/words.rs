@@ -1,0 +1,163 @@
+//! Rules as sentences and links, for every page that cites one.
+
+use crate::frame::{Arg, Lang, W};
+use civic::rules::{Body, Concern, Fraction, InForce, Measure, Mode, Of, Rule, RuleRef, Rules, Value, Window};
+
+/// What people see to themselves, as pages say it where it is of use.
+#[derive(Clone)]
+pub struct DutyView {
+    /// What is to be done.
+    pub says: String,
+    /// Where that stands.
+    pub source: String,
+    /// The rule on the page of its pack.
+    pub href: String,
+}
+
+/// The duties in force about `concern`, those of `body` and of everybody.
+pub fn duties(w: &W, rules: &Rules, force: &InForce<'_>, concern: Concern, body: Option<Body>) -> Vec<DutyView> {
+    let view = |ruled: civic::rules::Ruled<civic::rules::Label>| DutyView {
+        says: w.label(&ruled.value).to_owned(),
+        source: rules.find(&ruled.rule).map(|(_, rule)| w.label(&rule.source).to_owned()).unwrap_or_default(),
+        href: rule_href(&ruled.rule),
+    };
+    force.duties(concern, body).into_iter().map(view).collect()
+}
+
+/// So many persons, households or owners, as the mode counts.
+pub fn units(w: &W, mode: Mode, n: i64) -> String {
+    w.t1(
+        match mode {
+            Mode::Person => "units-person",
+            Mode::Household => "units-household",
+            Mode::Area => "units-area",
+        },
+        "n",
+        n,
+    )
+}
+
+/// Pack, version and id of a rule. Without the pack's text the bare reference remains, so that a decision never loses its ground.
+pub fn rule_name(w: &W, rules: &Rules, rule: &RuleRef) -> String {
+    let pack = rules.find(rule).map_or(rule.pack.as_str(), |(pack, _)| w.label(&pack.title));
+    w.t3("rule-name", "pack", pack, "n", rule.version, "id", rule.id.as_str())
+}
+
+/// The rule on the page of its pack.
+pub fn rule_href(rule: &RuleRef) -> String {
+    format!("/rules/{}?v={}#{}", rule.pack, rule.version, rule.id)
+}
+
+/// A fraction as people say it.
+pub fn fraction(w: &W, fraction: Fraction) -> String {
+    match (fraction.num, fraction.den, fraction.strict) {
+        (1, 2, true) => w.t("fraction-half-more"),
+        (1, 2, false) => w.t("fraction-half-least"),
+        (num, den, false) if num == den => w.t("fraction-all"),
+        (num, den, strict) => w.t2(if strict { "fraction-more" } else { "fraction-least" }, "num", num, "den", den),
+    }
+}
+
+/// What a rule says, in a sentence.
+pub fn rule_words(w: &W, rule: &Rule) -> String {
+    let mut parts: Vec<String> = Vec::new();
+    match &rule.value {
+        Value::Notice(notice) => {
+            parts.push(w.t1("rule-notice", "n", notice.days));
+            if notice.ad_hoc {
+                parts.push(w.t("rule-notice-ad-hoc"));
+            }
+            if let Some(who) = notice.tell {
+                parts.push(w.t1("rule-notice-tell", "who", w.token(who)));
+            }
+        }
+        Value::Accounts(days) => parts.push(w.t1("rule-accounts", "n", *days)),
+        Value::Duty(duty) => parts.push(w.label(&duty.says).to_owned()),
+        Value::Convener(conveners) => {
+            let names: Vec<String> = conveners.iter().map(|who| w.token(*who)).collect();
+            let names: Vec<&str> = names.iter().map(String::as_str).collect();
+            parts.push(w.t1("rule-convener", "who", w.list(&names)));
+        }
+        Value::Initiative(share) => {
+            let by = rule.scope.by.map(|by| w.token(by)).unwrap_or_default();
+            parts.push(w.t2("rule-initiative", "by", by, "share", fraction(w, *share)));
+        }
+        Value::Frequency(every) => {
+            parts.push(w.t2("rule-frequency", "times", every.times, "months", every.months));
+        }
+        Value::Quorum(quorum) => {
+            let units = w.t(match rule.scope.mode {
+                Some(Mode::Household) => "unit-household",
+                Some(Mode::Area) => "unit-area",
+                Some(Mode::Person) | None => "unit-person",
+            });
+            let key = if quorum.counted == Of::TakingPart { "rule-quorum-taking-part" } else { "rule-quorum-present" };
+            parts.push(w.t2(key, "units", units, "share", fraction(w, quorum.fraction)));
+            area(w, quorum.measure, &mut parts);
+        }
+        Value::Decision(share) => {
+            parts.push(w.t2("rule-decision", "of", w.token(share.of), "share", fraction(w, share.fraction)));
+            area(w, share.measure, &mut parts);
+        }
+        Value::StandIn(who) => parts.push(w.token(*who)),
+        Value::Online(allowed) => parts.push(w.t(if *allowed { "rule-online-yes" } else { "rule-online-no" })),
+        Value::PriorStep(step) => {
+            parts.push(w.t2("rule-step", "n", step.order, "body", w.token(step.body)));
+            if let Some(share) = step.quorum {
+                parts.push(w.t1("rule-step-quorum", "share", fraction(w, share)));
+            }
+            if let Some(share) = step.decision {
+                parts.push(w.t1("rule-step-decision", "share", fraction(w, share)));
+            }
+        }
+        Value::Posting(days) => parts.push(w.t1("rule-posting", "n", *days)),
+        Value::ObjectionWindow(Window::WholePosting) => parts.push(w.t("rule-window-whole")),
+        Value::ObjectionWindow(Window::Days(days)) => parts.push(w.t1("rule-window-days", "n", *days)),
+        Value::ObjectionAnswer(period) | Value::Reply(period) => {
+            let key = if period.working { "rule-period-working" } else { "rule-period" };
+            parts.push(w.t1(key, "n", period.days));
+            if period.forward {
+                parts.push(w.t("rule-period-forward"));
+            }
+        }
+        Value::Disclosure(every) => {
+            let months: [(&str, Arg); 2] =
+                [("general", every.general_months.into()), ("finance", every.finance_months.into())];
+            parts.push(w.with("rule-disclosure", &months));
+        }
+        Value::AdultAge(years) => parts.push(w.t1("rule-adult", "n", *years)),
+        Value::Composition(made) => {
+            parts.push(w.t1("rule-composition-elected", "share", fraction(w, made.elected)));
+            if let Some(women) = made.women {
+                parts.push(w.t1("rule-composition-women", "share", fraction(w, women)));
+            }
+            let (least, most) = (made.households_least, made.households_most);
+            parts.push(w.t2("rule-composition-households", "least", least, "most", most));
+        }
+        Value::EffectiveCoverage(conditions) => {
+            let values: [(&str, Arg); 3] = [
+                ("activities", conditions.activities.into()),
+                ("handled", conditions.handled.into()),
+                ("months", conditions.months.into()),
+            ];
+            parts.push(w.with("rule-effective-coverage", &values));
+        }
+        Value::SurveyLimit(most) => parts.push(w.t1("rule-survey-limit", "n", *most)),
+        Value::AwardScheme(scheme) => parts.extend(crate::build::award::scheme_words(w, scheme)),
+        Value::Term(years) => parts.push(w.t1("rule-term", "n", *years)),
+    }
+    let parts: Vec<&str> = parts.iter().map(String::as_str).collect();
+    let said = w.list(&parts);
+    // A share at the head of an English sentence is a word of its middle elsewhere.
+    let mut chars = said.chars();
+    match (w.lang, chars.next()) {
+        (Lang::En, Some(first)) => first.to_uppercase().chain(chars).collect(),
+        _ => said,
+    }
+}
+
+fn area(w: &W, measure: Measure, parts: &mut Vec<String>) {
+    if measure == Measure::NumberAndArea {
+        parts.push(w.t("rule-measure-area"));
+    }
+}
