@@ -4,7 +4,7 @@ pub mod dossier;
 
 use anyhow::{Context, Result, bail};
 use civic::record::anchor::Anchor;
-use civic::record::{Hash, HashKind, Line, Noun, matter_mark};
+use civic::record::{ExportedEntry, Hash, HashKind, Noun, matter_mark};
 use civic::token::Token;
 use serde_json::Value as Json;
 use site::frame::W;
@@ -48,7 +48,7 @@ pub fn file(reader: impl BufRead) -> Result<FileReport> {
 }
 
 /// As [`file`], and shows every line to `seen`.
-fn walk(reader: impl BufRead, mut seen: impl FnMut(&Line)) -> Result<FileReport> {
+fn walk(reader: impl BufRead, mut seen: impl FnMut(&ExportedEntry)) -> Result<FileReport> {
     let mut lines = reader.lines();
     let first = lines.next().context("the file is empty")??;
     let first: Json = serde_json::from_str(&first).context("line 1 is no JSON: this is no file of the record")?;
@@ -61,7 +61,7 @@ fn walk(reader: impl BufRead, mut seen: impl FnMut(&Line)) -> Result<FileReport>
     for (at, line) in lines.enumerate() {
         let place = at.saturating_add(2);
         let line: Json = serde_json::from_str(&line?).with_context(|| format!("line {place} is no JSON"))?;
-        let line = Line::of(&line).with_context(|| format!("line {place} holds no entry"))?;
+        let line = ExportedEntry::of(&line).with_context(|| format!("line {place} holds no entry"))?;
         if line.seq != seq + 1 {
             report.broken.push(seq + 1);
         }
@@ -99,7 +99,7 @@ struct Withheld {
 
 impl Withheld {
     /// Takes the next line; `false` for an anchor that does not fit the old seals before it.
-    fn allows(&mut self, line: &Line) -> bool {
+    fn allows(&mut self, line: &ExportedEntry) -> bool {
         if line.withheld() {
             self.counts.extend(line.mark.map(|mark| (line.seq, mark)));
         } else if let Some([Json::String(matter)]) =

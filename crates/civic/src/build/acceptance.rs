@@ -5,7 +5,7 @@
 //!
 //! States and what is left out: `docs/states/acceptance.md`.
 
-use super::project::{Cover, Line, Project, ProjectState};
+use super::project::{BudgetLine, Cover, Project, ProjectState};
 use super::workday::Workdays;
 use crate::few;
 use crate::id::{AcceptanceId, AccountId, DefectId, FileId, MatterId, ProjectId};
@@ -74,7 +74,7 @@ tokens! {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Actual {
     /// The line as it was planned.
-    pub planned: Line,
+    pub planned: BudgetLine,
     /// How much there is, in words.
     pub quantity: Option<String>,
     /// What it cost; of a line that money covers.

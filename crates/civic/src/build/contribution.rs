@@ -26,14 +26,14 @@ pub const LINE_MAX: usize = 60;
 pub const TEXT_MAX: usize = 300;
 /// The most people of one entry of work.
 pub const PEOPLE_MAX: u32 = 500;
-/// The most of one gift of money: ten million yuan. More is a slip of the finger.
+/// The most of one contribution of money: ten million yuan. More is a slip of the finger.
 pub const CASH_MAX: Fen = Fen::new(1_000_000_000);
 /// So many digits in a row are the number of an account or of an identity card, and stand in no text here (limit E8).
 const DIGITS_MAX: usize = 12;
 
 tokens! {
-    /// In which of the three ledgers a gift stands.
-    pub enum GiftKind = "gift" {
+    /// In which of the three ledgers a contribution stands.
+    pub enum ContributionKind = "gift" {
         /// Money.
         Cash = "cash",
         /// Work.
@@ -41,7 +41,7 @@ tokens! {
         /// A thing, or the use of land.
         Thing = "thing",
     }
-    /// Where a gift stands.
+    /// Where a contribution stands.
     pub enum ContributionState = "contribution-state" {
         /// Promised.
         Pledged = "pledged",
@@ -65,8 +65,8 @@ tokens! {
         /// Somebody who leaves no name.
         Unnamed = "unnamed",
     }
-    /// How a gift came to be written down.
-    pub enum GiftChannel = "gift-channel" {
+    /// How a contribution came to be written down.
+    pub enum ContributionChannel = "gift-channel" {
         /// By the giver on this site.
         Web = "web",
         /// Through a helper, in the giver's name.
@@ -105,7 +105,7 @@ tokens! {
 
 /// What is given.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Gift {
+pub enum Contributed {
     /// Money.
     Cash(Fen),
     /// Work.
@@ -131,13 +131,13 @@ pub enum Gift {
     },
 }
 
-impl Gift {
+impl Contributed {
     /// In which ledger it stands.
-    pub const fn kind(&self) -> GiftKind {
+    pub const fn kind(&self) -> ContributionKind {
         match self {
-            Self::Cash(_) => GiftKind::Cash,
-            Self::Labour { .. } => GiftKind::Labour,
-            Self::Thing { .. } => GiftKind::Thing,
+            Self::Cash(_) => ContributionKind::Cash,
+            Self::Labour { .. } => ContributionKind::Labour,
+            Self::Thing { .. } => ContributionKind::Thing,
         }
     }
     /// Which lines of a budget it can be meant for.
@@ -183,19 +183,19 @@ impl Giver {
     }
 }
 
-/// A gift, promised or given.
+/// A contribution, promised or given.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contribution {
     pub id: ContributionId,
     pub project: ProjectId,
     pub matter: MatterId,
-    pub gift: Gift,
+    pub contributed: Contributed,
     /// Who gives.
     pub giver: Giver,
     /// Whether the giver wants the name to be read; no unless said.
     pub named: bool,
     /// How it was written down.
-    pub channel: GiftChannel,
+    pub channel: ContributionChannel,
     /// For which line of the budget, from 1; for the whole where none.
     pub line: Option<i64>,
     /// Under which conditions, in the giver's words.
@@ -224,7 +224,7 @@ pub struct Contribution {
 }
 
 refusals! {
-    /// Why a gift is not taken, confirmed or ended.
+    /// Why a contribution is not taken, confirmed or ended.
     pub enum ContributionRefusal {
         /// The project takes nothing now.
         Project { state: ProjectState } => Conflict("refusal-contribution-project").values(state),
@@ -270,11 +270,11 @@ refusals! {
     }
 }
 
-/// What a form says of a gift.
+/// What a form says of a contribution.
 #[derive(Clone, Copy, Debug)]
-pub struct GiftForm<'a> {
+pub struct ContributionForm<'a> {
     /// In which ledger.
-    pub kind: GiftKind,
+    pub kind: ContributionKind,
     /// Yuan.
     pub amount: &'a str,
     /// What is done.
@@ -320,23 +320,25 @@ fn line_of(raw: &str, field: &'static str) -> Result<String, ContributionRefusal
 }
 
 /// Reads what is given.
-pub fn read(form: &GiftForm<'_>) -> Result<Gift, Vec<ContributionRefusal>> {
+pub fn read(form: &ContributionForm<'_>) -> Result<Contributed, Vec<ContributionRefusal>> {
     let mut faults = Faults::<ContributionRefusal>::default();
-    let gift = match form.kind {
-        GiftKind::Cash => {
+    let contributed = match form.kind {
+        ContributionKind::Cash => {
             let amount = Fen::parse_yuan(form.amount).filter(|one| *one > Fen::default() && *one <= CASH_MAX);
-            faults.take(amount.ok_or(ContributionRefusal::Amount { field: "amount", max: CASH_MAX })).map(Gift::Cash)
+            faults
+                .take(amount.ok_or(ContributionRefusal::Amount { field: "amount", max: CASH_MAX }))
+                .map(Contributed::Cash)
         }
-        GiftKind::Labour => {
+        ContributionKind::Labour => {
             let task = faults.take(line_of(form.task, "task"));
             let typed = if form.people.trim().is_empty() { "1" } else { form.people };
             let people = text::count(typed, PEOPLE_MAX).filter(|n| *n > 0);
             let people = faults.take(people.ok_or(ContributionRefusal::People { max: i64::from(PEOPLE_MAX) }));
             let days = Workdays::parse(form.days).filter(|days| *days > Workdays::default());
             let days = faults.take(days.ok_or(ContributionRefusal::Days));
-            (|| Some(Gift::Labour { task: task?, people: people?, days: days? }))()
+            (|| Some(Contributed::Labour { task: task?, people: people?, days: days? }))()
         }
-        GiftKind::Thing => {
+        ContributionKind::Thing => {
             let item = faults.take(line_of(form.item, "item"));
             let quantity = faults.take(line_of(form.quantity, "quantity"));
             let worth = if form.worth.trim().is_empty() {
@@ -351,7 +353,7 @@ pub fn read(form: &GiftForm<'_>) -> Result<Gift, Vec<ContributionRefusal>> {
                 faults.take(line_of(form.paper, "paper")).map(Some)
             };
             (|| {
-                Some(Gift::Thing {
+                Some(Contributed::Thing {
                     item: item?,
                     quantity: quantity?,
                     sort: form.sort.unwrap_or(ThingKind::Other),
@@ -362,16 +364,16 @@ pub fn read(form: &GiftForm<'_>) -> Result<Gift, Vec<ContributionRefusal>> {
             })()
         }
     };
-    faults.finish(gift)
+    faults.finish(contributed)
 }
 
 /// Who wrote something down, how and when.
 #[derive(Clone, Copy, Debug)]
 pub struct Written {
-    /// The id of the gift.
+    /// The id of the contribution.
     pub id: ContributionId,
     pub by: Option<AccountId>,
-    pub channel: GiftChannel,
+    pub channel: ContributionChannel,
     /// The legal day.
     pub today: Day,
     /// The moment.
@@ -388,9 +390,9 @@ fn open(project: &Project, states: &[ProjectState]) -> Result<(), ContributionRe
 
 fn begun(
     project: &Project,
-    gift: Option<Gift>,
+    contributed: Option<Contributed>,
     (giver, named): (Giver, bool),
-    form: &GiftForm<'_>,
+    form: &ContributionForm<'_>,
     with: &Written,
     faults: &mut Faults<ContributionRefusal>,
 ) -> Option<Contribution> {
@@ -398,7 +400,8 @@ fn begun(
     if let Some(line) = form.line {
         let at = usize::try_from(line).ok().and_then(|n| n.checked_sub(1));
         let meant = at.and_then(|at| project.budget.lines.get(at));
-        if meant.is_none_or(|meant| gift.as_ref().is_some_and(|gift| meant.cover != gift.covers())) {
+        if meant.is_none_or(|meant| contributed.as_ref().is_some_and(|contributed| meant.cover != contributed.covers()))
+        {
             faults.add(ContributionRefusal::NoLine);
         }
     }
@@ -409,7 +412,7 @@ fn begun(
         id: with.id,
         project: project.id,
         matter: project.matter,
-        gift: gift?,
+        contributed: contributed?,
         giver,
         named,
         channel: with.channel,
@@ -434,13 +437,13 @@ fn begun(
 pub fn pledge(
     project: &Project,
     giver: (Giver, bool),
-    form: &GiftForm<'_>,
+    form: &ContributionForm<'_>,
     with: &Written,
 ) -> Result<Contribution, Vec<ContributionRefusal>> {
     let mut faults = Faults::<ContributionRefusal>::default();
     faults.take(open(project, &[ProjectState::Planned, ProjectState::Building]));
-    let gift = faults.merge(read(form));
-    let made = begun(project, gift, giver, form, with, &mut faults);
+    let contributed = faults.merge(read(form));
+    let made = begun(project, contributed, giver, form, with, &mut faults);
     faults.finish(made.map(|made| Contribution { pledged_on: Some(with.today), ..made }))
 }
 
@@ -462,7 +465,7 @@ pub struct ArrivalForm<'a> {
 pub fn enter(
     project: &Project,
     giver: (Giver, bool),
-    form: &GiftForm<'_>,
+    form: &ContributionForm<'_>,
     arrival: &ArrivalForm<'_>,
     with: &Written,
 ) -> Result<Contribution, Vec<ContributionRefusal>> {
@@ -470,8 +473,8 @@ pub fn enter(
     let mut faults = Faults::<ContributionRefusal>::default();
     // Slips come in late: what was given while it was built is written down after the last day of works too.
     faults.take(open(project, &[Planned, Building, Built]));
-    let gift = faults.merge(read(form));
-    let made = begun(project, gift, giver, form, with, &mut faults);
+    let contributed = faults.merge(read(form));
+    let made = begun(project, contributed, giver, form, with, &mut faults);
     let made = made.and_then(|made| faults.merge(made.received(arrival, with.by, with.today)));
     faults.finish(made)
 }
@@ -509,9 +512,9 @@ impl Contribution {
                 faults.add(ContributionRefusal::BeforePledge { pledged_on });
             }
         }
-        let (mut receipt, mut account, mut gift) = (None, None, self.gift.clone());
-        match &mut gift {
-            Gift::Cash(_) => {
+        let (mut receipt, mut account, mut contributed) = (None, None, self.contributed.clone());
+        match &mut contributed {
+            Contributed::Cash(_) => {
                 // A donation is receipted and registered (Law on Donations art. 16).
                 receipt = faults.take(line_of(form.receipt, "receipt"));
                 let name = faults.take(line_of(form.account_name, "account_name"));
@@ -519,12 +522,12 @@ impl Contribution {
                 account = whose.zip(name);
             }
             // Nobody works more than a day and a half on one day; what is more was typed wrong.
-            Gift::Labour { people, days, .. } => {
+            Contributed::Labour { people, days, .. } => {
                 if *days > Workdays::quarters(6).times(i64::from(*people)) {
                     faults.add(ContributionRefusal::DaysOfPeople);
                 }
             }
-            Gift::Thing { sort, paper, .. } => {
+            Contributed::Thing { sort, paper, .. } => {
                 if !form.paper.trim().is_empty() {
                     *paper = faults.take(line_of(form.paper, "paper"));
                 }
@@ -534,7 +537,15 @@ impl Contribution {
             }
         }
         let state = ContributionState::Entered;
-        faults.finish(Some(Self { gift, given_on: day, receipt, account, state, entered_by: by, ..self.clone() }))
+        faults.finish(Some(Self {
+            contributed,
+            given_on: day,
+            receipt,
+            account,
+            state,
+            entered_by: by,
+            ..self.clone()
+        }))
     }
 
     /// A second person finds it so: neither the giver, nor of the giving household, nor who entered it.
@@ -576,7 +587,7 @@ impl Contribution {
     pub fn returned(&self, reason: &str, on: Option<Day>, today: Day) -> Result<Self, Vec<ContributionRefusal>> {
         let mut faults = Faults::<ContributionRefusal>::default();
         faults.take(self.only(&[ContributionState::Confirmed]));
-        if matches!(self.gift, Gift::Labour { .. }) {
+        if matches!(self.contributed, Contributed::Labour { .. }) {
             faults.add(ContributionRefusal::NotReturned);
         }
         let reason = faults.take(text::block(reason, TEXT_MAX).map_err(TextFault::at("reason")));
@@ -600,7 +611,7 @@ impl Contribution {
         Self { giver: Giver::Unnamed, named: false, conditions: None, ..self.clone() }
     }
 
-    /// The day by which lists are ordered: that of the gift, before it that of the promise. Never the amount.
+    /// The day by which lists are ordered: that of the contribution, before it that of the promise. Never the amount.
     pub fn day(&self) -> Option<Day> {
         self.given_on.or(self.pledged_on)
     }
@@ -629,15 +640,15 @@ impl Recorded for Contribution {
     fn facts(&self, sheet: &mut Sheet<'_>) {
         sheet.id("project", self.project);
         sheet.id("matter", self.matter);
-        sheet.token("gift", self.gift.kind());
-        match &self.gift {
-            Gift::Cash(amount) => sheet.money("amount", *amount),
-            Gift::Labour { task, people, days } => {
+        sheet.token("gift", self.contributed.kind());
+        match &self.contributed {
+            Contributed::Cash(amount) => sheet.money("amount", *amount),
+            Contributed::Labour { task, people, days } => {
                 sheet.text("task", task);
                 sheet.int("people", *people);
                 sheet.int("quarters", days.in_quarters());
             }
-            Gift::Thing { item, quantity, sort, tenure, worth, paper } => {
+            Contributed::Thing { item, quantity, sort, tenure, worth, paper } => {
                 sheet.text("item", item);
                 sheet.text("quantity", quantity);
                 sheet.token("sort", *sort);
@@ -688,8 +699,8 @@ mod tests {
     use crate::states;
     use crate::token::Token;
 
-    const FORM: GiftForm<'static> = GiftForm {
-        kind: GiftKind::Cash,
+    const FORM: ContributionForm<'static> = ContributionForm {
+        kind: ContributionKind::Cash,
         amount: "500",
         task: "",
         people: "",
@@ -703,16 +714,19 @@ mod tests {
         line: None,
         conditions: "",
     };
-    const WORK: GiftForm<'static> =
-        GiftForm { kind: GiftKind::Labour, task: "搬石料", people: "5", days: "4.5", ..FORM };
-    const LAND: GiftForm<'static> =
-        GiftForm {
-            kind: GiftKind::Thing, item: "路边地", quantity: "18平方米", sort: Some(ThingKind::Land), ..FORM
-        };
+    const WORK: ContributionForm<'static> =
+        ContributionForm { kind: ContributionKind::Labour, task: "搬石料", people: "5", days: "4.5", ..FORM };
+    const LAND: ContributionForm<'static> = ContributionForm {
+        kind: ContributionKind::Thing,
+        item: "路边地",
+        quantity: "18平方米",
+        sort: Some(ThingKind::Land),
+        ..FORM
+    };
 
     fn written() -> Written {
         let (by, today, now) = (Some(id(1)), day("2026-05-02"), Timestamp::from_millis(0));
-        Written { id: id(20), by, channel: GiftChannel::Paper, today, now }
+        Written { id: id(20), by, channel: ContributionChannel::Paper, today, now }
     }
     fn arrival() -> ArrivalForm<'static> {
         ArrivalForm {
@@ -723,7 +737,7 @@ mod tests {
             paper: "",
         }
     }
-    fn entered(form: &GiftForm<'_>, giver: Giver) -> Contribution {
+    fn entered(form: &ContributionForm<'_>, giver: Giver) -> Contribution {
         enter(&planned(), (giver, false), form, &arrival(), &written()).unwrap()
     }
     fn at(state: ContributionState) -> Contribution {
@@ -739,10 +753,10 @@ mod tests {
     #[test]
     fn a_second_person_confirms_who_neither_gave_nor_entered() {
         let on = day("2026-05-03");
-        let gift = entered(&FORM, Giver::Resident(id(7)));
-        assert_eq!(gift.confirmed(&second(2, &[id(7)], &[]), on), Err(ContributionRefusal::Own));
-        assert_eq!(gift.confirmed(&second(1, &[], &[]), on), Err(ContributionRefusal::EnteredByYou));
-        let confirmed = gift.confirmed(&second(2, &[id(8)], &[]), on).unwrap();
+        let one = entered(&FORM, Giver::Resident(id(7)));
+        assert_eq!(one.confirmed(&second(2, &[id(7)], &[]), on), Err(ContributionRefusal::Own));
+        assert_eq!(one.confirmed(&second(1, &[], &[]), on), Err(ContributionRefusal::EnteredByYou));
+        let confirmed = one.confirmed(&second(2, &[id(8)], &[]), on).unwrap();
         assert_eq!(confirmed.confirmed_by, Some((id(2), Post::Supervision)));
         let again = confirmed.confirmed(&second(3, &[], &[]), on);
         assert_eq!(again, Err(ContributionRefusal::State { state: ContributionState::Confirmed }));
@@ -772,20 +786,25 @@ mod tests {
     #[test]
     fn amounts_that_make_no_sense_are_refused() {
         for amount in ["", "0", "-5", "10000000.01", "1e6", "五百"] {
-            let refused = read(&GiftForm { amount, ..FORM }).unwrap_err();
+            let refused = read(&ContributionForm { amount, ..FORM }).unwrap_err();
             assert_eq!(fields(&refused), ["amount"], "{amount}");
         }
-        assert!(read(&GiftForm { amount: "10,000,000", ..FORM }).is_ok());
+        assert!(read(&ContributionForm { amount: "10,000,000", ..FORM }).is_ok());
         for (people, days, field) in
             [("0", "1", "people"), ("501", "1", "people"), ("3", "0", "days"), ("3", "1.1", "days")]
         {
-            assert_eq!(fields(&read(&GiftForm { people, days, ..WORK }).unwrap_err()), [field], "{people} {days}");
+            assert_eq!(
+                fields(&read(&ContributionForm { people, days, ..WORK }).unwrap_err()),
+                [field],
+                "{people} {days}"
+            );
         }
-        let much = GiftForm { people: "2", days: "3.25", ..WORK };
+        let much = ContributionForm { people: "2", days: "3.25", ..WORK };
         let refused = enter(&planned(), (Giver::Unnamed, false), &much, &arrival(), &written()).unwrap_err();
         assert_eq!(refused, [ContributionRefusal::DaysOfPeople]);
         assert!(
-            enter(&planned(), (Giver::Unnamed, false), &GiftForm { days: "3", ..much }, &arrival(), &written()).is_ok()
+            enter(&planned(), (Giver::Unnamed, false), &ContributionForm { days: "3", ..much }, &arrival(), &written())
+                .is_ok()
         );
     }
 
@@ -794,7 +813,7 @@ mod tests {
         let giver = || (Giver::Household(id(9)), false);
         let refused = enter(&planned(), giver(), &LAND, &arrival(), &written()).unwrap_err();
         assert_eq!(refused, [ContributionRefusal::NoPaper]);
-        let signed = GiftForm { paper: "2026年4月20日让地同意书", ..LAND };
+        let signed = ContributionForm { paper: "2026年4月20日让地同意书", ..LAND };
         assert!(enter(&planned(), giver(), &signed, &arrival(), &written()).is_ok());
         // It may be promised before the paper is there, and comes with it.
         let promised = pledge(&planned(), giver(), &LAND, &written()).unwrap();
@@ -807,10 +826,13 @@ mod tests {
         for (form, line, fits) in
             [(FORM, 1, true), (FORM, 3, false), (WORK, 3, true), (WORK, 1, false), (FORM, 9, false)]
         {
-            let form = GiftForm { line: Some(line), ..form };
+            let form = ContributionForm { line: Some(line), ..form };
             assert_eq!(pledge(&planned(), (Giver::Unnamed, false), &form, &written()).is_ok(), fits, "{line}");
         }
-        assert!(pledge(&planned(), (Giver::Unnamed, false), &GiftForm { line: Some(0), ..FORM }, &written()).is_err());
+        assert!(
+            pledge(&planned(), (Giver::Unnamed, false), &ContributionForm { line: Some(0), ..FORM }, &written())
+                .is_err()
+        );
     }
 
     #[test]

@@ -7,7 +7,7 @@
 //!
 //! States and what is left out: `docs/states/final_account.md`.
 
-use super::project::{Budget, Cover, Line, Project, ProjectState, SourceKind};
+use super::project::{Budget, BudgetLine, Cover, Project, ProjectState, SourceKind};
 use super::workday::Workdays;
 use crate::decide::objection::{Against, Hanging, Objection, ObjectionState};
 use crate::decide::posting::objections_until;
@@ -53,7 +53,7 @@ tokens! {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spent {
     /// The line as it was planned.
-    pub planned: Line,
+    pub planned: BudgetLine,
     /// How much there is, in words.
     pub quantity: Option<String>,
     /// What was spent; of a line that money covers.

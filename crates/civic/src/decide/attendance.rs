@@ -207,7 +207,7 @@ fn change(meeting: &Meeting, attendance: &Attendance, states: &[AttendanceState]
 
 /// Who is there and whether it is enough. See `docs/decisions/0010-who-counts-at-a-meeting.md`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Room {
+pub struct Headcount {
     /// Who stands on the roll.
     pub roll: Weight,
     /// Who came, with those who left again.
@@ -220,7 +220,7 @@ pub struct Room {
     pub quorum: Ruled<Quorum>,
 }
 
-impl Room {
+impl Headcount {
     /// From sums, as a page that does not load every unit has them.
     pub fn new(roll: Weight, came: Weight, there: Weight, quorum: Ruled<Quorum>) -> Self {
         let needed = Weight {
@@ -477,7 +477,7 @@ mod tests {
         all.push(at(140, AttendanceState::Mistaken));
         all.push(at(999, AttendanceState::There));
         let quorum = law("2026-04-12").quorum(Body::VillagersAssembly, Mode::Household).unwrap();
-        let room = Room::of(&roll, &rows, &all, quorum);
+        let room = Headcount::of(&roll, &rows, &all, quorum);
         assert_eq!((room.came.units, room.there.units, room.needed.units), (40, 39, 32));
     }
 
@@ -487,7 +487,7 @@ mod tests {
         let roll = Weight { units: 9, area_cm2: 9_000 };
         let room = |units, area_cm2| {
             let there = Weight { units, area_cm2 };
-            Room::new(roll, there, there, quorum.clone())
+            Headcount::new(roll, there, there, quorum.clone())
         };
         assert!(room(6, 6_000).enough());
         assert!(!room(5, 8_000).enough());

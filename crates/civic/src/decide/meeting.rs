@@ -1,6 +1,6 @@
 //! Meetings: light talks, which only gather points, and formal meetings of a body that decides by law.
 
-use super::attendance::Room;
+use super::attendance::Headcount;
 use crate::id::{MatterId, MeetingId, PlaceId, RollId};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
@@ -315,7 +315,12 @@ pub fn open(
 
 /// Closes a formal meeting. Where too few came it failed its quorum: nothing was decided, and it can be taken up again.
 /// `motions_open` are those neither counted nor taken back; a quorate meeting is not closed over them.
-pub fn close(meeting: &Meeting, room: &Room, motions_open: usize, now: Timestamp) -> Result<Meeting, MeetingRefusal> {
+pub fn close(
+    meeting: &Meeting,
+    room: &Headcount,
+    motions_open: usize,
+    now: Timestamp,
+) -> Result<Meeting, MeetingRefusal> {
     formal(meeting)?;
     from(meeting, &[MeetingState::Open])?;
     let closed_at = (!meeting.on_paper).then_some(now);

@@ -1,6 +1,6 @@
 //! What the tests of meetings begin with.
 
-use super::attendance::Room;
+use super::attendance::Headcount;
 use super::meeting::{self, Meeting, MeetingState, TalkForm};
 use super::motion::{self, BallotMode, Count, Counting, Motion, Tally, Wording};
 use super::resolution::{self, Resolution, Resolved};
@@ -57,9 +57,9 @@ pub fn talk() -> Meeting {
 }
 
 /// A group meeting by household: so many on the roll, so many came, so many are still there.
-pub fn room(roll: i64, came: i64, there: i64) -> Room {
+pub fn room(roll: i64, came: i64, there: i64) -> Headcount {
     let quorum = law("2026-04-12").quorum(Body::GroupMeeting, Mode::Household).unwrap();
-    Room::new(Weight::units(roll), Weight::units(came), Weight::units(there), quorum)
+    Headcount::new(Weight::units(roll), Weight::units(came), Weight::units(there), quorum)
 }
 
 /// A group meeting at which 39 of 48 households came and so many were in favour, the others against.

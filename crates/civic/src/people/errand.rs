@@ -59,7 +59,7 @@ impl Errand {
         match self {
             Self::Speak => Occasion::Speak,
             Self::Turn => Occasion::Turn,
-            Self::Pledge => Occasion::Gift,
+            Self::Pledge => Occasion::Contribution,
             Self::Panel => Occasion::Panel,
             Self::Ballot => Occasion::Ballot,
             Self::Conversation => Occasion::Conversation,

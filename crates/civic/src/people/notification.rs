@@ -18,7 +18,7 @@ tokens! {
         /// A turn was taken, offered or left.
         Turn = "turn",
         /// A gift was noted.
-        Gift = "gift",
+        Contribution = "gift",
         /// A panel was joined or left.
         Panel = "panel",
         /// A yes to public thanks was noted.

@@ -21,7 +21,7 @@ tokens! {
         /// Names and numbers for giving answers.
         Answers = "answers",
         /// What somebody gave or promised to a project.
-        Gift = "gift",
+        Contribution = "gift",
         /// What somebody reported broken.
         Fault = "fault",
         /// Signed papers of a meeting or an acceptance.

@@ -12,4 +12,4 @@ mod seal;
 
 pub use entry::{Actor, Entry, Noun, Recorded, Salt, Shown, Verb, actor_commitment, not_before};
 pub use facts::{Fact, Facts, Sheet, TEXT_TAG, text_digest};
-pub use seal::{Hash, HashKind, Line, count_mark, entry_digest, matter_mark, seal};
+pub use seal::{ExportedEntry, Hash, HashKind, count_mark, entry_digest, matter_mark, seal};

@@ -70,7 +70,7 @@ fn seal_digest(before: Hash, seq: i64, digest: Hash, mark: Option<Hash>) -> Hash
 /// A sealed entry as a line of a file says it, whole or withheld (docs/formats/record.md). A line that stands apart from the one before
 /// it says that one's seal as `before`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct ExportedEntry {
     /// Its number.
     pub seq: i64,
     /// Which write of its noun it is.
@@ -88,7 +88,7 @@ pub struct Line {
     digest: Option<Hash>,
 }
 
-impl Line {
+impl ExportedEntry {
     /// Reads a line; `None` when it neither holds an entry nor says that one is withheld.
     pub fn of(line: &Json) -> Option<Self> {
         let text = |name: &str| line.get(name).and_then(Json::as_str).unwrap_or_default();

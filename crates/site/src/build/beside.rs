@@ -37,7 +37,7 @@ impl Measure<'_> {
 }
 
 /// What the budget says of a line.
-pub fn planned(line: &project::Line) -> Measure<'_> {
+pub fn planned(line: &project::BudgetLine) -> Measure<'_> {
     Measure { quantity: line.quantity.as_ref(), amount: line.amount, days: line.days }
 }
 

@@ -6,7 +6,7 @@ use crate::decide::objection::events as objection_events;
 use crate::frame::W;
 use civic::build::acceptance::{Acceptance, AcceptanceState};
 use civic::build::claim::{Claim, ClaimState, Payment, PaymentKind};
-use civic::build::contribution::GiftKind;
+use civic::build::contribution::ContributionKind;
 use civic::build::final_account::{FinalAccount, FinalAccountState};
 use civic::build::project::{ChangeOrder, Project};
 use civic::decide::objection::{Against, Objection};
@@ -225,9 +225,9 @@ pub fn events(built: &Built, w: &W, today: Day) -> Vec<Event> {
     for one in built.given.iter().filter(|one| built.projects.iter().any(|project| project.id == one.project)) {
         // Each ledger is an event of its own, in its own measure.
         let figure = match one.kind {
-            GiftKind::Cash => Figure { n: one.sum.money.to_string(), unit: w.t("project-yuan") },
-            GiftKind::Labour => Figure { n: one.sum.days.to_string(), unit: w.t("gift-unit-days") },
-            GiftKind::Thing => Figure { n: one.sum.entries.to_string(), unit: w.t("gift-unit-things") },
+            ContributionKind::Cash => Figure { n: one.sum.money.to_string(), unit: w.t("project-yuan") },
+            ContributionKind::Labour => Figure { n: one.sum.days.to_string(), unit: w.t("gift-unit-days") },
+            ContributionKind::Thing => Figure { n: one.sum.entries.to_string(), unit: w.t("gift-unit-things") },
         };
         events.push(Event {
             id: format!("given-{}-{}", one.kind.as_str(), one.project),

@@ -32,7 +32,7 @@ const NOBODY: &[&str] = &[
 
 /// Routes whose action is about things and whose page names somebody all the same.
 const SOMEBODY: &[(&str, Opened)] = &[
-    ("/projects/{id}/gifts", Opened::Gift),
+    ("/projects/{id}/gifts", Opened::Contribution),
     ("/complaints/{id}", Opened::Complaint),
     ("/complaints/{id}/voice", Opened::Complaint),
     ("/complaints/{id}/note", Opened::Complaint),
@@ -41,7 +41,7 @@ const SOMEBODY: &[(&str, Opened)] = &[
     ("/complaints/{id}/arrived", Opened::Complaint),
     ("/complaints/{id}/pass", Opened::Complaint),
     ("/needs/{id}/note", Opened::Need),
-    ("/gifts/{id}", Opened::Gift),
+    ("/gifts/{id}", Opened::Contribution),
     ("/faults/{id}", Opened::Fault),
     ("/faults/{id}/photo", Opened::Fault),
     ("/r/{id}/scan/{n}", Opened::Papers),

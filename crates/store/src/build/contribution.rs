@@ -2,7 +2,9 @@
 
 use crate::kept::{Field, Kept, fixed, open};
 use crate::{Beside, Deed, FromRow, Reader, Result, Tx, args, sql};
-use civic::build::contribution::{Contribution, ContributionState, Gift, GiftKind, Giver, GiverKind, Sum};
+use civic::build::contribution::{
+    Contributed, Contribution, ContributionKind, ContributionState, Giver, GiverKind, Sum,
+};
 use civic::build::project::Cover;
 use civic::build::workday::Workdays;
 use civic::id::{AccountId, ContributionId, Id, MatterId, ProjectId, ResidentId};
@@ -15,23 +17,29 @@ impl FromRow for Contribution {
     const TABLE: &'static str = "contribution";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let (id, project, matter) = (row.get()?, row.get()?, row.get()?);
-        let kind: GiftKind = row.token()?;
+        let kind: ContributionKind = row.token()?;
         let (amount, task, people, days): (Option<Fen>, Option<String>, Option<u32>, Option<i64>) =
             (row.get()?, row.get()?, row.int_or_none()?, row.get()?);
         let (item, quantity): (Option<String>, Option<String>) = (row.get()?, row.get()?);
         let (sort, tenure) = (row.token_or_none()?, row.token_or_none()?);
         let (worth, paper) = (row.get()?, row.get()?);
-        let gift = match kind {
-            GiftKind::Cash => amount.map(Gift::Cash),
-            GiftKind::Labour => {
-                (|| Some(Gift::Labour { task: task?, people: people?, days: Workdays::quarters(days?) }))()
+        let contributed = match kind {
+            ContributionKind::Cash => amount.map(Contributed::Cash),
+            ContributionKind::Labour => {
+                (|| Some(Contributed::Labour { task: task?, people: people?, days: Workdays::quarters(days?) }))()
             }
-            GiftKind::Thing => {
-                (|| Some(Gift::Thing { item: item?, quantity: quantity?, sort: sort?, tenure: tenure?, worth, paper }))(
-                )
-            }
+            ContributionKind::Thing => (|| {
+                Some(Contributed::Thing {
+                    item: item?,
+                    quantity: quantity?,
+                    sort: sort?,
+                    tenure: tenure?,
+                    worth,
+                    paper,
+                })
+            })(),
         };
-        let gift = gift.ok_or_else(|| row.corrupt())?;
+        let contributed = contributed.ok_or_else(|| row.corrupt())?;
         let giver_kind: GiverKind = row.token()?;
         let (resident, household, name): (Option<Id<_>>, Option<Id<_>>, Option<String>) =
             (row.get()?, row.get()?, row.get()?);
@@ -46,7 +54,7 @@ impl FromRow for Contribution {
             id,
             project,
             matter,
-            gift,
+            contributed,
             giver,
             named: row.get()?,
             channel: row.token()?,
@@ -74,17 +82,17 @@ impl Kept for Contribution {
         fixed("id", |one| one.id.into()),
         fixed("project_id", |one| one.project.into()),
         fixed("matter_id", |one| one.matter.into()),
-        fixed("kind", |one| one.gift.kind().as_str().into()),
-        fixed("amount_fen", |one| columns(&one.gift).amount.into()),
-        fixed("task", |one| columns(&one.gift).task.into()),
-        fixed("people", |one| columns(&one.gift).people.into()),
-        fixed("quarters", |one| columns(&one.gift).quarters.into()),
-        fixed("item", |one| columns(&one.gift).item.into()),
-        fixed("quantity", |one| columns(&one.gift).quantity.into()),
-        fixed("sort", |one| columns(&one.gift).sort.into()),
-        fixed("tenure", |one| columns(&one.gift).tenure.into()),
-        fixed("worth_fen", |one| columns(&one.gift).worth.into()),
-        open("paper", |one| columns(&one.gift).paper.into()),
+        fixed("kind", |one| one.contributed.kind().as_str().into()),
+        fixed("amount_fen", |one| columns(&one.contributed).amount.into()),
+        fixed("task", |one| columns(&one.contributed).task.into()),
+        fixed("people", |one| columns(&one.contributed).people.into()),
+        fixed("quarters", |one| columns(&one.contributed).quarters.into()),
+        fixed("item", |one| columns(&one.contributed).item.into()),
+        fixed("quantity", |one| columns(&one.contributed).quantity.into()),
+        fixed("sort", |one| columns(&one.contributed).sort.into()),
+        fixed("tenure", |one| columns(&one.contributed).tenure.into()),
+        fixed("worth_fen", |one| columns(&one.contributed).worth.into()),
+        open("paper", |one| columns(&one.contributed).paper.into()),
         open("giver_kind", |one| one.giver.kind().as_str().into()),
         open("resident_id", |one| giver(&one.giver).0.into()),
         open("household_id", |one| giver(&one.giver).1.into()),
@@ -111,7 +119,7 @@ impl Kept for Contribution {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
-/// The columns of a gift that its kind decides.
+/// The columns of a contribution that its kind decides.
 struct Columns<'g> {
     amount: Option<Fen>,
     task: Option<&'g str>,
@@ -125,7 +133,7 @@ struct Columns<'g> {
     paper: Option<&'g str>,
 }
 
-fn columns(gift: &Gift) -> Columns<'_> {
+fn columns(contributed: &Contributed) -> Columns<'_> {
     let none = Columns {
         amount: None,
         task: None,
@@ -138,12 +146,12 @@ fn columns(gift: &Gift) -> Columns<'_> {
         worth: None,
         paper: None,
     };
-    match gift {
-        Gift::Cash(amount) => Columns { amount: Some(*amount), ..none },
-        Gift::Labour { task, people, days } => {
+    match contributed {
+        Contributed::Cash(amount) => Columns { amount: Some(*amount), ..none },
+        Contributed::Labour { task, people, days } => {
             Columns { task: Some(task), people: Some(*people), quarters: Some(days.in_quarters()), ..none }
         }
-        Gift::Thing { item, quantity, sort, tenure, worth, paper } => Columns {
+        Contributed::Thing { item, quantity, sort, tenure, worth, paper } => Columns {
             item: Some(item),
             quantity: Some(quantity),
             sort: Some(sort.as_str()),
@@ -165,10 +173,10 @@ fn giver(giver: &Giver) -> (Option<Uuid>, Option<Uuid>, Option<&str>) {
     }
 }
 
-/// A gift with the name of its giver, for whoever may read it.
+/// A contribution with the name of its giver, for whoever may read it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shown {
-    /// The gift.
+    /// The contribution.
     pub contribution: Contribution,
     /// The resident's name or the household's label; `None` where there is none any more.
     pub name: Option<String>,
@@ -187,7 +195,7 @@ impl FromRow for Shown {
     }
 }
 
-/// A gift with its giver's name, by its id.
+/// A contribution with its giver's name, by its id.
 pub fn shown(tx: &mut Tx<'_>, id: ContributionId) -> Result<Shown> {
     tx.one(
         sql!(
@@ -201,11 +209,11 @@ pub fn shown(tx: &mut Tx<'_>, id: ContributionId) -> Result<Shown> {
     )
 }
 
-/// A page of one ledger: what arrived, oldest first, after the gift of that day and id. Promises and what was struck are not in it.
+/// A page of one ledger: what arrived, oldest first, after the contribution of that day and id. Promises and what was struck are not in it.
 pub fn ledger(
     tx: &mut Tx<'_>,
     project: ProjectId,
-    kind: GiftKind,
+    kind: ContributionKind,
     after: Option<(Day, ContributionId)>,
     rows_max: u32,
 ) -> Result<Vec<Shown>> {
@@ -237,7 +245,7 @@ pub fn waiting(tx: &mut Tx<'_>, project: ProjectId, rows_max: u32) -> Result<Vec
     )
 }
 
-/// The gifts of a resident by name with the title of their project, newest first, after that one: for what the person sees and exports of
+/// The contributions of a resident by name with the title of their project, newest first, after that one: for what the person sees and exports of
 /// their own data.
 pub fn of_resident(
     tx: &mut Tx<'_>,
@@ -255,16 +263,16 @@ pub fn of_resident(
 
 /// The sums of a project, by ledger and state. Each ledger has its own numbers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sums(Vec<(GiftKind, ContributionState, Sum)>);
+pub struct Sums(Vec<(ContributionKind, ContributionState, Sum)>);
 
 impl Sums {
     /// The sum of one ledger in one state.
-    pub fn of(&self, kind: GiftKind, state: ContributionState) -> Sum {
+    pub fn of(&self, kind: ContributionKind, state: ContributionState) -> Sum {
         self.0.iter().find(|(k, s, _)| *k == kind && *s == state).map_or(Sum::default(), |(_, _, sum)| *sum)
     }
 }
 
-struct SumRow(GiftKind, ContributionState, Sum);
+struct SumRow(ContributionKind, ContributionState, Sum);
 
 impl FromRow for SumRow {
     const TABLE: &'static str = "contribution";
@@ -289,7 +297,7 @@ pub fn sums(tx: &mut Tx<'_>, project: ProjectId) -> Result<Sums> {
     Ok(Sums(rows.into_iter().map(|SumRow(kind, state, sum)| (kind, state, sum)).collect()))
 }
 
-/// What was confirmed for each line of the budget, by the line's name and what covers it; gifts for the whole are left out. A gift names
+/// What was confirmed for each line of the budget, by the line's name and what covers it; contributions for the whole are left out. A contribution names
 /// a line of the edition that counted when it was written down, and an order may have moved that line since.
 pub fn of_lines(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<(String, Cover, Sum)>> {
     struct OfLine(String, Cover, Sum);
@@ -340,7 +348,7 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<OfProject>> {
 pub struct OfProject {
     pub project: ProjectId,
     /// The ledger.
-    pub kind: GiftKind,
+    pub kind: ContributionKind,
     /// The first day.
     pub from: Day,
     /// The last day.

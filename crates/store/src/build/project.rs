@@ -2,7 +2,7 @@
 
 use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
-use civic::build::project::{Budget, Line, Plan, Project, ProjectState, Source};
+use civic::build::project::{Budget, BudgetLine, Plan, Project, ProjectState, Source};
 use civic::build::workday::Workdays;
 use civic::id::{MatterId, PlaceId, ProjectId};
 use civic::money::Fen;
@@ -93,8 +93,8 @@ impl Kept for Project {
 }
 
 /// A line of a budget: its name, how much of it, what covers it, its money, its work.
-pub(super) fn line(row: &mut Reader<'_>) -> Result<Line> {
-    Ok(Line {
+pub(super) fn line(row: &mut Reader<'_>) -> Result<BudgetLine> {
+    Ok(BudgetLine {
         name: row.get()?,
         quantity: row.get()?,
         cover: row.token()?,
@@ -104,7 +104,7 @@ pub(super) fn line(row: &mut Reader<'_>) -> Result<Line> {
 }
 
 /// A line of a budget with the project and the edition that it belongs to.
-struct OfLine(ProjectId, i64, Line);
+struct OfLine(ProjectId, i64, BudgetLine);
 
 impl FromRow for OfLine {
     const TABLE: &'static str = "project_line";

@@ -33,7 +33,7 @@ pub struct Named {
 /// Everything of a matter that can be checked.
 #[derive(Clone, Debug, Default)]
 pub struct Collected {
-    /// Its entries, a line each ([`civic::record::Line`]).
+    /// Its entries, a line each ([`civic::record::ExportedEntry`]).
     pub record: String,
     pub entries: i64,
     /// Those that are not withheld, for people, with their numbers.

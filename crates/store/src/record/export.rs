@@ -159,7 +159,7 @@ pub(super) fn withheld(stored: &Stored, before: Option<Hash>, alone: bool) -> St
     )
 }
 
-/// A sealed entry as [`civic::record::Line`] reads it; with `before`, the seal before it, it can stand alone.
+/// A sealed entry as [`civic::record::ExportedEntry`] reads it; with `before`, the seal before it, it can stand alone.
 pub(super) fn line(stored: &Stored, before: Option<&Hash>) -> String {
     let before = before.map(|hash| format!("\"before\":\"{}\",", hash.hex())).unwrap_or_default();
     let hash = hex(stored.hash.as_deref().unwrap_or_default());

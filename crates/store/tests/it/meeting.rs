@@ -1,7 +1,7 @@
 //! Meetings and what hangs on them, on both engines: kept as they were made, found by matter and by place, and an edit is named.
 
 use crate::ground::{Ground, NOW, deed, grounds};
-use civic::decide::attendance::{self as attendance_rule, AttendanceRefusal, Comer, Presence, Room, Seat};
+use civic::decide::attendance::{self as attendance_rule, AttendanceRefusal, Comer, Headcount, Presence, Seat};
 use civic::decide::convocation::{Call, Channel, convene};
 use civic::decide::matter::raise;
 use civic::decide::meeting::{self as rule, Meeting, MeetingState, TalkForm};
@@ -209,7 +209,7 @@ fn a_meeting_is_kept_from_its_call_to_its_count_and_read_as_it_was() {
         assert_eq!((sums.came, sums.there), (Weight::units(5), Weight::units(5)));
         let here = read(&ground, |tx| attendance::of_roll(tx, id(40)));
         let quorum = law().quorum(Body::GroupMeeting, Mode::Household).unwrap();
-        let room = Room::of(&frozen, &rows, &here, quorum);
+        let room = Headcount::of(&frozen, &rows, &here, quorum);
         assert_eq!((room.came, room.there), (sums.came, sums.there));
 
         let wording = Wording {
@@ -283,7 +283,7 @@ fn a_household_sits_once_and_nothing_is_written_into_a_meeting_that_is_over() {
         assert_eq!(read(&ground, |tx| attendance::sums_of_matter(tx, id(MATTER))), [(open.id, 1)]);
         // Whoever closes with a meeting that was read before the last one came looks again.
         let quorum = law().quorum(Body::GroupMeeting, Mode::Household).unwrap();
-        let room = Room::new(Weight::units(6), Weight::units(1), Weight::units(0), quorum);
+        let room = Headcount::new(Weight::units(6), Weight::units(1), Weight::units(0), quorum);
         let stale = rule::close(&open, &room, 0, NOW).unwrap();
         let lost =
             ground.db.write_now(ground.county, move |tx| deed(tx, |deed| deed.change(&stale, Verb::Change).map(drop)));

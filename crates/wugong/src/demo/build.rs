@@ -7,7 +7,8 @@ use super::share;
 use super::works::{self, End};
 use anyhow::{Context, Result};
 use civic::build::contribution::{
-    self, ArrivalForm, FundAccount, GiftChannel, GiftForm, GiftKind, Giver, Second, Tenure, ThingKind, Written,
+    self, ArrivalForm, ContributionChannel, ContributionForm, ContributionKind, FundAccount, Giver, Second, Tenure,
+    ThingKind, Written,
 };
 use civic::build::project::{
     self, Budget, Cover, LineForm, Nature, OrderForm, PlanForm, Project, Purpose, SourceForm, SourceKind, funded,
@@ -255,8 +256,8 @@ pub(super) fn lane_is_built(book: &mut Book, course: &mut Course<'_>, resolution
         ("路边地", "18平方米", ThingKind::Land, Tenure::Given, "两户签的让地同意书", home(2)?, false),
     ];
     for (item, quantity, sort, tenure, paper, giver, named) in things {
-        let form = GiftForm {
-            kind: GiftKind::Thing,
+        let form = ContributionForm {
+            kind: ContributionKind::Thing,
             item,
             quantity,
             sort: Some(sort),
@@ -291,13 +292,13 @@ pub(super) fn lane_is_built(book: &mut Book, course: &mut Course<'_>, resolution
     course.moved(book, at);
 
     // Something that a visitor of the demo can do: one entry waits for its second person, one promise has not arrived.
-    let cash = GiftForm { kind: GiftKind::Cash, amount: "500", ..BLANK };
+    let cash = ContributionForm { kind: ContributionKind::Cash, amount: "500", ..BLANK };
     enter(book, course, &project, (Giver::Unnamed, false), &cash, span.at(85), false)?;
     let (at, today) = course.tick(span.at(90), 19, 30);
     let phone = course.village.phones.first().map(|(account, listed)| (*account, listed.resident.id));
     if let Some((account, resident)) = phone {
-        let with = Written { id: book.id(at), by: Some(account), channel: GiftChannel::Web, today, now: at };
-        let form = GiftForm { amount: "300", ..cash };
+        let with = Written { id: book.id(at), by: Some(account), channel: ContributionChannel::Web, today, now: at };
+        let form = ContributionForm { amount: "300", ..cash };
         let made =
             contribution::pledge(&project, (Giver::Resident(resident), false), &form, &with).allowed("a promise")?;
         let actor = civic::record::Actor { account: Some(account), post: None };
@@ -402,8 +403,8 @@ fn finish(book: &mut Book, course: &mut Course<'_>, project: &mut Project, on: D
     Ok(())
 }
 
-const BLANK: GiftForm<'static> = GiftForm {
-    kind: GiftKind::Cash,
+const BLANK: ContributionForm<'static> = ContributionForm {
+    kind: ContributionKind::Cash,
     amount: "",
     task: "",
     people: "",
@@ -424,7 +425,7 @@ fn enter(
     course: &mut Course<'_>,
     project: &Project,
     giver: (Giver, bool),
-    form: &GiftForm<'_>,
+    form: &ContributionForm<'_>,
     on: Day,
     confirmed: bool,
 ) -> Result<()> {
@@ -440,7 +441,7 @@ fn enter(
         paper: "",
     };
     let committee = course.village.committee.account;
-    let with = Written { id: book.id(at), by: Some(committee), channel: GiftChannel::Paper, today, now: at };
+    let with = Written { id: book.id(at), by: Some(committee), channel: ContributionChannel::Paper, today, now: at };
     let mut made = contribution::enter(project, giver, form, &arrival, &with).allowed("a contribution")?;
     book.put(&made, Verb::Create, course.committee(), at);
     if confirmed {
@@ -479,7 +480,7 @@ fn contributions(
         rest -= amount;
         let on = span.at(from + i32::try_from(n * i64::from(until - from) / all).unwrap_or(0));
         let typed = amount.to_string();
-        let form = GiftForm { amount: &typed, ..BLANK };
+        let form = ContributionForm { amount: &typed, ..BLANK };
         let named = book.draw.yes(35);
         enter(book, course, project, (giver, named), &form, on, true)?;
     }
@@ -498,7 +499,7 @@ fn work(
     let line = (1_i64..).zip(&project.budget.lines).find(|(_, line)| line.cover == Cover::Labour).map(|(n, _)| n);
     let all = i32::try_from(done.len()).unwrap_or(1).max(1);
     for (n, (task, people, days)) in (0_i32..).zip(done) {
-        let form = GiftForm { kind: GiftKind::Labour, task, people, days, line, ..BLANK };
+        let form = ContributionForm { kind: ContributionKind::Labour, task, people, days, line, ..BLANK };
         let on = span.at(from + n * (until - from) / all);
         enter(book, course, project, (Giver::Unnamed, false), &form, on, true)?;
     }

@@ -5,7 +5,7 @@ use super::course::Course;
 use super::sheet::Scan;
 use super::world::Home;
 use anyhow::{Context, Result};
-use civic::decide::attendance::{self, Attendance, AttendanceState, Comer, Presence, Room, Seat};
+use civic::decide::attendance::{self, Attendance, AttendanceState, Comer, Headcount, Presence, Seat};
 use civic::decide::convocation::{self, Call, Channel};
 use civic::decide::matter::PlanState;
 use civic::decide::meeting::{self, Meeting, MeetingState};
@@ -366,12 +366,12 @@ impl Course<'_> {
         Ok(())
     }
 
-    fn room(&self, gathering: &Gathering) -> Result<Room> {
+    fn room(&self, gathering: &Gathering) -> Result<Headcount> {
         let held = gathering.meeting.held_on.context("the day of a meeting")?;
         let rules = self.world.rules(&gathering.path, held);
         let quorum = rules.quorum(gathering.body, gathering.mode).allowed("the rule about who must be there")?;
         let (roll, rows) = gathering.roll.as_ref().context("a roll")?;
-        Ok(Room::of(roll, rows, &gathering.attendance, quorum))
+        Ok(Headcount::of(roll, rows, &gathering.attendance, quorum))
     }
 
     /// Puts the motion for one of the options.

@@ -6,7 +6,7 @@ use crate::archive::MANIFEST;
 use anyhow::{Context, Result, bail};
 use civic::hex::hex;
 use civic::record::dossier::{ABOUT, FORMAT, FORMATS, Fault, Parts, RECORD, RULES, Report, SEAL, SUMS, THINGS, check};
-use civic::record::{Line, Noun, matter_mark};
+use civic::record::{ExportedEntry, Noun, matter_mark};
 use civic::token::Token;
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
@@ -106,7 +106,7 @@ pub fn read(path: &Path) -> Result<Found> {
         report,
         ..Found::default()
     };
-    for line in parts.record.lines().filter_map(|line| Line::of(&serde_json::from_str(line).ok()?)) {
+    for line in parts.record.lines().filter_map(|line| ExportedEntry::of(&serde_json::from_str(line).ok()?)) {
         let word = |name: &str| line.entry.get(name).and_then(Json::as_str).unwrap_or_default().to_owned();
         if word("noun") == Noun::Matter.as_str() {
             found.matters.insert(word("noun_id"));

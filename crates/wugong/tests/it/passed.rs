@@ -9,7 +9,7 @@ use civic::decide::motion::{self, BallotMode, Count, Counting, Motion, Tally, Wo
 use civic::decide::need::{self, Affected, Intake, RaisedVia, SortForm, Sorting, Who};
 use civic::decide::roll::{self, Candidate, Frozen, Weight};
 use civic::decide::topic::{self, TopicForm};
-use civic::decide::{answer::ReplyChannel, attendance::Room, matter};
+use civic::decide::{answer::ReplyChannel, attendance::Headcount, matter};
 use civic::id::{MatterId, PlaceId};
 use civic::people::place::Abbreviation;
 use civic::record::Verb;
@@ -142,7 +142,7 @@ impl Town {
         };
         let put = motion::put(&open, wording, self.id(), now).unwrap();
         let quorum = in_force.quorum(body, mode).unwrap();
-        let room = Room::new(Weight::units(48), Weight::units(39), Weight::units(39), quorum);
+        let room = Headcount::new(Weight::units(48), Weight::units(39), Weight::units(39), quorum);
         let tally = Tally {
             in_favour: Weight::units(in_favour),
             against: Weight::units(37 - in_favour),

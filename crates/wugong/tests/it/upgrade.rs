@@ -122,7 +122,7 @@ fn old_small_results_leave_the_database_and_the_chain_still_holds() {
             export(town, &auditor).lines().map(|line| serde_json::from_str(line).unwrap()).collect();
         let at = lines.iter().position(|line| line["entry"]["noun"] == "count").unwrap();
         lines[at]["entry"]["facts"]["in_favour"] = 1.into();
-        let [before, count] = [at - 1, at].map(|at| civic::record::Line::of(&lines[at]).unwrap());
+        let [before, count] = [at - 1, at].map(|at| civic::record::ExportedEntry::of(&lines[at]).unwrap());
         lines[at]["hash"] = count.follows(before.hash.unwrap()).unwrap().hex().into();
         lines[at + 1]["entry"] = Json::Null;
         lines[at + 1]["withheld"] = true.into();

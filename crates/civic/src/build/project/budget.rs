@@ -25,7 +25,7 @@ impl SourceKind {
 
 /// A line of the budget.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct BudgetLine {
     /// Its name, at most [`TITLE_MAX`] characters.
     pub name: String,
     /// How much of it, in words, at most [`LINE_MAX`] characters.
@@ -64,7 +64,7 @@ impl Source {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Budget {
     /// The lines, in the order of the paper; at most [`LINES_MAX`].
-    pub lines: Vec<Line>,
+    pub lines: Vec<BudgetLine>,
     /// The sources, in the order of the paper; at most [`SOURCES_MAX`].
     pub sources: Vec<Source>,
 }
@@ -175,14 +175,14 @@ pub struct LineForm<'a> {
 }
 
 /// Reads one row of the budget. Its refusals name the fields `name`, `quantity` and `amount` of the row.
-pub fn line(form: &LineForm<'_>) -> Result<Line, Vec<ProjectRefusal>> {
+pub fn line(form: &LineForm<'_>) -> Result<BudgetLine, Vec<ProjectRefusal>> {
     let mut faults = Faults::<ProjectRefusal>::default();
     let name = faults.take(text::line(form.name, TITLE_MAX).map_err(TextFault::at("name")));
     let quantity = faults.take(text::line_or_none(form.quantity, LINE_MAX).map_err(TextFault::at("quantity")));
     let measure = faults.take(measure(form.cover, form.amount));
     let line = (|| {
         let (amount, days) = measure?;
-        Some(Line { name: name?, quantity: quantity?, cover: form.cover, amount, days })
+        Some(BudgetLine { name: name?, quantity: quantity?, cover: form.cover, amount, days })
     })();
     faults.finish(line)
 }

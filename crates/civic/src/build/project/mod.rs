@@ -9,7 +9,7 @@
 mod budget;
 mod change_order;
 
-pub use budget::{Budget, Funding, Line, LineForm, Source, SourceForm, line, source};
+pub use budget::{Budget, BudgetLine, Funding, LineForm, Source, SourceForm, line, source};
 pub use change_order::{ChangeOrder, OrderForm};
 
 use crate::decide::matter::Matter;

@@ -13,7 +13,7 @@ pub(crate) fn id<T>(n: u128) -> crate::id::Id<T> {
 fn now() -> Timestamp {
     Timestamp::from_millis(0)
 }
-fn money(name: &str, yuan: &str) -> Line {
+fn money(name: &str, yuan: &str) -> BudgetLine {
     line(&LineForm { name, quantity: "", cover: Cover::Money, amount: yuan }).unwrap()
 }
 fn from(kind: SourceKind, amount: &str, document: &str) -> Source {

@@ -1,7 +1,7 @@
 //! The count of a motion: the numbers entered, their checks, and the outcome under the rules in force.
 
 use super::{BallotMode, Motion, MotionRefusal, MotionState, Outcome, on_table, opened};
-use crate::decide::attendance::Room;
+use crate::decide::attendance::Headcount;
 use crate::decide::convocation::rule_word;
 use crate::decide::meeting::{Meeting, MeetingState, Sort};
 use crate::decide::roll::Weight;
@@ -93,7 +93,7 @@ pub struct Count {
 pub fn count(
     meeting: &Meeting,
     motion: &Motion,
-    room: &Room,
+    room: &Headcount,
     recused: Weight,
     counting: Counting,
     rules: &InForce<'_>,

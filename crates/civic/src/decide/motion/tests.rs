@@ -1,6 +1,6 @@
 use super::super::trial::{day, formal, id, law, now, talk};
 use super::*;
-use crate::decide::attendance::Room;
+use crate::decide::attendance::Headcount;
 use crate::decide::roll::Weight;
 use crate::refusal::Refuse;
 use crate::rules::Body;
@@ -52,13 +52,13 @@ fn counting(tally: Tally) -> Counting {
     }
 }
 
-fn room(meeting: &Meeting, roll: i64, came: i64, there: i64) -> Room {
+fn room(meeting: &Meeting, roll: i64, came: i64, there: i64) -> Headcount {
     let Sort::Formal { body, mode } = meeting.sort else { panic!("a talk") };
     let quorum = law("2026-04-12").quorum(body, mode).unwrap();
-    Room::new(Weight::units(roll), Weight::units(came), Weight::units(there), quorum)
+    Headcount::new(Weight::units(roll), Weight::units(came), Weight::units(there), quorum)
 }
 
-fn vote(meeting: &Meeting, room: &Room, recused: i64, tally: Tally) -> Result<(Motion, Count), MotionRefusal> {
+fn vote(meeting: &Meeting, room: &Headcount, recused: i64, tally: Tally) -> Result<(Motion, Count), MotionRefusal> {
     let rules = law("2026-04-12");
     count(meeting, &motion(meeting), room, Weight::units(recused), counting(tally), &rules, id(50), now())
 }
@@ -177,7 +177,7 @@ fn owners_need_number_and_area_of_those_who_take_part() {
     let meeting = open(Body::OwnersAssembly, Mode::Area);
     let quorum = law("2026-04-12").quorum(Body::OwnersAssembly, Mode::Area).unwrap();
     let there = Weight { units: 8, area_cm2: 8_000 };
-    let room = Room::new(Weight { units: 9, area_cm2: 9_000 }, there, there, quorum);
+    let room = Headcount::new(Weight { units: 9, area_cm2: 9_000 }, there, there, quorum);
     let w = |units, area_cm2| Weight { units, area_cm2 };
     let take = |item, in_favour, against| {
         let motion = put(&meeting, Wording { item, ..wording(BallotMode::Signed) }, id(40), now()).unwrap();
@@ -421,7 +421,7 @@ proptest! {
         let rules = law("2026-04-12");
         let quorum = rules.quorum(Body::VillagersAssembly, Mode::Household).unwrap();
         let here = Weight::units(present.min(roll));
-        let room = Room::new(Weight::units(roll), here, here, quorum);
+        let room = Headcount::new(Weight::units(roll), here, here, quorum);
         prop_assert_eq!(room.enough(), here.units * 3 >= roll * 2);
         prop_assert_eq!(room.enough(), room.missing() == 0);
     }

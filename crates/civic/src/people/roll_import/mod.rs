@@ -10,7 +10,7 @@ mod reading;
 
 pub use applying::{Changes, ImportRow, RollImport, carry_out, row_digest, rows_digest};
 pub use planning::{HouseholdRef, Move, NewHousehold, NewPerson, Plan, plan};
-pub use reading::{Line, lines};
+pub use reading::{RollLine, lines};
 
 use crate::people::household::Household;
 use crate::people::membership::{Membership, MembershipKind};

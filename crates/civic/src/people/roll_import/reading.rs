@@ -87,7 +87,7 @@ pub(super) struct Row {
 
 /// One person of a roll that is written out as a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct RollLine {
     /// The hamlet's name, or its code where two bear one name.
     pub hamlet: String,
     /// How the household is called.
@@ -100,7 +100,7 @@ pub struct Line {
 
 /// The roll as a table that [`plan`] reads back: taking it in again changes nothing. Sorted by hamlet, household and name, so that each
 /// household stands together.
-pub fn lines(roll: &Roll<'_>, today: Day) -> Vec<Line> {
+pub fn lines(roll: &Roll<'_>, today: Day) -> Vec<RollLine> {
     let places = || roll.hamlets.iter().chain([roll.village]);
     let hamlet = |id: PlaceId| {
         let place = places().find(|place| place.id == id);
@@ -110,14 +110,14 @@ pub fn lines(roll: &Roll<'_>, today: Day) -> Vec<Line> {
             if known { place.name.clone() } else { place.code.to_string() }
         })
     };
-    let mut all: Vec<(String, Line)> = roll
+    let mut all: Vec<(String, RollLine)> = roll
         .people
         .iter()
         .filter_map(|listed| {
             let household = roll.households.iter().find(|h| Some(h.id) == listed.membership.household)?;
             let code = places().find(|place| place.id == household.place)?.code.to_string();
             let adult_from = rounded(listed.resident.adult_from, today);
-            let line = Line {
+            let line = RollLine {
                 hamlet: hamlet(household.place)?,
                 household: household.label.clone(),
                 name: listed.resident.name.clone(),

@@ -8,7 +8,7 @@ use crate::decide::motion::{Tally, judge};
 use crate::decide::roll::Weight;
 use crate::hex::{hex, unhex_exact};
 use crate::money::Fen;
-use crate::record::{Line, Noun, text_digest};
+use crate::record::{ExportedEntry, Noun, text_digest};
 use crate::rules::{Pack, Rule, RuleRef, Ruled, Value};
 use crate::token::Token;
 use serde_json::{Map, Value as Json};
@@ -163,8 +163,9 @@ pub fn check(parts: &Parts) -> Report {
 fn sealed_by(seal: &str, sums: &str, report: &mut Report) -> Option<i64> {
     let seal: Json = serde_json::from_str(seal).unwrap_or_default();
     let ours = seal.get("format").and_then(Json::as_str).is_some_and(|format| super::FORMATS.contains(&format));
-    let line = seal.get("entry").and_then(Line::of).filter(|line| ours && !line.withheld());
-    let holds = |line: &Line| line.before.and_then(|before| line.follows(before)) == line.hash && line.hash.is_some();
+    let line = seal.get("entry").and_then(ExportedEntry::of).filter(|line| ours && !line.withheld());
+    let holds =
+        |line: &ExportedEntry| line.before.and_then(|before| line.follows(before)) == line.hash && line.hash.is_some();
     let Some(line) = line.filter(holds) else {
         report.faults.push(Fault::Seal);
         return None;
@@ -200,7 +201,7 @@ fn entries(text: &str, sealed: Option<i64>, report: &mut Report) -> BTreeMap<(No
         there += 1;
         let word = |name: &str| value.get("entry").and_then(|entry| entry.get(name)).and_then(Json::as_str);
         let noun = word("noun").and_then(Noun::parse);
-        let Some(line) = Line::of(&value) else {
+        let Some(line) = ExportedEntry::of(&value) else {
             report.faults.push(Fault::Unreadable { part: RECORD, line: at });
             continue;
         };

@@ -9,7 +9,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::claim::paid;
-use civic::build::contribution::{ContributionState, Gift, GiftKind, Sum};
+use civic::build::contribution::{Contributed, ContributionKind, ContributionState, Sum};
 use civic::build::project::{Budget, Cover, SourceKind};
 use civic::build::workday::Workdays;
 use civic::id::ContributionId;
@@ -77,15 +77,15 @@ struct BookPage {
 }
 
 /// The sum of a ledger in its own measure.
-fn measured(kind: GiftKind, sum: &Sum, w: &W) -> (String, String) {
+fn measured(kind: ContributionKind, sum: &Sum, w: &W) -> (String, String) {
     match kind {
-        GiftKind::Cash => (sum.money.to_string(), w.t("project-yuan")),
-        GiftKind::Labour => (sum.days.to_string(), w.t("gift-unit-days")),
-        GiftKind::Thing => (sum.entries.to_string(), w.t("gift-unit-things")),
+        ContributionKind::Cash => (sum.money.to_string(), w.t("project-yuan")),
+        ContributionKind::Labour => (sum.days.to_string(), w.t("gift-unit-days")),
+        ContributionKind::Thing => (sum.entries.to_string(), w.t("gift-unit-things")),
     }
 }
 
-fn said(kind: GiftKind, sum: &Sum, w: &W) -> String {
+fn said(kind: ContributionKind, sum: &Sum, w: &W) -> String {
     let (n, unit) = measured(kind, sum, w);
     w.t2("gift-measured", "n", n, "unit", unit)
 }
@@ -94,29 +94,29 @@ fn entry(shown: &Shown, w: &W, today: Day) -> EntryView {
     let one = &shown.contribution;
     let day = one.day();
     let by = giver(shown, w);
-    let (what, under) = match &one.gift {
-        Gift::Cash(_) => (by, note(one, w)),
-        _ => (what(&one.gift, w), w.list(&[&by, &note(one, w)])),
+    let (what, under) = match &one.contributed {
+        Contributed::Cash(_) => (by, note(one, w)),
+        _ => (what(&one.contributed, w), w.list(&[&by, &note(one, w)])),
     };
     EntryView {
         day: day.map(|day| day.to_string()).unwrap_or_default(),
         when: day.map(|day| w.day(&day, &today)).unwrap_or_default(),
         what,
         note: under,
-        n: match &one.gift {
-            Gift::Cash(amount) => amount.to_string(),
-            Gift::Labour { days, .. } => days.to_string(),
-            Gift::Thing { .. } => amount(&one.gift, w),
+        n: match &one.contributed {
+            Contributed::Cash(amount) => amount.to_string(),
+            Contributed::Labour { days, .. } => days.to_string(),
+            Contributed::Thing { .. } => amount(&one.contributed, w),
         },
         waits: one.state == ContributionState::Entered,
     }
 }
 
-fn lines(kind: GiftKind, budget: &Budget, meant: &[(String, Cover, Sum)], w: &W) -> Vec<(LedgerRow, String)> {
+fn lines(kind: ContributionKind, budget: &Budget, meant: &[(String, Cover, Sum)], w: &W) -> Vec<(LedgerRow, String)> {
     let cover = match kind {
-        GiftKind::Cash => Cover::Money,
-        GiftKind::Labour => Cover::Labour,
-        GiftKind::Thing => Cover::Things,
+        ContributionKind::Cash => Cover::Money,
+        ContributionKind::Labour => Cover::Labour,
+        ContributionKind::Thing => Cover::Things,
     };
     let lines = budget.lines.iter().filter(|line| line.cover == cover);
     lines
@@ -140,10 +140,10 @@ struct Read {
     award: Fen,
     sums: Sums,
     meant: Vec<(String, Cover, Sum)>,
-    pages: Vec<(GiftKind, Vec<Shown>)>,
+    pages: Vec<(ContributionKind, Vec<Shown>)>,
 }
 
-fn ledger(kind: GiftKind, rows: &[Shown], read: &Read, budget: &Budget, w: &W, today: Day) -> Ledger {
+fn ledger(kind: ContributionKind, rows: &[Shown], read: &Read, budget: &Budget, w: &W, today: Day) -> Ledger {
     let confirmed = read.sums.of(kind, ContributionState::Confirmed);
     let waiting = read.sums.of(kind, ContributionState::Entered);
     let pledged = read.sums.of(kind, ContributionState::Pledged);
@@ -152,9 +152,9 @@ fn ledger(kind: GiftKind, rows: &[Shown], read: &Read, budget: &Budget, w: &W, t
     Ledger {
         kind: key,
         stamp: w.t(match kind {
-            GiftKind::Cash => "project-money",
-            GiftKind::Labour => "project-labour",
-            GiftKind::Thing => "project-things",
+            ContributionKind::Cash => "project-money",
+            ContributionKind::Labour => "project-labour",
+            ContributionKind::Thing => "project-things",
         }),
         title: w.t2(&format!("book-title-{key}"), "n", &n, "unit", &unit),
         waiting: (waiting.entries > 0)
@@ -164,10 +164,10 @@ fn ledger(kind: GiftKind, rows: &[Shown], read: &Read, budget: &Budget, w: &W, t
         rows: rows.iter().map(|one| entry(one, w, today)).collect(),
         head: [w.t("book-day"), w.t(&format!("book-what-{key}")), w.t(&format!("book-n-{key}"))],
         sum: match kind {
-            GiftKind::Cash => Some((w.t("book-sum"), n)),
-            GiftKind::Labour => Some((w.t1("book-sum-people", "n", confirmed.people), n)),
+            ContributionKind::Cash => Some((w.t("book-sum"), n)),
+            ContributionKind::Labour => Some((w.t1("book-sum-people", "n", confirmed.people), n)),
             // Things of different kinds have no sum.
-            GiftKind::Thing => None,
+            ContributionKind::Thing => None,
         },
         lines: lines(kind, budget, &read.meant, w),
         more: None,
@@ -179,7 +179,7 @@ fn ledger(kind: GiftKind, rows: &[Shown], read: &Read, budget: &Budget, w: &W, t
 
 /// How far one ledger is: a picture of its bar, and its numbers.
 struct Progress {
-    kind: GiftKind,
+    kind: ContributionKind,
     svg: String,
     what: String,
     /// Sought by the plan, confirmed, waiting for a second person, promised.
@@ -189,9 +189,9 @@ struct Progress {
 /// How far money and work are, each in its own measure and its own picture: they are never added. Nothing for a ledger that the plan seeks
 /// nothing of.
 fn progress(budget: &Budget, sums: &Sums, w: &W) -> Vec<Progress> {
-    let of = |kind: GiftKind| {
+    let of = |kind: ContributionKind| {
         let wanted = budget.sources.iter().filter(|one| match kind {
-            GiftKind::Cash => one.kind == SourceKind::ResidentCash,
+            ContributionKind::Cash => one.kind == SourceKind::ResidentCash,
             _ => one.kind == SourceKind::ResidentLabour,
         });
         let (mut money, mut days) = (Fen::default(), Workdays::default());
@@ -208,12 +208,12 @@ fn progress(budget: &Budget, sums: &Sums, w: &W) -> Vec<Progress> {
             state(ContributionState::Pledged),
         ];
         let n = |sum: &Sum| match kind {
-            GiftKind::Cash => size(sum.money.fen()),
+            ContributionKind::Cash => size(sum.money.fen()),
             _ => size(sum.days.in_quarters()),
         };
         let [sought, confirmed, waiting, promised] = all.each_ref().map(n);
         let numbers = all.each_ref().map(|sum| said(kind, sum, w));
-        let what = w.t(if kind == GiftKind::Cash { "project-money" } else { "project-labour" });
+        let what = w.t(if kind == ContributionKind::Cash { "project-money" } else { "project-labour" });
         let title = w.t1("book-progress", "what", &what);
         let [goal_said, there, ..] = &numbers;
         let figure = w.t2("book-progress-of", "there", there, "all", goal_said);
@@ -235,15 +235,15 @@ fn progress(budget: &Budget, sums: &Sums, w: &W) -> Vec<Progress> {
         };
         (sought > 0).then(|| Progress { kind, svg: chart::bars(&drawn), what, numbers })
     };
-    [GiftKind::Cash, GiftKind::Labour].into_iter().filter_map(of).collect()
+    [ContributionKind::Cash, ContributionKind::Labour].into_iter().filter_map(of).collect()
 }
 
 /// A ledger as a table: its head, how each column stands, its rows.
-fn table(kind: GiftKind, rows: &[Shown], w: &W, today: Day) -> (Vec<String>, Vec<Column>, Vec<Vec<String>>) {
+fn table(kind: ContributionKind, rows: &[Shown], w: &W, today: Day) -> (Vec<String>, Vec<Column>, Vec<Vec<String>>) {
     let key = kind.as_str();
     let mut head = vec![w.t("book-day"), w.t("ledger-who")];
     let mut columns = vec![Column::Narrow, Column::Text];
-    if kind != GiftKind::Cash {
+    if kind != ContributionKind::Cash {
         head.push(w.t(&format!("book-what-{key}")));
         columns.push(Column::Wide);
     }
@@ -257,8 +257,8 @@ fn table(kind: GiftKind, rows: &[Shown], w: &W, today: Day) -> (Vec<String>, Vec
         };
         let entry = entry(shown, w, today);
         let mut row = vec![entry.day, giver(shown, w)];
-        if kind != GiftKind::Cash {
-            row.push(what(&one.gift, w));
+        if kind != ContributionKind::Cash {
+            row.push(what(&one.contributed, w));
         }
         row.extend([entry.n, note(one, w), checked]);
         row
@@ -268,7 +268,7 @@ fn table(kind: GiftKind, rows: &[Shown], w: &W, today: Day) -> (Vec<String>, Vec
 
 /// A ledger on paper, whole: who did what on which day, how much, and by whom it was confirmed. Names as on the
 /// page.
-fn sheet(kind: GiftKind, rows: &[Shown], sums: &Sums, loaded: &Loaded, w: &W, today: Day) -> Sheet {
+fn sheet(kind: ContributionKind, rows: &[Shown], sums: &Sums, loaded: &Loaded, w: &W, today: Day) -> Sheet {
     let confirmed = sums.of(kind, ContributionState::Confirmed);
     let waiting = sums.of(kind, ContributionState::Entered);
     let (n, unit) = measured(kind, &confirmed, w);
@@ -313,7 +313,7 @@ fn cursor(text: &str) -> Option<(Day, ContributionId)> {
 /// The page.
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
-    let only = GiftKind::parse(asked.value("ledger"));
+    let only = ContributionKind::parse(asked.value("ledger"));
     let from = cursor(asked.value("after"));
     let file = ListFile::asked(&asked);
     let whole = only.filter(|_| as_pdf(&asked) || file.is_some());
@@ -325,7 +325,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let (loaded, mut read) = visit
         .read(move |tx| {
             let loaded = load(tx, id)?;
-            let kinds = GiftKind::ALL.iter().filter(|kind| only.is_none_or(|only| only == **kind));
+            let kinds = ContributionKind::ALL.iter().filter(|kind| only.is_none_or(|only| only == **kind));
             let mut pages = Vec::new();
             for kind in kinds {
                 let after = from.filter(|_| only.is_some());
@@ -372,13 +372,13 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         }
         ledgers.push(one);
     }
-    let three = [GiftKind::Cash, GiftKind::Labour, GiftKind::Thing].map(|kind| {
+    let three = [ContributionKind::Cash, ContributionKind::Labour, ContributionKind::Thing].map(|kind| {
         let (n, unit) = measured(kind, &read.sums.of(kind, ContributionState::Confirmed), &w);
         let key = kind.as_str();
         let stamp = match kind {
-            GiftKind::Cash => "project-money",
-            GiftKind::Labour => "project-labour",
-            GiftKind::Thing => "project-things",
+            ContributionKind::Cash => "project-money",
+            ContributionKind::Labour => "project-labour",
+            ContributionKind::Thing => "project-things",
         };
         (w.t(stamp), n, unit, w.t(&format!("book-three-{key}")))
     });

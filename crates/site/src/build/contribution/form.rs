@@ -1,7 +1,7 @@
 //! What the forms of gifts have in common: one gift of one kind, meant for one line or for the whole.
 
 use crate::frame::{Fields, W};
-use civic::build::contribution::{GiftForm, GiftKind, Tenure, ThingKind};
+use civic::build::contribution::{ContributionForm, ContributionKind, Tenure, ThingKind};
 use civic::build::project::{Cover, Project};
 use civic::token::Token;
 
@@ -19,11 +19,11 @@ pub(super) struct Choices {
 }
 
 impl Choices {
-    pub(super) fn of(project: &Project, kind: GiftKind, w: &W) -> Self {
+    pub(super) fn of(project: &Project, kind: ContributionKind, w: &W) -> Self {
         let cover = match kind {
-            GiftKind::Cash => Cover::Money,
-            GiftKind::Labour => Cover::Labour,
-            GiftKind::Thing => Cover::Things,
+            ContributionKind::Cash => Cover::Money,
+            ContributionKind::Labour => Cover::Labour,
+            ContributionKind::Thing => Cover::Things,
         };
         let mut lines: Vec<(String, String)> = (1..)
             .zip(&project.budget.lines)
@@ -44,9 +44,9 @@ impl Choices {
 }
 
 /// What was typed of a gift.
-pub(super) fn typed(f: &Fields, kind: GiftKind) -> GiftForm<'_> {
+pub(super) fn typed(f: &Fields, kind: ContributionKind) -> ContributionForm<'_> {
     let line = f.value("line").trim();
-    GiftForm {
+    ContributionForm {
         kind,
         amount: f.value("amount"),
         task: f.value("task"),

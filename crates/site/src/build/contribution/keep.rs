@@ -11,8 +11,8 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::contribution::{
-    self as law, ArrivalForm, Contribution, ContributionRefusal, ContributionState, FundAccount, Gift, GiftChannel,
-    GiftKind, Giver, GiverKind, Second, ThingKind, Written,
+    self as law, ArrivalForm, Contributed, Contribution, ContributionChannel, ContributionKind, ContributionRefusal,
+    ContributionState, FundAccount, Giver, GiverKind, Second, ThingKind, Written,
 };
 use civic::id::{AccountId, ContributionId, HouseholdId, ResidentId};
 use civic::people::notification::Occasion;
@@ -57,7 +57,7 @@ fn item(shown: &Shown, w: &W, today: Day) -> ItemView {
     let day = one.day().map(|day| w.day(&day, &today)).unwrap_or_default();
     ItemView {
         href: format!("/gifts/{}", one.id),
-        what: w.list(&[&what(&one.gift, w), &amount(&one.gift, w)]),
+        what: w.list(&[&what(&one.contributed, w), &amount(&one.contributed, w)]),
         who: w.list(&[&giver_for_keepers(shown, w), &day]),
         state: w.token(one.state),
         turn: one.state == ContributionState::Entered,
@@ -77,7 +77,13 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         let rows = rows.iter().map(|shown| {
             let one = &shown.contribution;
             let day = one.day().map(|day| day.to_string()).unwrap_or_default();
-            [day, what(&one.gift, &w), amount(&one.gift, &w), giver_for_keepers(shown, &w), w.token(one.state)]
+            [
+                day,
+                what(&one.contributed, &w),
+                amount(&one.contributed, &w),
+                giver_for_keepers(shown, &w),
+                w.token(one.state),
+            ]
         });
         return list_file(&w, file, "gifts", head, rows).await;
     }
@@ -88,7 +94,7 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         back: format!("/projects/{id}"),
         here: format!("/projects/{id}/gifts"),
         book: format!("/projects/{id}/book"),
-        kinds: GiftKind::ALL
+        kinds: ContributionKind::ALL
             .iter()
             .map(|kind| (format!("/projects/{id}/gifts/new?kind={}", kind.as_str()), w.token(*kind)))
             .collect(),
@@ -118,7 +124,7 @@ fn accounts(w: &W) -> Vec<(String, String)> {
     FundAccount::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect()
 }
 
-fn enter_page(visit: &Visit, loaded: &Loaded, kind: GiftKind, f: Fields) -> Page<EnterPage> {
+fn enter_page(visit: &Visit, loaded: &Loaded, kind: ContributionKind, f: Fields) -> Page<EnterPage> {
     let w = visit.w();
     let id = loaded.project.id;
     Page(EnterPage {
@@ -151,7 +157,7 @@ async fn known(visit: &Visit, project: civic::id::ProjectId) -> Result<Fields> {
 /// The form for what came on paper or by word of mouth.
 pub(super) async fn enter_form(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let (loaded, _) = entered(&visit, &id).await?;
-    let kind = GiftKind::parse(asked.value("kind")).unwrap_or(GiftKind::Cash);
+    let kind = ContributionKind::parse(asked.value("kind")).unwrap_or(ContributionKind::Cash);
     let f = known(&visit, loaded.project.id).await?.with("kind", kind.as_str()).with("stage", "arrived");
     enter_page(&visit, &loaded, kind, f).ok()
 }
@@ -196,7 +202,7 @@ fn arrival(f: &Fields, day: Option<Day>) -> ArrivalForm<'_> {
 pub(super) async fn enter(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, &id).await?;
     let w = visit.w();
-    let kind = GiftKind::parse(f.value("kind")).ok_or(Error::Malformed)?;
+    let kind = ContributionKind::parse(f.value("kind")).ok_or(Error::Malformed)?;
     let who = f.token::<GiverKind>("giver_kind", &w);
     let arrived = match f.value("stage") {
         "arrived" => true,
@@ -217,7 +223,7 @@ pub(super) async fn enter(visit: Visit, Path(id): Path<String>, mut f: Fields) -
             let with = Written {
                 id: deed.id(),
                 by: deed.actor.account,
-                channel: GiftChannel::Paper,
+                channel: ContributionChannel::Paper,
                 today: deed.today,
                 now: deed.now,
             };
@@ -230,7 +236,7 @@ pub(super) async fn enter(visit: Visit, Path(id): Path<String>, mut f: Fields) -
             let made = made?;
             deed.put(&made, Verb::Create)?;
             if let Giver::Resident(who) = made.giver {
-                tell(deed.tx, &own, who, Occasion::Gift)?;
+                tell(deed.tx, &own, who, Occasion::Contribution)?;
             }
             deed.moved(made.matter)?;
             Ok(format!("/gifts/{}", made.id))
@@ -310,7 +316,7 @@ fn facts(found: &Found, w: &W, today: Day) -> Vec<(String, String)> {
     if let Some((kind, name)) = &one.account {
         fact("gift-account", w.list(&[&w.token(*kind), name]));
     }
-    if let Gift::Thing { paper: Some(paper), .. } = &one.gift {
+    if let Contributed::Thing { paper: Some(paper), .. } = &one.contributed {
         fact("gift-paper", paper.clone());
     }
     if let (Some((_, post)), Some(on)) = (one.confirmed_by, one.confirmed_on) {
@@ -328,16 +334,16 @@ fn contribution_page(visit: &Visit, found: &Found, f: Fields) -> Page<Contributi
     let entered = one.state == ContributionState::Entered;
     let mine = one.entered_by.is_some() && one.entered_by == visit.signed.as_deref().map(|signed| signed.account);
     let confirms = visit.could(Action::ConfirmContribution, &found.loaded.path());
-    let returnable = !matches!(one.gift, Gift::Labour { .. });
+    let returnable = !matches!(one.contributed, Contributed::Labour { .. });
     Page(ContributionPage {
         about: found.loaded.about(&w),
         project: found.loaded.project.plan.title.clone(),
         back: format!("/projects/{}/gifts", one.project),
-        heading: w.list(&[&what(&one.gift, &w), &amount(&one.gift, &w)]),
+        heading: w.list(&[&what(&one.contributed, &w), &amount(&one.contributed, &w)]),
         state: w.token(one.state),
         facts: facts(found, &w, visit.today),
-        cash: matches!(one.gift, Gift::Cash(_)),
-        land: matches!(one.gift, Gift::Thing { sort: ThingKind::Land, .. }),
+        cash: matches!(one.contributed, Contributed::Cash(_)),
+        land: matches!(one.contributed, Contributed::Thing { sort: ThingKind::Land, .. }),
         receive: (one.state == ContributionState::Pledged).then(|| at("receive")),
         confirm: (entered && confirms && !mine).then(|| at("confirm")),
         not_you: (entered && (mine || !confirms)).then(|| w.t("gift-not-you")),

@@ -48,7 +48,7 @@ async fn page(visit: &Visit, f: Fields) -> Result<Page<MinePage>> {
         .map(|Beside(one, project)| {
             let day = one.day().map(|day| w.day(&day, &today)).unwrap_or_default();
             ContributionView {
-                what: w.list(&[&day, &what(&one.gift, &w), &amount(&one.gift, &w)]),
+                what: w.list(&[&day, &what(&one.contributed, &w), &amount(&one.contributed, &w)]),
                 href: format!("/projects/{}/book", one.project),
                 state: w.list(&[&w.token(one.state), &note(&one, &w)]),
                 named: one.named,

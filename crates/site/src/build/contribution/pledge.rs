@@ -7,7 +7,7 @@ use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::contribution::{self as law, GiftChannel, GiftKind, Giver, Written};
+use civic::build::contribution::{self as law, ContributionChannel, ContributionKind, Giver, Written};
 use civic::record::Verb;
 use civic::token::Token;
 use paper::pdf::{Column, Part, Sheet};
@@ -48,11 +48,11 @@ fn page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<PledgePage> {
         print: format!("/projects/{id}/pledge/print"),
         name: resident.and_then(|resident| resident.name.clone()),
         takes: loaded.project.is_at_work(),
-        kinds: GiftKind::ALL
+        kinds: ContributionKind::ALL
             .iter()
             .map(|kind| (format!("/projects/{id}/pledge?kind={}", kind.as_str()), w.token(*kind)))
             .collect(),
-        choices: GiftKind::parse(f.value("kind")).map(|kind| Choices::of(&loaded.project, kind, &w)),
+        choices: ContributionKind::parse(f.value("kind")).map(|kind| Choices::of(&loaded.project, kind, &w)),
         f,
         v: View::of(visit, &loaded.line),
     })
@@ -70,7 +70,7 @@ pub(super) async fn pledge(visit: Visit, Path(id): Path<String>, mut f: Fields) 
     let (loaded, _) = entered(&visit, &id).await?;
     let w = visit.w();
     let resident = visit.signed.as_deref().and_then(|signed| signed.resident.clone());
-    let kind = GiftKind::parse(f.value("kind"));
+    let kind = ContributionKind::parse(f.value("kind"));
     if resident.is_none() {
         f.wrong("kind", w.t("pledge-no-resident"));
     } else if kind.is_none() {
@@ -78,7 +78,7 @@ pub(super) async fn pledge(visit: Visit, Path(id): Path<String>, mut f: Fields) 
     }
     if let (Some(resident), Some(kind), true) = (resident, kind, f.ok()) {
         let (id, sent) = (loaded.project.id, f.clone());
-        let channel = if resident.own { GiftChannel::Web } else { GiftChannel::Helper };
+        let channel = if resident.own { ContributionChannel::Web } else { ContributionChannel::Helper };
         let limited = visit.limited("pledge");
         let written = once(&visit, None, &f, move |deed| {
             if let Some(subject) = &limited

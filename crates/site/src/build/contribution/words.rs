@@ -1,7 +1,7 @@
-//! A gift in words. Whoever gave is named only as long as that person agrees.
+//! A contribution in words. Whoever gave is named only as long as that person agrees.
 
 use crate::frame::W;
-use civic::build::contribution::{Contribution, ContributionState, Gift, Tenure};
+use civic::build::contribution::{Contributed, Contribution, ContributionState, Tenure};
 use store::build::contribution::Shown;
 
 /// Who gave, for everybody: the name where its giver wants it to be read, else what kind of giver it is.
@@ -23,37 +23,37 @@ pub(super) fn giver_for_keepers(shown: &Shown, w: &W) -> String {
 }
 
 /// How much, in the measure of its ledger.
-pub(super) fn amount(gift: &Gift, w: &W) -> String {
-    match gift {
-        Gift::Cash(amount) => w.money(amount),
-        Gift::Labour { days, .. } => w.t1("project-days", "days", days.to_string()),
-        Gift::Thing { quantity, .. } => quantity.clone(),
+pub(super) fn amount(contributed: &Contributed, w: &W) -> String {
+    match contributed {
+        Contributed::Cash(amount) => w.money(amount),
+        Contributed::Labour { days, .. } => w.t1("project-days", "days", days.to_string()),
+        Contributed::Thing { quantity, .. } => quantity.clone(),
     }
 }
 
 /// What somebody gave, in one line of that person's own data.
 pub fn in_words(one: &Contribution, w: &W) -> String {
-    w.list(&[&what(&one.gift, w), &amount(&one.gift, w), &w.token(one.state), &note(one, w)])
+    w.list(&[&what(&one.contributed, w), &amount(&one.contributed, w), &w.token(one.state), &note(one, w)])
 }
 
 /// What it is.
-pub(super) fn what(gift: &Gift, w: &W) -> String {
-    match gift {
-        Gift::Cash(_) => w.t("gift-cash"),
-        Gift::Labour { task, .. } => task.clone(),
-        Gift::Thing { item, .. } => item.clone(),
+pub(super) fn what(contributed: &Contributed, w: &W) -> String {
+    match contributed {
+        Contributed::Cash(_) => w.t("gift-cash"),
+        Contributed::Labour { task, .. } => task.clone(),
+        Contributed::Thing { item, .. } => item.clone(),
     }
 }
 
 /// What stands under it: how it is given, by which paper, and how far it is.
 pub(super) fn note(one: &Contribution, w: &W) -> String {
     let mut parts = Vec::new();
-    if let Gift::Labour { people, .. } = &one.gift
+    if let Contributed::Labour { people, .. } = &one.contributed
         && *people > 1
     {
         parts.push(w.t1("gift-people", "n", *people));
     }
-    if let Gift::Thing { tenure, worth, paper, .. } = &one.gift {
+    if let Contributed::Thing { tenure, worth, paper, .. } = &one.contributed {
         let back = one.state == ContributionState::Returned;
         parts.push(if back && *tenure == Tenure::Lent { w.t("gift-given-back") } else { w.token(*tenure) });
         if let Some(worth) = worth {
@@ -65,7 +65,9 @@ pub(super) fn note(one: &Contribution, w: &W) -> String {
     }
     match one.state {
         ContributionState::Entered => parts.push(w.t("gift-waits")),
-        ContributionState::Returned if matches!(one.gift, Gift::Cash(_)) => parts.push(w.t("gift-money-returned")),
+        ContributionState::Returned if matches!(one.contributed, Contributed::Cash(_)) => {
+            parts.push(w.t("gift-money-returned"))
+        }
         _ => {}
     }
     let parts: Vec<&str> = parts.iter().map(String::as_str).collect();

@@ -3,7 +3,7 @@
 use crate::frame::{Error, Result, Visit, W, see_other};
 use crate::record::{rule_href, rule_name, rule_words};
 use axum::response::Response;
-use civic::decide::attendance::{Attendance, AttendanceState, Room};
+use civic::decide::attendance::{Attendance, AttendanceState, Headcount};
 use civic::decide::convocation::Convocation;
 use civic::decide::matter::Matter;
 use civic::decide::meeting::{Meeting, MeetingState, Sort};
@@ -117,11 +117,11 @@ impl Loaded {
     }
 
     /// Who is there and whether it is enough, once a roll was frozen and where a rule says how many are needed.
-    pub fn room(&self, rules: &InForce<'_>) -> Option<Room> {
+    pub fn room(&self, rules: &InForce<'_>) -> Option<Headcount> {
         let roll = self.roll.as_ref()?;
         let (body, mode) = self.sort().ok()?;
         let quorum = rules.quorum(body, mode).ok()?;
-        Some(Room::new(roll.size, self.sums.came, self.sums.there, quorum))
+        Some(Headcount::new(roll.size, self.sums.came, self.sums.there, quorum))
     }
 
     /// Its title.

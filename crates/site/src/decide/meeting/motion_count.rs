@@ -6,7 +6,7 @@ use super::motion_page::{Came, page};
 use crate::frame::{Error, Fields, OrRefuse, Result, Visit, once};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::attendance::Room;
+use civic::decide::attendance::Headcount;
 use civic::decide::meeting::{NAME_MAX, REASON_MAX};
 use civic::decide::motion::{self as law, Counting, DISSENT_MAX, Tally};
 use civic::decide::roll::Weight;
@@ -77,7 +77,7 @@ pub(super) async fn count(
                 meeting::while_open(deed.tx, meeting_id)?;
                 let quorum = in_force.quorum(body, mode).refuse()?;
                 let sums = attendance::sums(deed.tx, own_roll.id, by_area)?;
-                let room = Room::new(own_roll.size, sums.came, sums.there, quorum);
+                let room = Headcount::new(own_roll.size, sums.came, sums.there, quorum);
                 let back = attendance::recused(deed.tx, own_roll.id, own, by_area)?;
                 let counted = law::count(&held, &before, &room, back, counting.clone(), &in_force, count_id, deed.now)
                     .refuse()?;

@@ -7,7 +7,7 @@ use crate::record::units;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::attendance::Room;
+use civic::decide::attendance::Headcount;
 use civic::decide::convocation::Convocation;
 use civic::decide::meeting::MeetingState;
 use civic::decide::motion::{MotionState, Outcome};
@@ -31,7 +31,7 @@ pub(super) struct RoomView {
 }
 
 /// The room in the reader's words.
-pub(super) fn room_view(w: &W, room: &Room, mode: Mode, over: bool) -> RoomView {
+pub(super) fn room_view(w: &W, room: &Headcount, mode: Mode, over: bool) -> RoomView {
     // Once it is over, who came counts, also who left before the end.
     let count = if over { room.came } else { room.there };
     let n = |n| units(w, mode, n);

@@ -8,7 +8,9 @@ use askama::Template;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::Response;
-use civic::decide::attendance::{self as attendance_law, Attendance, AttendanceState, Comer, Presence, Room, Seat};
+use civic::decide::attendance::{
+    self as attendance_law, Attendance, AttendanceState, Comer, Headcount, Presence, Seat,
+};
 use civic::decide::meeting::{self as law, MeetingState, NAME_MAX};
 use civic::id::{AttendanceId, HouseholdId, ResidentId, RollId};
 use civic::people::standing::Action;
@@ -420,7 +422,7 @@ async fn close(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<R
         let held = deed.get(meeting_id)?;
         let quorum = rules.on(&path, day).quorum(body, mode).refuse()?;
         let sums = attendance::sums(deed.tx, own_roll.id, mode == Mode::Area)?;
-        let room = Room::new(own_roll.size, sums.came, sums.there, quorum);
+        let room = Headcount::new(own_roll.size, sums.came, sums.there, quorum);
         let on_table = motion::on_table(deed.tx, meeting_id)?;
         let closed = law::close(&held, &room, on_table, deed.now).refuse()?;
         deed.change(&closed, Verb::Close)?;

@@ -8,7 +8,7 @@ use crate::record::units;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::attendance::Room;
+use civic::decide::attendance::Headcount;
 use civic::decide::meeting::MeetingState;
 use civic::decide::motion::MotionState;
 use civic::decide::roll::Roll;
@@ -26,7 +26,7 @@ const TALLIED_MM: u32 = 20;
 const HEARD_LINES: u32 = 8;
 
 /// How many have to come, once the roll is frozen.
-fn needed(w: &W, room: Option<Room>, mode: Mode) -> Option<String> {
+fn needed(w: &W, room: Option<Headcount>, mode: Mode) -> Option<String> {
     let room = room?;
     let (all, needed) = (units(w, mode, room.roll.units), units(w, mode, room.needed.units));
     Some(w.t2("notice-needed", "all", all, "needed", needed))

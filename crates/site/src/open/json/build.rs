@@ -14,9 +14,9 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::build::acceptance::{self as acceptance_law, AcceptanceState};
 use civic::build::claim as claim_law;
-use civic::build::contribution::{ContributionState, Gift as Given, GiftKind};
+use civic::build::contribution::{Contributed, ContributionKind, ContributionState};
 use civic::build::final_account::{self as final_account_law, FinalAccountState};
-use civic::build::project::{Line, ProjectState, Source as Found};
+use civic::build::project::{self as law, ProjectState, Source as Found};
 use civic::build::workday::Workdays;
 use civic::build::works::Works;
 use civic::decide::objection::{Against, Objection};
@@ -80,7 +80,7 @@ async fn projects(visit: Visit, asked: Fields) -> Result<Response> {
     page((&visit, &asked, &["at", "state"]), rows, mark, project_line)
 }
 
-fn budget_line(line: &Line) -> BudgetLine {
+fn budget_line(line: &law::BudgetLine) -> BudgetLine {
     BudgetLine {
         name: line.name.clone(),
         quantity: line.quantity.clone(),
@@ -130,9 +130,9 @@ async fn one_project(visit: Visit, Path(id): Path<String>) -> Result<Response> {
         lines: one.budget.lines.iter().map(budget_line).collect(),
         sources: one.budget.sources.iter().map(source_of).collect(),
         confirmed: Ledgers {
-            money_fen: of(GiftKind::Cash).money.fen(),
-            labour_quarter_days: of(GiftKind::Labour).days.in_quarters(),
-            things_entries: of(GiftKind::Thing).entries,
+            money_fen: of(ContributionKind::Cash).money.fen(),
+            labour_quarter_days: of(ContributionKind::Labour).days.in_quarters(),
+            things_entries: of(ContributionKind::Thing).entries,
         },
         published_on: day(one.published_on),
         begun_on: day(one.begun_on),
@@ -168,22 +168,22 @@ where
 }
 
 /// Where the book goes on: ledger, day and id of the last entry.
-type LedgerMark = (GiftKind, Day, ContributionId);
+type LedgerMark = (ContributionKind, Day, ContributionId);
 
 fn entry_mark(text: &str) -> Option<LedgerMark> {
     let mut parts = text.splitn(3, '.');
-    Some((GiftKind::parse(parts.next()?)?, Day::parse(parts.next()?)?, ContributionId::parse(parts.next()?)?))
+    Some((ContributionKind::parse(parts.next()?)?, Day::parse(parts.next()?)?, ContributionId::parse(parts.next()?)?))
 }
 
 /// The three ledgers one behind the other, each in the order of its days, after the entry `after`.
 fn entries(
     tx: &mut Tx<'_>,
     project: ProjectId,
-    only: Option<GiftKind>,
+    only: Option<ContributionKind>,
     after: Option<LedgerMark>,
 ) -> store::Result<Vec<Shown>> {
     let mut found = Vec::new();
-    let kinds = GiftKind::ALL.iter().copied().filter(|kind| only.is_none_or(|only| only == *kind));
+    let kinds = ContributionKind::ALL.iter().copied().filter(|kind| only.is_none_or(|only| only == *kind));
     for kind in kinds.skip_while(|kind| after.is_some_and(|(last, ..)| last != *kind)) {
         let left = (ITEMS_MAX + 1).saturating_sub(u32::try_from(found.len()).unwrap_or(u32::MAX));
         if left > 0 {
@@ -197,7 +197,7 @@ fn entries(
 fn contribution_of(shown: Shown) -> Gift {
     let one = shown.contribution;
     let bare = Gift {
-        ledger: one.gift.kind().as_str().to_owned(),
+        ledger: one.contributed.kind().as_str().to_owned(),
         day: day(one.day()),
         giver: one.giver.kind().as_str().to_owned(),
         name: shown.name.filter(|_| one.named),
@@ -209,12 +209,12 @@ fn contribution_of(shown: Shown) -> Gift {
         tenure: None,
         state: one.state.as_str().to_owned(),
     };
-    match one.gift {
-        Given::Cash(amount) => Gift { fen: Some(amount.fen()), ..bare },
-        Given::Labour { task, people, days } => {
+    match one.contributed {
+        Contributed::Cash(amount) => Gift { fen: Some(amount.fen()), ..bare },
+        Contributed::Labour { task, people, days } => {
             Gift { what: Some(task), people: Some(people), quarter_days: Some(days.in_quarters()), ..bare }
         }
-        Given::Thing { item, quantity, tenure, .. } => {
+        Contributed::Thing { item, quantity, tenure, .. } => {
             Gift { what: Some(item), quantity: Some(quantity), tenure: Some(tenure.as_str().to_owned()), ..bare }
         }
     }
@@ -227,17 +227,17 @@ fn contribution_of(shown: Shown) -> Gift {
         ("after" = Option<String>, Query, description = "Where the page begins: taken from `next`")),
     responses((status = 200, body = List<Gift>), (status = 400, body = Problem), (status = 404, body = Problem)))]
 async fn book(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
-    let only = token::<GiftKind>(&asked, "ledger")?;
+    let only = token::<ContributionKind>(&asked, "ledger")?;
     let after = read(&asked, "after", entry_mark)?;
     let (_, rows) = of_project(&visit, &id, move |tx, loaded| entries(tx, loaded.project.id, only, after)).await?;
     let mark = |last: &Shown| {
         let one = &last.contribution;
-        format!("{}.{}.{}", one.gift.kind().as_str(), day(one.given_on).unwrap_or_default(), one.id)
+        format!("{}.{}.{}", one.contributed.kind().as_str(), day(one.given_on).unwrap_or_default(), one.id)
     };
     page((&visit, &asked, &["ledger"]), rows, mark, contribution_of)
 }
 
-fn note_of(one: Works, lines: &[Line]) -> WorksNote {
+fn note_of(one: Works, lines: &[law::BudgetLine]) -> WorksNote {
     let at = one.line.and_then(|line| usize::try_from(line).ok()?.checked_sub(1));
     WorksNote {
         id: one.id.to_string(),

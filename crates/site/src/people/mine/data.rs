@@ -7,7 +7,7 @@ use crate::frame::{
 };
 use askama::Template;
 use axum::response::Response;
-use civic::build::contribution::{Contribution, Gift};
+use civic::build::contribution::{Contributed, Contribution};
 use civic::id::{AccountId, ConsentId, ResidentId};
 use civic::manage::inspection::Inspection;
 use civic::people::account::{Account, AccountKind};
@@ -347,13 +347,13 @@ pub(super) async fn export(visit: Visit, fields: Fields) -> Result<Response> {
                 "given_at": c.consent.given.millis(), "withdrawn_at": c.consent.withdrawn.map(|t| t.millis()),
             })).collect::<Vec<_>>(),
             "gifts": kept.contributions.iter().map(|Beside(g, project)| {
-                let (fen, days, words) = match &g.gift {
-                    Gift::Cash(amount) => (Some(amount.fen()), None, None),
-                    Gift::Labour { task, days, .. } => (None, Some(days.to_string()), Some(task.clone())),
-                    Gift::Thing { item, quantity, .. } => (None, None, Some(format!("{item} {quantity}"))),
+                let (fen, days, words) = match &g.contributed {
+                    Contributed::Cash(amount) => (Some(amount.fen()), None, None),
+                    Contributed::Labour { task, days, .. } => (None, Some(days.to_string()), Some(task.clone())),
+                    Contributed::Thing { item, quantity, .. } => (None, None, Some(format!("{item} {quantity}"))),
                 };
                 serde_json::json!({
-                    "project": project, "kind": g.gift.kind().as_str(), "fen": fen, "days": days, "words": words, "state": g.state.as_str(),
+                    "project": project, "kind": g.contributed.kind().as_str(), "fen": fen, "days": days, "words": words, "state": g.state.as_str(),
                     "named": g.named, "conditions": g.conditions, "pledged_on": g.pledged_on.map(|d| d.to_string()),
                     "given_on": g.given_on.map(|d| d.to_string()), "receipt": g.receipt,
                 })
