@@ -58,7 +58,7 @@ const LOOKS_MAX = 2;
 
 /** What programs read stands beside the pages and is linked from none: `/open` says how its addresses are made. */
 const BESIDE = [
-  [/^\/p\/([^/?]+)$/, ["/p/$1/feed.atom", "/p/$1/meetings.ics", "/p/$1/facilities.geojson", "/p/$1/matters.geojson", "/api/v1/places/$1"]],
+  [/^\/p\/([^/?]+)$/, ["/p/$1/feed.atom", "/p/$1/public.atom", "/p/$1/meetings.ics", "/p/$1/facilities.geojson", "/p/$1/matters.geojson", "/api/v1/places/$1"]],
   [/^\/m\/([^/?]+)$/, ["/m/$1/feed.atom"]],
   [/^\/rosters\/([^/?]+)$/, ["/rosters/$1/turns.ics"]],
   [/^\/(postings|surveys)\/([^/?]+)$/, ["/api/v1/$1/$2"]],

@@ -1,7 +1,7 @@
 //! Ids of things: UUIDs that the application makes, never shown as codes. They sort in the order of their making and tell no time of day
 //! (`docs/decisions/0155-ids-and-times.md`).
 
-use crate::time::Timestamp;
+use crate::time::{Day, Timestamp, Zone};
 use sha2::{Digest, Sha256};
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -71,6 +71,13 @@ impl<T> Id<T> {
         let order = (day << 48) | ((serial >> 12) << 16) | (serial & 0xfff);
         let bytes = Uuid::from_u64_pair(order, u64::from_be_bytes(random)).into_bytes();
         Self::from(uuid::Builder::from_custom_bytes(bytes).into_uuid())
+    }
+
+    /// The day in China on which the id was made. It dates a noun that has no day of its own.
+    pub fn day(self) -> Day {
+        let (order, _) = self.0.as_u64_pair();
+        let millis = if self.serial().is_some() { (order >> 48) * 86_400_000 } else { order >> 16 };
+        Zone::china().day(Timestamp::from_millis(i64::try_from(millis).unwrap_or_default()))
     }
 
     /// The serial number of an id that [`Id::fresh`] made; `None` for any other.

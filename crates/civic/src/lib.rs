@@ -22,6 +22,7 @@ pub mod overview;
 pub mod people;
 pub mod point;
 pub mod programme;
+pub mod public;
 pub mod record;
 pub mod refusal;
 pub mod retirement;

@@ -4,6 +4,7 @@
 //! person's own data are no [`Function`], so nobody can retire them. See `docs/decisions/0151-retirement.md`.
 
 use crate::id::{MatterId, PlaceId, RetirementId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -171,5 +172,12 @@ impl Recorded for Retirement {
         sheet.day("announced_on", self.announced_on);
         sheet.day("until", self.until);
         sheet.day_or_none("called_off_on", self.called_off_on);
+    }
+}
+
+impl Public for Retirement {
+    fn public(&self) -> Option<Listing> {
+        let heading = Heading::new(Kind::Retirement, self.announced_on).at(self.place);
+        self.called_off_on.is_none().then(|| heading.alone().says([&self.reason, &self.alternative]))
     }
 }

@@ -7,6 +7,7 @@ use crate::decide::matter::{Matter, PlanState};
 use crate::decide::resolution::{Resolution, ResolutionState};
 use crate::id::{MatterId, WaiverId};
 use crate::people::standing::Post;
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault, Value};
 use crate::refusals;
@@ -308,6 +309,12 @@ impl Recorded for Waiver {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["name", "reason"])
+    }
+}
+
+impl Public for Waiver {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.matter).says([&self.reason]))
     }
 }
 

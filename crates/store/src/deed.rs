@@ -44,7 +44,8 @@ impl<'t, 'c> Deed<'t, 'c> {
     /// Writes a new noun; [`Error::Clash`] if one of its unique keys is taken.
     pub fn put<K: Kept>(&mut self, one: &K, verb: Verb) -> Result<()> {
         one.put(self.tx, self.now)?;
-        self.follow(one, verb)
+        self.derive(one, true)?;
+        self.record(one, verb)
     }
 
     /// Writes a changed noun and answers it with its new version; [`Error::Clash`] if somebody changed it since it was read.
@@ -79,7 +80,13 @@ impl<'t, 'c> Deed<'t, 'c> {
 
     /// Writes the entry and the derived rows of a noun whose own rows are written.
     pub(crate) fn follow<K: Kept>(&mut self, one: &K, verb: Verb) -> Result<()> {
+        self.derive(one, false)?;
         self.record(one, verb)
+    }
+
+    /// Writes the derived rows. A `new` noun has none yet, which saves looking for them.
+    fn derive<K: Kept>(&mut self, one: &K, new: bool) -> Result<()> {
+        crate::search::follow(self.tx, one, new)
     }
 
     /// Writes the entry at once. An erasure later in the same deed then finds its salts.

@@ -216,7 +216,7 @@ fn fill(
         let _ = writeln!(said, "{} files were not to be had when the backup was made.", reader.manifest.missing.len());
     }
     for county in installation::counties(&db)? {
-        let report = store::record::verify::county(&db, county.id)?;
+        let report = store::record::verify::without_index(&db, county.id)?;
         said.push_str(&verify::words(&county.name, &report, w));
         whole &= report.problems.is_empty();
     }

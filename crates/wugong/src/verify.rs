@@ -186,6 +186,7 @@ fn problem_words(problem: &Problem, w: &W) -> String {
                 ("entry", entry.to_string().into()),
             ],
         ),
+        Problem::Index { table, id } => w.t2("verify-index", "table", *table, "id", id.to_string()),
         Problem::Gone { noun, id } => named("verify-gone", &w.token(*noun), id),
         Problem::Unrecorded { noun, id } => named("verify-unrecorded", &w.token(*noun), id),
         Problem::Unreadable { table, column, id } => {

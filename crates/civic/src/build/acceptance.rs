@@ -10,6 +10,7 @@ use super::workday::Workdays;
 use crate::few;
 use crate::id::{AcceptanceId, AccountId, DefectId, FileId, MatterId, ProjectId};
 use crate::money::Fen;
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -467,6 +468,13 @@ impl Recorded for Acceptance {
     }
 }
 
+impl Public for Acceptance {
+    fn public(&self) -> Option<Listing> {
+        let heading = Heading::new(Kind::Acceptance, self.held_on);
+        (self.state == AcceptanceState::Confirmed).then(|| heading.under(self.project).says([&self.quality]))
+    }
+}
+
 impl Recorded for Defect {
     const NOUN: Noun = Noun::Defect;
     fn noun_id(&self) -> Uuid {
@@ -489,6 +497,12 @@ impl Recorded for Defect {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["what", "owner"])
+    }
+}
+
+impl Public for Defect {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.acceptance).says([&self.what]))
     }
 }
 

@@ -15,6 +15,7 @@ use crate::decide::resolution::{Resolution, ResolutionState};
 use crate::id::{AccountId, FinalAccountId, MatterId, ProjectId, ResolutionId};
 use crate::money::Fen;
 use crate::people::standing::Post;
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -477,6 +478,14 @@ impl Recorded for FinalAccount {
             FinalAccountState::Entered => Shown::Draft,
             _ => Shown::Texts(&["income", "lines", "rest_use", "opinion"]),
         }
+    }
+}
+
+impl Public for FinalAccount {
+    fn public(&self) -> Option<Listing> {
+        let day = self.posted_on.filter(|_| self.state != FinalAccountState::Replaced)?;
+        let lines = self.lines.iter().map(|line| &line.planned.name);
+        Some(Heading::new(Kind::FinalAccount, day).under(self.project).says(lines).says(&self.rest_use))
     }
 }
 

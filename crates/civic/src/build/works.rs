@@ -5,6 +5,7 @@
 
 use super::project::{Project, ProjectState};
 use crate::id::{FileId, MatterId, ProjectId, WorksId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -161,6 +162,13 @@ impl Recorded for Works {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["progress", "quality", "safety", "material", "seen"])
+    }
+}
+
+impl Public for Works {
+    fn public(&self) -> Option<Listing> {
+        let listing = Heading::new(Kind::Works, self.on).under(self.project);
+        Some(listing.says([&self.progress]).says(&self.quality).says(&self.safety).says(&self.material))
     }
 }
 

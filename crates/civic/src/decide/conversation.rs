@@ -7,6 +7,7 @@
 use crate::decide::matter::Matter;
 use crate::few::{self, Figure};
 use crate::id::{ConversationId, MatterId, PlaceId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -303,6 +304,12 @@ impl Recorded for Conversation {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["title"])
+    }
+}
+
+impl Public for Conversation {
+    fn public(&self) -> Option<Listing> {
+        Some(Heading::new(Kind::Conversation, self.id.day()).titled(&self.title).at(self.place).under(self.matter))
     }
 }
 

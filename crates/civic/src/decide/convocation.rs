@@ -2,6 +2,7 @@
 
 use super::meeting::{Meeting, MeetingState, Sort};
 use crate::id::{ConvocationId, MatterId, MeetingId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::rules::{Convener, InForce, Petitioner, RuleRef};
@@ -324,6 +325,12 @@ impl Recorded for Convocation {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["ad_hoc_reason", "venue", "agenda"])
+    }
+}
+
+impl Public for Convocation {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.meeting).says([&self.call.agenda]))
     }
 }
 

@@ -4,6 +4,7 @@
 
 use crate::decide::code::PublicNumber;
 use crate::id::{MatterId, PlaceId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -334,6 +335,19 @@ impl Recorded for Matter {
     }
     fn shown(&self) -> Shown {
         if self.is_public() { Shown::Texts(&["title"]) } else { Shown::Draft }
+    }
+}
+
+impl Public for Matter {
+    fn public(&self) -> Option<Listing> {
+        if let Some(survivor) = self.merged_into {
+            return Some(Listing::part_of(survivor));
+        }
+        let number = Some(self.number.as_ref()?.to_string());
+        let begun = Stage::GATED.iter().rev().find(|stage| self.stages.get(**stage) != StageState::Ahead);
+        let stage = Some(begun.copied().unwrap_or(Stage::Decide));
+        let heading = Heading { title: self.title.clone(), number, stage, ..Heading::new(Kind::Matter, self.created) };
+        Some(heading.at(self.place).alone())
     }
 }
 

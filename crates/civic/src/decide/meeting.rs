@@ -2,6 +2,7 @@
 
 use super::attendance::Headcount;
 use crate::id::{MatterId, MeetingId, PlaceId, RollId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::rules::{Body, Mode};
@@ -400,6 +401,16 @@ impl Recorded for Meeting {
             MeetingState::Draft => Shown::Draft,
             _ => Shown::Texts(&["title", "venue", "reason"]),
         }
+    }
+}
+
+impl Public for Meeting {
+    fn public(&self) -> Option<Listing> {
+        let kind = if matches!(self.sort, Sort::Talk(_)) { Kind::Talk } else { Kind::Meeting };
+        // A draft has no day, and neither has a draft that was cancelled.
+        let day = self.held_on.filter(|_| self.state != MeetingState::Draft)?;
+        let heading = Heading { title: self.title.clone(), ..Heading::new(kind, day) }.at(self.place);
+        Some(heading.under_any(self.matters.iter().min().copied()).says(&self.venue).says(&self.reason))
     }
 }
 

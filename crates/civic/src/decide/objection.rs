@@ -3,6 +3,7 @@
 use super::convocation::rule_word;
 use super::posting::Posting;
 use crate::id::{FinalAccountId, MatterId, ObjectionId, PostingId, ResidentId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::rules::{InForce, RuleRef};
@@ -270,6 +271,16 @@ impl Recorded for Objection {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["answer"])
+    }
+}
+
+impl Public for Objection {
+    fn public(&self) -> Option<Listing> {
+        let part = match self.against {
+            Against::Posting(id) => Listing::part_of(id),
+            Against::FinalAccount(id) => Listing::part_of(id),
+        };
+        Some(part.says([self.answer.as_ref()?]))
     }
 }
 

@@ -4,6 +4,7 @@
 use crate::decide::topic::{Topic, TopicState};
 use crate::id::{MatterId, OptionId, TopicId};
 use crate::money::Fen;
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -193,6 +194,12 @@ impl Recorded for TopicOption {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["title", "benefits", "pays", "upkeep", "feasibility"])
+    }
+}
+
+impl Public for TopicOption {
+    fn public(&self) -> Option<Listing> {
+        self.withdrawn.is_none().then(|| Listing::part_of(self.topic).says([&self.title, &self.benefits]))
     }
 }
 

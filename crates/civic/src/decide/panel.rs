@@ -4,6 +4,7 @@
 
 use crate::decide::matter::Matter;
 use crate::id::{MatterId, PanelId, PlaceId, ResidentId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -339,6 +340,13 @@ impl Recorded for Panel {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["title", "task", "draw_by"])
+    }
+}
+
+impl Public for Panel {
+    fn public(&self) -> Option<Listing> {
+        let heading = Heading::new(Kind::Panel, self.id.day()).titled(&self.title).at(self.place);
+        Some(heading.under(self.matter).says([&self.task]))
     }
 }
 

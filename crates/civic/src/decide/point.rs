@@ -2,6 +2,7 @@
 
 use super::meeting::{Meeting, MeetingState};
 use crate::id::{MatterId, MeetingId, PointId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::time::{Day, Timestamp};
@@ -143,6 +144,12 @@ impl Recorded for Point {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["text", "taken_by", "reason"])
+    }
+}
+
+impl Public for Point {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.meeting).says([&self.text]).says(&self.reason))
     }
 }
 

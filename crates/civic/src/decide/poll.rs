@@ -11,6 +11,7 @@ use crate::evaluate::survey::Frame;
 use crate::few::{Figure, enough};
 use crate::id::{Chance, MatterId, PlaceId, PollId};
 use crate::money::Fen;
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -517,6 +518,13 @@ impl Recorded for Poll {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["title", "decided_by", "options"])
+    }
+}
+
+impl Public for Poll {
+    fn public(&self) -> Option<Listing> {
+        let options = self.options.iter().flat_map(|option| std::iter::once(&option.name).chain(&option.note));
+        Some(Heading::new(Kind::Poll, self.from).titled(&self.title).at(self.place).under(self.matter).says(options))
     }
 }
 

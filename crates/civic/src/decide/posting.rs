@@ -5,6 +5,7 @@ use super::matter::{Matter, MatterRefusal, PlanState};
 use super::objection::{Against, Objection, ObjectionState};
 use super::resolution::{Resolution, ResolutionState};
 use crate::id::{CorrectionId, MatterId, PlaceId, PostingId, ResolutionId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::rules::{InForce, RuleRef, RuleRefusal, Window};
@@ -322,6 +323,12 @@ impl Recorded for Posting {
     }
 }
 
+impl Public for Posting {
+    fn public(&self) -> Option<Listing> {
+        Some(Heading::new(Kind::Posting, self.posted_on).at(self.place).under(self.matter).says([&self.text]))
+    }
+}
+
 impl Recorded for Correction {
     const NOUN: Noun = Noun::Correction;
     fn noun_id(&self) -> Uuid {
@@ -345,6 +352,12 @@ impl Recorded for Correction {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["before", "after", "reason"])
+    }
+}
+
+impl Public for Correction {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.posting).says([&self.reason]))
     }
 }
 

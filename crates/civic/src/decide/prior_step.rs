@@ -1,6 +1,7 @@
 //! Prior steps: what the law or the county asks for before a body decides, by body, day and counts.
 
 use crate::id::{MatterId, PriorStepId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::rules::{RuleRef, Ruled, Step, StepBody};
@@ -195,6 +196,12 @@ impl Recorded for PriorStep {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["document"])
+    }
+}
+
+impl Public for PriorStep {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.matter).says(&self.taken.document))
     }
 }
 

@@ -5,6 +5,7 @@ use super::meeting::{Meeting, MeetingState};
 use super::motion::{Count, Motion, Outcome};
 use super::prior_step::Gap;
 use crate::id::{CountId, FileId, MatterId, MeetingId, MotionId, PlaceId, ResolutionId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::rules::{RuleRef, StepBody};
@@ -223,6 +224,13 @@ impl Recorded for Resolution {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["text", "who_acts"])
+    }
+}
+
+impl Public for Resolution {
+    fn public(&self) -> Option<Listing> {
+        let heading = Heading::new(Kind::Resolution, self.resolved_on).at(self.place);
+        (self.state != ResolutionState::Void).then(|| heading.under(self.matter).says([&self.text, &self.who_acts]))
     }
 }
 

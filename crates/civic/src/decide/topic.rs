@@ -4,6 +4,7 @@ use crate::decide::matter::{Matter, MatterRefusal, PlanState};
 use crate::decide::need::Need;
 use crate::decide::option::{OPTIONS_MAX, TopicOption};
 use crate::id::{MatterId, NeedId, PlaceId, TopicId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -251,6 +252,12 @@ impl Recorded for Topic {
             TopicState::Draft => Shown::Draft,
             _ => Shown::Texts(&["title", "background", "affected", "reason"]),
         }
+    }
+}
+
+impl Public for Topic {
+    fn public(&self) -> Option<Listing> {
+        self.is_public().then(|| Listing::part_of(self.matter).says([&self.title, &self.background]))
     }
 }
 

@@ -5,6 +5,7 @@
 
 use crate::decide::matter::Matter;
 use crate::id::{AccountId, MatterId, RectificationId, SurveyId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -221,6 +222,13 @@ impl Recorded for Rectification {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["issue", "owner", "evidence", "finding"])
+    }
+}
+
+impl Public for Rectification {
+    fn public(&self) -> Option<Listing> {
+        let listing = Heading::new(Kind::Rectification, self.id.day()).under(self.matter);
+        Some(listing.says([&self.issue]).says(&self.evidence).says(&self.finding))
     }
 }
 

@@ -9,6 +9,7 @@ use crate::decide::matter::Matter;
 use crate::few::{self, Figure};
 use crate::hex::hex;
 use crate::id::{Chance, MatterId, PlaceId, SurveyId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -453,6 +454,12 @@ impl Recorded for Survey {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["agreed_by", "own"])
+    }
+}
+
+impl Public for Survey {
+    fn public(&self) -> Option<Listing> {
+        Some(Heading::new(Kind::Survey, self.from).at(self.place).under(self.matter).says(&self.own))
     }
 }
 

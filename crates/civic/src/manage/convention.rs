@@ -9,6 +9,7 @@
 use super::facility::{Facility, FacilityState};
 use crate::decide::meeting::{Meeting, MeetingState, Sort};
 use crate::id::{ConventionId, FacilityId, MatterId, MeetingId, PlaceId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -346,6 +347,14 @@ impl Recorded for Convention {
                 "ended_because",
             ]),
         }
+    }
+}
+
+impl Public for Convention {
+    fn public(&self) -> Option<Listing> {
+        let Terms { area, what, how_often, money, trouble, .. } = &self.terms;
+        let heading = Heading::new(Kind::Convention, self.in_force_on?);
+        self.is_public().then(|| heading.under(self.facility).says([area, what, how_often, money, trouble]))
     }
 }
 

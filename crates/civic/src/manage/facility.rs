@@ -11,6 +11,7 @@ use crate::decide::matter::Matter;
 use crate::id::{FacilityId, FileId, MatterId, PlaceId, ProjectId};
 use crate::money::Fen;
 use crate::point::Point;
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -390,6 +391,15 @@ impl Recorded for Facility {
             "without",
             "state_reason",
         ])
+    }
+}
+
+impl Public for Facility {
+    fn public(&self) -> Option<Listing> {
+        let heading =
+            Heading { number: Some(self.number.to_string()), ..Heading::new(Kind::Facility, self.entered_on) };
+        let listing = heading.titled(&self.sheet.name).at(self.place).under_any(self.matter);
+        Some(listing.says([&self.sheet.spot, &self.sheet.standard]).says(&self.state_reason))
     }
 }
 

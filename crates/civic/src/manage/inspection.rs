@@ -9,6 +9,7 @@ use super::facility::{Facility, FacilityRefusal};
 use crate::decide::code::SlipCode;
 use crate::decide::convocation::rule_word;
 use crate::id::{AccountId, FacilityId, FileId, InspectionId, MatterId, PlaceId, ResidentId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::TextFault;
 use crate::refusals;
@@ -254,6 +255,12 @@ impl Recorded for Inspection {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["answer"])
+    }
+}
+
+impl Public for Inspection {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.facility).says([self.answer.as_ref()?]))
     }
 }
 

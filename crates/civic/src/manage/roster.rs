@@ -8,6 +8,7 @@
 
 use super::facility::{Facility, FacilityState};
 use crate::id::{AccountId, FacilityId, MatterId, PlaceId, ResidentId, RosterId, SignUpId, SlotId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -370,6 +371,12 @@ impl Recorded for Roster {
     }
 }
 
+impl Public for Roster {
+    fn public(&self) -> Option<Listing> {
+        Some(Heading::new(Kind::Roster, self.id.day()).titled(&self.title).under(self.facility).says(&self.care))
+    }
+}
+
 impl Recorded for Slot {
     const NOUN: Noun = Noun::Slot;
     fn noun_id(&self) -> Uuid {
@@ -388,6 +395,12 @@ impl Recorded for Slot {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["task"])
+    }
+}
+
+impl Public for Slot {
+    fn public(&self) -> Option<Listing> {
+        (self.state == SlotState::Open).then(|| Listing::part_of(self.roster).says([&self.task]))
     }
 }
 

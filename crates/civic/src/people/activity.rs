@@ -2,6 +2,7 @@
 
 use super::organisation::{Organisation, OrganisationState};
 use crate::id::{ActivityId, MatterId, OrganisationId, PlaceId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -215,6 +216,13 @@ impl Recorded for Activity {
         sheet.token("state", self.state);
         sheet.text_or_none("reason", self.reason.as_deref());
         sheet.at("recorded_at", self.recorded_at);
+    }
+}
+
+impl Public for Activity {
+    fn public(&self) -> Option<Listing> {
+        let heading = Heading::new(Kind::Activity, self.held).at(self.place);
+        (self.state != ActivityState::Struck).then(|| heading.under(self.organisation).says([&self.purpose]))
     }
 }
 

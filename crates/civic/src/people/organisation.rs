@@ -2,6 +2,7 @@
 //! work; of their members we know nothing (limit E1).
 
 use crate::id::{MatterId, OrganisationId, PlaceId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -208,6 +209,12 @@ impl Recorded for Organisation {
         sheet.text_or_none("contact", self.contact.as_deref());
         sheet.token("state", self.state);
         sheet.day("since", self.since);
+    }
+}
+
+impl Public for Organisation {
+    fn public(&self) -> Option<Listing> {
+        Some(Heading::new(Kind::Organisation, self.since).titled(&self.name).at(self.place).alone())
     }
 }
 

@@ -4,6 +4,7 @@
 use super::organisation::{Organisation, OrganisationState};
 use crate::id::{BaseId, MatterId, OrganisationId, PlaceId};
 use crate::programme::evidence::{self, Evidence};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -242,6 +243,13 @@ impl Recorded for PracticeBase {
         sheet.word("links", &evidence::join(&self.links));
         sheet.token("state", self.state);
         sheet.day("since", self.since);
+    }
+}
+
+impl Public for PracticeBase {
+    fn public(&self) -> Option<Listing> {
+        let heading = Heading::new(Kind::PracticeBase, self.since).titled(&self.name).at(self.place);
+        Some(heading.alone().says([&self.services]).says(&self.results))
     }
 }
 

@@ -4,6 +4,7 @@
 use crate::id::{AnnouncementCorrectionId, AnnouncementId, MatterId, PlaceId};
 use crate::people::place::Level;
 use crate::people::standing::{Post, speaks_for};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -307,6 +308,13 @@ impl Recorded for Announcement {
     }
 }
 
+impl Public for Announcement {
+    fn public(&self) -> Option<Listing> {
+        let heading = Heading::new(Kind::Announcement, self.published).titled(&self.title).at(self.place);
+        Some(heading.alone().says([&self.plain]).says(&self.original).says(&self.document))
+    }
+}
+
 impl Recorded for AnnouncementCorrection {
     const NOUN: Noun = Noun::AnnouncementCorrection;
     fn noun_id(&self) -> Uuid {
@@ -325,6 +333,12 @@ impl Recorded for AnnouncementCorrection {
         sheet.text("reason", &self.reason);
         sheet.day("corrected", self.corrected);
         sheet.at("recorded_at", self.recorded_at);
+    }
+}
+
+impl Public for AnnouncementCorrection {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.announcement).says([&self.reason]))
     }
 }
 

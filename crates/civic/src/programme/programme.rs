@@ -1,6 +1,7 @@
 //! Programmes: for what a county or township invites its places for some time, and what each place makes of it.
 
 use crate::id::{LocalBrandId, MatterId, PlaceId, ProgrammeId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -185,6 +186,13 @@ impl Recorded for Programme {
     }
 }
 
+impl Public for Programme {
+    fn public(&self) -> Option<Listing> {
+        let heading = Heading::new(Kind::Programme, self.from).titled(&self.name).at(self.place);
+        Some(heading.alone().says([&self.brand, &self.goals, &self.plan]).says(&self.outcome))
+    }
+}
+
 impl Recorded for LocalBrand {
     const NOUN: Noun = Noun::LocalBrand;
     fn noun_id(&self) -> Uuid {
@@ -198,6 +206,12 @@ impl Recorded for LocalBrand {
         sheet.id("place", self.place);
         sheet.text("text", &self.text);
         sheet.day("joined", self.joined);
+    }
+}
+
+impl Public for LocalBrand {
+    fn public(&self) -> Option<Listing> {
+        Some(Heading::new(Kind::LocalBrand, self.joined).at(self.place).under(self.programme).says([&self.text]))
     }
 }
 

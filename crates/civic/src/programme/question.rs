@@ -6,6 +6,7 @@ use super::announcement::Announcement;
 use crate::decide::code::SlipCode;
 use crate::decide::convocation::rule_word;
 use crate::id::{AnnouncementId, MatterId, QuestionId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -241,6 +242,13 @@ impl Recorded for Question {
         sheet.day_or_none("answered", self.answered);
         sheet.day_or_none("told", self.told);
         sheet.at("recorded_at", self.recorded_at);
+    }
+}
+
+impl Public for Question {
+    fn public(&self) -> Option<Listing> {
+        let asked = self.public_text.as_ref().filter(|_| self.state == QuestionState::Answered)?;
+        Some(Listing::part_of(self.announcement).says([asked]).says(&self.answer))
     }
 }
 

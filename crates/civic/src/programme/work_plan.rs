@@ -5,6 +5,7 @@ use super::evidence::{self, Evidence};
 use super::programme::{Programme, ProgrammeRefusal};
 use crate::id::{MatterId, OrganisationId, ProgrammeId, TaskId};
 use crate::people::place::Level;
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -198,6 +199,12 @@ impl Recorded for Task {
         sheet.token("state", self.state);
         sheet.day_or_none("ended", self.ended);
         sheet.text_or_none("reason", self.reason.as_deref());
+    }
+}
+
+impl Public for Task {
+    fn public(&self) -> Option<Listing> {
+        Some(Heading::new(Kind::Task, self.id.day()).under(self.programme).says([&self.goal]).says(&self.reason))
     }
 }
 

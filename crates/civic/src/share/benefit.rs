@@ -4,6 +4,7 @@
 use crate::decide::matter::Matter;
 use crate::few;
 use crate::id::{BenefitId, MatterId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -167,6 +168,12 @@ impl Recorded for Benefit {
     fn shown(&self) -> Shown {
         // Small counts are on no page either.
         Shown::Texts(&["basis", "reason"])
+    }
+}
+
+impl Public for Benefit {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.matter).says([&self.basis]))
     }
 }
 

@@ -5,6 +5,7 @@
 
 use crate::decide::matter::Matter;
 use crate::id::{CaseId, MatterId};
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -236,6 +237,15 @@ impl Recorded for Case {
             CaseState::Draft => Shown::Draft,
             _ => Shown::Texts(&["title", "problem", "process", "money", "result", "failed", "contact", "reason"]),
         }
+    }
+}
+
+impl Public for Case {
+    fn public(&self) -> Option<Listing> {
+        let Story { title, problem, process, money, result, failed, contact } = &self.story;
+        let day = self.published_on.filter(|_| self.state == CaseState::Published)?;
+        let listing = Heading::new(Kind::Case, day).titled(title).under(self.matter);
+        Some(listing.says([problem, process, money, result, failed, contact]))
     }
 }
 

@@ -20,6 +20,7 @@ pub fn alternates(path: &str, home: &str) -> Vec<(&'static str, String)> {
     match steps.as_slice() {
         [""] | ["p", _] if !code.is_empty() => vec![
             (ATOM, format!("{home}/feed.atom")),
+            (ATOM, format!("{home}/public.atom")),
             (CALENDAR, format!("{home}/meetings.ics")),
             (MAP, format!("{home}/matters.geojson")),
             (JSON, format!("/api/v1/places/{code}")),

@@ -1,14 +1,18 @@
-//! Feeds (Atom, RFC 4287): what moved at a place, and what happened to a matter.
+//! Feeds (Atom, RFC 4287): everything public in a place, the matters that moved there, and the events of one matter.
 
 use super::answer::marked;
+use super::json::read;
 use crate::decide::matter::told;
-use crate::frame::{Error, Result, Route, Visit, address, see_other};
+use crate::frame::{Error, Fields, Result, Route, Visit, address, see_other};
+use crate::search::hit;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::people::place::{PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
+use civic::public::Kind;
 use civic::time::Day;
+use civic::token::Token;
 use store::decide::matter::{self, Far, Within};
 use store::people::place;
 
@@ -20,6 +24,7 @@ const MEDIA_TYPE: &str = "application/atom+xml; charset=utf-8";
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/p/{code}/feed.atom", Action::ReadPublic, of_place).kept(),
+        Route::get("/p/{code}/public.atom", Action::ReadPublic, public).kept(),
         Route::get("/m/{number}/feed.atom", Action::ReadPublic, of_matter).kept(),
     ]
 }
@@ -45,14 +50,15 @@ struct Feed {
     entries: Vec<EntryView>,
 }
 
-fn answer(visit: &Visit, title: String, page: &str, mut entries: Vec<EntryView>) -> Result<Response> {
+/// `own` is the address of the feed, `page` that of its page.
+fn answer(visit: &Visit, own: &str, title: String, page: &str, mut entries: Vec<EntryView>) -> Result<Response> {
     entries.truncate(usize::try_from(ENTRIES_MAX).unwrap_or(usize::MAX));
     let feed = Feed {
         lang: visit.lang.tag(),
-        id: address(&visit.app, &visit.path),
+        id: address(&visit.app, own),
         title,
         page: address(&visit.app, page),
-        own: address(&visit.app, &visit.path),
+        own: address(&visit.app, own),
         // An empty feed was made with its county.
         updated: entries.first().map_or_else(|| visit.county.created_at.rfc3339(), |first| first.updated.clone()),
         author: visit.county.name.clone(),
@@ -89,7 +95,37 @@ async fn of_place(visit: Visit, Path(code): Path<String>) -> Result<Response> {
             }
         })
         .collect();
-    answer(&visit, whole_name(&line), &format!("/p/{}", line.first().ok_or(Error::Hidden)?.code), entries)
+    answer(&visit, &visit.path, whole_name(&line), &format!("/p/{}", line.first().ok_or(Error::Hidden)?.code), entries)
+}
+
+/// Everything public in a place, or one `kind` of it, latest day first.
+async fn public(visit: Visit, Path(code): Path<String>, asked: Fields) -> Result<Response> {
+    visit.may(&[], Visibility::Public)?;
+    let code = PlaceCode::parse(&code).ok_or(Error::Hidden)?;
+    let (kind, today) = (read(&asked, "kind", Kind::parse)?, visit.today);
+    let (line, rows) = visit
+        .read(move |tx| {
+            let own = place::by_code(tx, code, today)?;
+            let line = place::line(tx, own.id)?;
+            let rows = store::search::latest(tx, Within::of(&line), kind, None, ENTRIES_MAX)?;
+            Ok((line, rows))
+        })
+        .await?;
+    let w = visit.w();
+    let entries = rows
+        .iter()
+        .map(|row| EntryView {
+            id: format!("urn:uuid:{}", hit::alias(row)),
+            title: w.list(&[&w.token(row.kind), &row.title]),
+            href: address(&visit.app, &hit::href(row)),
+            // Feed readers may hide an entry that is dated in the future, such as a coming meeting.
+            updated: visit.zone.start(row.day.min(today)).rfc3339(),
+            text: w.list(&[&row.place_name, &row.day.to_string(), &hit::summary(row)]),
+        })
+        .collect();
+    let own = kind.map_or_else(|| visit.path.clone(), |kind| format!("{}?kind={}", visit.path, kind.as_str()));
+    let title = w.list(&[&whole_name(&line), &kind.map_or_else(|| w.t("open-everything"), |kind| w.token(kind))]);
+    answer(&visit, &own, title, &format!("/p/{code}"), entries)
 }
 
 /// What happened to a matter, the latest first.
@@ -119,5 +155,5 @@ async fn of_matter(visit: Visit, Path(number): Path<String>) -> Result<Response>
             }
         })
         .collect();
-    answer(&visit, told.matter.title.unwrap_or_default(), &page, entries)
+    answer(&visit, &visit.path, told.matter.title.unwrap_or_default(), &page, entries)
 }

@@ -1,6 +1,6 @@
 //! What the JSON answers look like, for programs and for the people who write them: made from the handlers and shapes themselves.
 
-use super::json::{build, decide, evaluate, manage, meeting, people, programme, record, share, stage};
+use super::json::{build, decide, evaluate, manage, meeting, people, programme, public, record, share, stage};
 use utoipa::OpenApi;
 
 #[derive(OpenApi)]
@@ -12,6 +12,7 @@ use utoipa::OpenApi;
                        (RFC 9457)."
     ),
     paths(
+        public::everything,
         people::county,
         people::one_place,
         people::organisations,

@@ -1,5 +1,6 @@
 //! Search: what everybody may read, found by its words.
 
+pub(crate) mod hit;
 mod lit;
 mod pages;
 

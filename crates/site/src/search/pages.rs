@@ -1,14 +1,16 @@
 //! The page on which one looks for something.
 
+use super::hit::{href, title};
 use super::lit::{Piece, part, whole};
 use crate::frame::{Fields, Page, Result, Route, View, Visit, cut};
 use crate::people::place::read_at;
 use askama::Template;
 use axum::response::Response;
 use civic::people::standing::{Action, Visibility};
+use civic::public::Kind;
 use civic::stage::Stage;
 use civic::token::Token;
-use store::search::{self, After, Asked, COUNTED_MAX, Hit, Kind, cut as words_of};
+use store::search::{self, After, Asked, COUNTED_MAX, cut as words_of};
 
 /// The longest question, in characters; what is longer is cut off.
 const QUESTION_MAX: usize = 60;
@@ -18,17 +20,6 @@ const LINES_MAX: u32 = 20;
 /// The routes of the search.
 pub fn routes() -> Vec<Route> {
     vec![Route::get("/search", Action::ReadPublic, show).kept()]
-}
-
-/// Where the page of a text is.
-fn href(hit: &Hit) -> String {
-    match hit.kind {
-        Kind::Matter => format!("/m/{}", hit.number.as_deref().unwrap_or_default()),
-        Kind::Resolution => format!("/r/{}", hit.id),
-        Kind::Posting => format!("/postings/{}", hit.id),
-        Kind::Announcement => format!("/announcements/{}", hit.id),
-        Kind::Case => format!("/cases/{}", hit.id),
-    }
 }
 
 /// One text that was found.
@@ -93,7 +84,9 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
         let path = if line.len() > 1 { line.iter().map(|place| place.id).collect() } else { Vec::new() };
         let asked = Asked { words, kind, path, stage };
         let hits = search::find(tx, &asked, after, LINES_MAX + 1)?;
-        Ok((asked.words, hits))
+        let marked: Vec<String> =
+            asked.words.iter().flat_map(|word| words_of::synonyms(word)).map(str::to_owned).collect();
+        Ok((marked, hits))
     })
     .await?;
     let w = visit.w();
@@ -136,7 +129,7 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
             .map(|hit| HitView {
                 href: href(hit),
                 stage: hit.stage.map(Token::as_str).unwrap_or_default(),
-                title: whole(&hit.title, &words),
+                title: whole(&title(hit, &w), &words),
                 text: part(&hit.text, &words),
                 meta: w.list(&[
                     &w.token(hit.kind),

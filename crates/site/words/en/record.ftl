@@ -44,6 +44,7 @@ verify-head = The last seal (line { $n }): { $hash }
 verify-chain = The seal of line { $seq } does not fit: the line was changed, or is not the one that stood there.
 verify-gap = Line { $seq } is missing, or the end was cut off.
 verify-row = { $noun } { $id }: { $fields } differs from the record (entry { $entry }); the data was changed.
+verify-index = { $table } { $id }: the search index differs from the data.
 verify-gone = { $noun } { $id }: in the record, but no longer in the data.
 verify-unrecorded = { $noun } { $id }: in the data, but not in the record.
 verify-unreadable = Table { $table }, { $column } ({ $id }) cannot be read; this program did not write it.

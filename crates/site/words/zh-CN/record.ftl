@@ -29,6 +29,7 @@ verify-head = 最后一张封条（第{ $n }笔）：{ $hash }
 verify-chain = 第{ $seq }笔的封条对不上：这一笔被改过，或者不是原来的。
 verify-gap = 第{ $seq }笔不见了，或者后面被截掉了。
 verify-row = { $noun } { $id }：{ $fields } 和记录（{ $entry }）不一致，数据被改过。
+verify-index = { $table } { $id }：查找用的索引和数据不一致。
 verify-gone = { $noun } { $id }：记录里有，数据里没有了。
 verify-unrecorded = { $noun } { $id }：数据里有，记录里没有。
 verify-unreadable = 表 { $table } 的 { $column }（{ $id }）读不出来，不是本程序写的。

@@ -65,7 +65,7 @@ impl Kept for Matter {
         if let Some(now) = counted(self) {
             count(tx, self, now, 1)?;
         }
-        crate::search::matter_changed(tx, self)
+        Ok(())
     }
 
     fn change(&self, tx: &mut Tx<'_>, now: Timestamp) -> Result<()> {
@@ -79,7 +79,7 @@ impl Kept for Matter {
                 }
             }
         }
-        crate::search::matter_changed(tx, self)
+        Ok(())
     }
 }
 

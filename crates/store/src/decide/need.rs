@@ -116,13 +116,7 @@ impl Kept for Need {
     const MISPLACED: Option<&str> = kept::misplaced::<Self>();
 
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::insert_at(tx, self, self.place)?;
-        crate::search::need_changed(tx, self)
-    }
-
-    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::update(tx, self)?;
-        crate::search::need_changed(tx, self)
+        kept::insert_at(tx, self, self.place)
     }
 }
 

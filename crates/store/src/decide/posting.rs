@@ -60,14 +60,7 @@ impl Kept for Posting {
 
     /// A resolution that hangs out already is a clash.
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::insert_at(tx, self, self.place)?;
-        crate::search::posting(tx, self)
-    }
-
-    /// There is no statement that deletes one or shortens its days.
-    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::update(tx, self)?;
-        crate::search::posting(tx, self)
+        kept::insert_at(tx, self, self.place)
     }
 }
 

@@ -58,14 +58,7 @@ impl Kept for Resolution {
 
     /// A motion that has one already is a clash.
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::insert_at(tx, self, self.place)?;
-        crate::search::resolution(tx, self)
-    }
-
-    /// What was resolved never changes, only how it stands.
-    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::update(tx, self)?;
-        crate::search::resolution(tx, self)
+        kept::insert_at(tx, self, self.place)
     }
 
     fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {

@@ -1,10 +1,9 @@
 //! Topics.
 
-use crate::kept::{self, Field, Kept, fixed, open};
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::topic::Topic;
 use civic::id::{MatterId, TopicId};
-use civic::time::Timestamp;
 use civic::token::Token;
 
 impl FromRow for Topic {
@@ -48,16 +47,6 @@ impl Kept for Topic {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
-
-    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::insert(tx, self, &[])?;
-        crate::search::topic_changed(tx, self)
-    }
-
-    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::update(tx, self)?;
-        crate::search::topic_changed(tx, self)
-    }
 }
 
 /// The topics of a matter, oldest first.

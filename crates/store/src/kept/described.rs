@@ -34,7 +34,7 @@ impl Described {
 }
 
 /// A row of any width.
-struct Raw(Vec<Value>);
+pub(crate) struct Raw(pub(crate) Vec<Value>);
 
 impl FromRow for Raw {
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {

@@ -1,10 +1,10 @@
 //! Announcements and their corrections.
 
-use crate::kept::{self, Field, Kept, fixed, open};
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{AnnouncementCorrectionId, AnnouncementId, PlaceId};
 use civic::programme::announcement::{Announcement, AnnouncementCorrection};
-use civic::time::{Day, Timestamp};
+use civic::time::Day;
 use civic::token::Token;
 use uuid::Uuid;
 
@@ -49,16 +49,6 @@ impl Kept for Announcement {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
-
-    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::insert(tx, self, &[])?;
-        crate::search::announcement(tx, self)
-    }
-
-    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::update(tx, self)?;
-        crate::search::announcement(tx, self)
-    }
 }
 
 impl FromRow for AnnouncementCorrection {

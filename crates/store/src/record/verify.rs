@@ -46,6 +46,12 @@ pub enum Problem {
         /// The row.
         id: Uuid,
     },
+    /// A row of the search index is missing, or does not follow from its noun.
+    Index {
+        table: &'static str,
+        /// The id of the noun.
+        id: Uuid,
+    },
     /// The record speaks of a row that is not there.
     Gone {
         noun: Noun,
@@ -142,6 +148,16 @@ pub(super) fn checks() -> Vec<Check> {
 
 /// Checks a county. On a running one it may be called at any time: entries written or sealed meanwhile are no problem.
 pub fn county(db: &Db, county: CountyId) -> Result<Report> {
+    let mut report = without_index(db, county)?;
+    // An altered noun would be reported twice.
+    if report.problems.is_empty() {
+        report.problems = crate::search::verify(db, county)?;
+    }
+    Ok(report)
+}
+
+/// As [`county`], for a restore: a backup holds no search index.
+pub fn without_index(db: &Db, county: CountyId) -> Result<Report> {
     let mut report = Report::default();
     let mut hash = Hash::START;
     let mut seq = 0;

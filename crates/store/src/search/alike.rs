@@ -1,6 +1,8 @@
 //! Look-alikes: which public matters share the most two-character pieces with what is being typed. Works on short Chinese texts
 //! without a dictionary, and alike on both engines.
 
+use super::Item;
+use crate::decide::need;
 use crate::{Result, Tx, args, sql};
 use civic::id::{MatterId, PlaceId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,10 +27,41 @@ pub fn pieces(text: &str) -> BTreeSet<String> {
     out
 }
 
-/// Puts a matter's public words into the index, in place of what stood there.
+/// Indexes a matter by its title and its needs. Answers and topics stay out, because a new need does not resemble them.
+pub(super) fn follow(tx: &mut Tx<'_>, matter: MatterId, item: Option<&Item>) -> Result<()> {
+    let Some(item) = item else {
+        return tx
+            .run(sql!("DELETE FROM matter_piece WHERE county_id = $1 AND matter_id = $2"), args![matter])
+            .map(drop);
+    };
+    let needs = need::of_matter(tx, matter)?.into_iter().filter_map(|need| need.public_text);
+    index(
+        tx,
+        matter,
+        item.place,
+        &needs.chain([item.title.clone()]).collect::<Vec<_>>().join(
+            "
+",
+        ),
+    )
+}
+
+/// Replaces the pieces of a matter with those of `text`. It writes only the differences.
 pub fn index(tx: &mut Tx<'_>, matter: MatterId, place: PlaceId, text: &str) -> Result<()> {
-    tx.run(sql!("DELETE FROM matter_piece WHERE county_id = $1 AND matter_id = $2"), args![matter])?;
-    for piece in pieces(text) {
+    let mut missing = pieces(text);
+    let stored: Vec<(String, PlaceId)> = tx.all(
+        sql!("SELECT piece, place_id FROM matter_piece WHERE county_id = $1 AND matter_id = $2 LIMIT 1000000"),
+        args![matter],
+    )?;
+    for (piece, at) in stored {
+        if at != place || !missing.remove(&piece) {
+            tx.run(
+                sql!("DELETE FROM matter_piece WHERE county_id = $1 AND piece = $2 AND matter_id = $3"),
+                args![piece, matter],
+            )?;
+        }
+    }
+    for piece in missing {
         tx.run(
             sql!("INSERT INTO matter_piece (county_id, piece, matter_id, place_id) VALUES ($1, $2, $3, $4)"),
             args![piece, matter, place],

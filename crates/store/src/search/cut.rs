@@ -96,6 +96,22 @@ pub fn question(text: &str) -> Vec<String> {
     words
 }
 
+/// Residents and offices call these things by different names. Each name must be a word of the dictionary.
+const SYNONYMS: &[&[&str]] = &[
+    &["厕所", "公厕", "茅房", "茅厕", "卫生间", "洗手间"],
+    &["自来水", "供水", "停水", "饮水"],
+    &["排水沟", "水沟", "阴沟", "下水道"],
+    &["池塘", "水塘"],
+    &["栏杆", "护栏"],
+    &["老人", "老年人"],
+    &["孩子", "小孩", "儿童"],
+];
+
+/// The words that match a word of a question, including the word itself.
+pub fn synonyms(word: &str) -> Vec<&str> {
+    SYNONYMS.iter().find(|group| group.contains(&word)).map_or_else(|| vec![word], |group| group.to_vec())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -121,6 +137,13 @@ mod tests {
         }
         assert!(!words.contains("2026年"));
         assert!(text("").is_empty());
+    }
+
+    #[test]
+    fn every_synonym_is_one_word() {
+        for word in SYNONYMS.concat() {
+            assert_eq!(question(word), [word]);
+        }
     }
 
     proptest! {

@@ -4,9 +4,11 @@
 //! first. That order can be said in one sentence, needs no statistics of either engine, and goes on where a page ended. Only where
 //! nothing has every word are texts shown that have some: those with the most words first.
 
-use super::texts::{Kind, mark, marked, within, word_of};
+use super::cut;
+use super::texts::{mark, marked, within, word_of};
 use crate::{Engine, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::PlaceId;
+use civic::public::Kind;
 use civic::stage::Stage;
 use civic::time::Day;
 use civic::token::Token;
@@ -26,7 +28,7 @@ pub struct Asked {
     pub words: Vec<String>,
     /// What it shall be.
     pub kind: Option<Kind>,
-    /// Where: a place with those above it, innermost first. Empty for the whole county. What is announced above holds below.
+    /// Where: a place with those above it, innermost first. Empty for the whole county. Texts of the places above concern this place too.
     pub path: Vec<PlaceId>,
     /// How far its matter has come.
     pub stage: Option<Stage>,
@@ -48,7 +50,7 @@ pub struct Hit {
     pub id: Uuid,
     /// Whether every word stands in its title, and its seat: where the next page goes on.
     pub after: After,
-    /// The public number of its matter.
+    /// The public number of its matter or facility.
     pub number: Option<String>,
     /// How far its matter has come.
     pub stage: Option<Stage>,
@@ -56,6 +58,9 @@ pub struct Hit {
     pub title: String,
     pub text: String,
     pub place_name: String,
+    pub place_code: String,
+    /// The noun that it belongs to. Some kinds stand on that noun's page.
+    pub parent: Option<Uuid>,
 }
 
 impl FromRow for Hit {
@@ -71,6 +76,8 @@ impl FromRow for Hit {
             title: row.get()?,
             text: row.get()?,
             place_name: row.get()?,
+            place_code: row.get()?,
+            parent: row.get()?,
         })
     }
 }
@@ -96,8 +103,8 @@ enum Need {
 
 impl Need {
     fn words(words: &[String], mark: Option<char>) -> Self {
-        let word = |word: &String| Self::Word(mark.map_or_else(|| word.clone(), |mark| marked(mark, word)));
-        Self::All(words.iter().map(word).collect())
+        let one = |word: &str| Self::Word(mark.map_or_else(|| word.to_owned(), |mark| marked(mark, word)));
+        Self::All(words.iter().map(|word| Self::Any(cut::synonyms(word).into_iter().map(one).collect())).collect())
     }
 
     /// As the engine writes it. Words hold letters, digits and marks alone ([`cut`]), so that nothing in them has a meaning there.
@@ -147,14 +154,7 @@ impl Asked {
         needs.extend(self.kind.map(|kind| Need::Word(marked(mark::KIND, kind.as_str()))));
         needs.extend(self.stage.map(|stage| Need::Word(marked(mark::STAGE, stage.as_str()))));
         if let Some((under, above)) = within(&self.path) {
-            let under = Need::Word(under);
-            needs.push(if above.is_empty() {
-                under
-            } else {
-                let above = Need::Any(above.into_iter().map(Need::Word).collect());
-                let announced = Need::Word(marked(mark::KIND, Kind::Announcement.as_str()));
-                Need::Any(vec![under, Need::All(vec![announced, above])])
-            });
+            needs.push(Need::Any(above.into_iter().chain([under]).map(Need::Word).collect()));
         }
         needs
     }
@@ -202,7 +202,7 @@ fn some(tx: &mut Tx<'_>, asked: &Asked, rows_max: u32) -> Result<Hits> {
         if word.chars().count() < 2 && asked.words.iter().any(|other| other.chars().count() > 1) {
             continue;
         }
-        for hit in page(tx, &asked.need(tx, Need::Word(word.clone())), i64::MAX, SOME_MAX)? {
+        for hit in page(tx, &asked.need(tx, Need::words(std::slice::from_ref(word), None)), i64::MAX, SOME_MAX)? {
             found.entry(hit.after.seat).or_insert_with(|| (0, hit)).0 += 1;
         }
     }
@@ -241,7 +241,7 @@ fn page(tx: &mut Tx<'_>, need: &Need, below: i64, rows_max: u32) -> Result<Vec<H
     match engine {
         Engine::Sqlite => tx.all(
             sql!(
-                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name
+                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id
                  FROM search_word w CROSS JOIN search_text t ON t.county_id = $1 AND t.seat = w.rowid
                  JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
                  WHERE w.search_word MATCH $2 AND w.rowid < $3 ORDER BY w.rowid DESC LIMIT $4"
@@ -250,7 +250,7 @@ fn page(tx: &mut Tx<'_>, need: &Need, below: i64, rows_max: u32) -> Result<Vec<H
         ),
         Engine::Postgres => tx.all(
             sql!(
-                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name
+                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id
                  FROM search_text t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
                  WHERE t.county_id = $1 AND array_to_tsvector(string_to_array(t.words, ' ')) @@ CAST(CAST($2 AS TEXT) AS tsquery)
                      AND t.seat < $3 ORDER BY t.seat DESC LIMIT $4"

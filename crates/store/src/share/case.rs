@@ -1,11 +1,10 @@
 //! Cases: a row is an edition.
 
 use crate::decide::matter::Within;
-use crate::kept::{self, Field, Kept, fixed, open};
+use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{CaseId, MatterId};
 use civic::share::case::{Case, Story};
-use civic::time::Timestamp;
 use civic::token::Token;
 use uuid::Uuid;
 
@@ -54,16 +53,6 @@ impl Kept for Case {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
-
-    fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::insert(tx, self, &[])?;
-        crate::search::case(tx, self)
-    }
-
-    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::update(tx, self)?;
-        crate::search::case(tx, self)
-    }
 }
 
 /// The editions of a matter, oldest first, a draft too.

@@ -2,10 +2,9 @@
 
 use super::clearance;
 use super::tables::{TABLES, Table};
-use crate::decide::{matter, need};
 use crate::record::entry::erase_salts;
-use crate::{Deed, Result, Tx, args, search, sql};
-use civic::id::{AccountId, MatterId, PlaceId, RemovalId};
+use crate::{Deed, Result, Tx, args, sql};
+use civic::id::{AccountId, PlaceId, RemovalId};
 use civic::people::standing::Post;
 use civic::record::{Noun, Shown, actor_commitment};
 use civic::token::Token;
@@ -100,18 +99,10 @@ pub fn remove(deed: &mut Deed<'_, '_>, place: PlaceId, removal: RemovalId, marks
             changed.extend(orders.into_iter().map(|(id,)| (Noun::ChangeOrder, id)));
         }
     }
-    let mut matters = BTreeSet::new();
     for (noun, id) in changed {
         let Some(table) = TABLES.iter().find(|table| table.noun == noun) else { continue };
         erase_salts(deed.tx, noun, id)?;
-        matters.extend((table.record)(deed, id)?);
-        if noun == Noun::Announcement {
-            let one = deed.get(civic::id::AnnouncementId::from(id))?;
-            search::announcement(deed.tx, &one)?;
-        }
-    }
-    for id in &matters {
-        index_again(deed.tx, *id)?;
+        (table.record)(deed, id)?;
     }
     for (id, text) in clearance::held_at(deed.tx, place)? {
         if without(&text, &gone).is_some() {
@@ -119,17 +110,4 @@ pub fn remove(deed: &mut Deed<'_, '_>, place: PlaceId, removal: RemovalId, marks
         }
     }
     Ok(())
-}
-
-/// Brings the search and the look-alikes of a matter up to date.
-fn index_again(tx: &mut Tx<'_>, id: MatterId) -> Result<()> {
-    let living = matter::living(tx, id)?;
-    if !living.is_public() {
-        return Ok(());
-    }
-    search::whole_matter(tx, &living)?;
-    let raised = need::of_matter(tx, living.id)?.into_iter().filter_map(|one| one.public_text);
-    let words: Vec<String> = living.title.clone().into_iter().chain(raised).collect();
-    search::index(tx, id, living.place, "")?;
-    search::index(tx, living.id, living.place, &words.join("\n"))
 }

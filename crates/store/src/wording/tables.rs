@@ -1,7 +1,6 @@
 //! Every column that holds public text. A test compares this list with the schema.
 
 use crate::{Deed, Kept, Result, Tx, kept};
-use civic::id::MatterId;
 use civic::record::{Noun, Recorded, Shown, Verb};
 use civic::{build, decide, evaluate, manage, people, programme, retirement, rules, share, stage};
 use uuid::Uuid;
@@ -16,14 +15,13 @@ pub(super) struct Table {
     /// Each column, with the statement that turns the text `$3` of the noun `$2` into `$4`.
     pub(super) columns: &'static [(&'static str, &'static str)],
     pub(super) shown: fn(&mut Tx<'_>, Uuid) -> Result<Shown>,
-    /// Records the noun as it stands now, and answers its matters.
-    pub(super) record: fn(&mut Deed<'_, '_>, Uuid) -> Result<Vec<MatterId>>,
+    /// Records the noun as it stands now, and derives its other rows again.
+    pub(super) record: fn(&mut Deed<'_, '_>, Uuid) -> Result<()>,
 }
 
-fn record<K: Kept>(deed: &mut Deed<'_, '_>, id: Uuid) -> Result<Vec<MatterId>> {
+fn record<K: Kept>(deed: &mut Deed<'_, '_>, id: Uuid) -> Result<()> {
     let one: K = kept::read(deed.tx, id.into())?;
-    deed.follow(&one, Verb::Erase)?;
-    Ok(one.matters())
+    deed.follow(&one, Verb::Erase)
 }
 
 /// The condition that a row belongs to the place, through a chain of `column > table`.

@@ -5,11 +5,12 @@ use civic::decide::code::PublicNumber;
 use civic::decide::matter::{self as rule, Matter};
 use civic::id::{Id, MatterId, PlaceId};
 use civic::people::place::{Abbreviation, Place, PlaceCode};
+use civic::public::Kind;
 use civic::record::Verb;
 use civic::stage::{Stage, StageState};
 use civic::time::Day;
 use std::collections::BTreeMap;
-use store::search::{self, After, Asked, Hits, Item, Kind, cut};
+use store::search::{self, After, Asked, Hits, Item, cut};
 use store::{Error, Quiet, Result, Tx};
 use uuid::Uuid;
 
@@ -56,7 +57,9 @@ fn put(ground: &Ground, n: u128, at: u128, on: &str, title: &'static str, text: 
     let on = day(on);
     write(ground, move |tx| {
         let kind = if n < 200 { Kind::Announcement } else { Kind::Posting };
-        search::put(tx, &Item { kind, id: Uuid::from_u128(n), matter: None, place: id(at), day: on, title, text })
+        let (place, name, title, text) = (id(at), title.to_owned(), title.to_owned(), text.to_owned());
+        let (id, parent, matter, number, stage) = (Uuid::from_u128(n), None, None, None, None);
+        search::put(tx, &Item { kind, id, parent, matter, place, day: on, number, stage, name, title, text })
     });
 }
 
@@ -295,8 +298,11 @@ fn the_index_follows_its_rows_and_what_goes_under_another_matter_is_found_no_mor
 fn the_index_is_made_again_from_the_rows_alone() {
     for ground in corpus() {
         let of = |question: &str| ids(&find(&ground, asked(question), None, 20));
-        search::clear(&ground.db, ground.county).unwrap();
-        assert_eq!((of("栏杆"), of("路灯")), (vec![], vec![]), "{}", ground.name);
+        write(&ground, |tx| {
+            tx.run("DELETE FROM listing WHERE county_id = $1", &[])?;
+            search::gone(tx, Kind::Matter, Uuid::from_u128(1018))
+        });
+        assert_eq!(of("栏杆"), [201], "{}", ground.name);
         for _ in 0..2 {
             search::fill(&ground.db, ground.county).unwrap();
             assert_eq!((of("栏杆"), of("路灯")), (vec![1018], vec![]), "{}: announcements had no rows", ground.name);
@@ -329,5 +335,32 @@ fn one_question_costs_few_statements_and_postgresql_asks_its_index() {
             let plan: Vec<String> = rows.iter().map(|row| row.get(0)).collect();
             assert!(plan.join("\n").contains("search_text_words"), "{plan:?}");
         }
+    }
+}
+
+#[test]
+fn an_unchanged_listing_costs_one_statement_and_an_unlisted_noun_none() {
+    /// The statements of a change, less those for its row and its entry.
+    fn derived<I: store::Key + Copy + Send + 'static>(ground: &Ground, id: I) -> u64 {
+        let [whole, bare] = [true, false].map(|whole| {
+            let before = ground.db.statements();
+            write(ground, move |tx| {
+                let one = tx.get(id)?;
+                let done = deed(tx, |deed| {
+                    if whole {
+                        return deed.change(&one, Verb::Change).map(drop);
+                    }
+                    store::Kept::change(&one, deed.tx, deed.now)?;
+                    deed.record(&one, Verb::Change)
+                });
+                done.map(drop)
+            });
+            ground.db.statements() - before
+        });
+        whole - bare
+    }
+    for ground in corpus() {
+        assert_eq!(derived::<MatterId>(&ground, id(1017)), 1, "{}", ground.name);
+        assert_eq!(derived::<PlaceId>(&ground, id(HAMLET)), 0, "{}", ground.name);
     }
 }

@@ -144,7 +144,6 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT COUNT(*) FROM (SELECT w.rowid FROM search_word ", "the index of words is asked, and each hit is one row"),
     ("SELECT t.kind, t.row_id, t.seat, ", "the same"),
     ("DELETE FROM search_word ", "the row by its number"),
-    ("SELECT kind, row_id FROM search_text WHERE county_id = $1 ORDER", "takes the first rows of all away"),
 ];
 
 #[test]

@@ -130,7 +130,7 @@ impl<'w> Course<'w> {
         let matter = matter::open(book.id(at), hamlet.place.id, &story.title, &[story.category], number, on)
             .allowed("a matter of the committee")?;
         book.put(&matter, Verb::Create, village.committee.actor(), at);
-        let course = Self {
+        Ok(Self {
             world,
             village,
             hamlet,
@@ -144,9 +144,7 @@ impl<'w> Course<'w> {
             came: None,
             paper: None,
             last: at,
-        };
-        course.index(book, &course.public_text());
-        Ok(course)
+        })
     }
 
     /// The committee, as who acts.
@@ -368,12 +366,6 @@ impl<'w> Course<'w> {
         }
     }
 
-    fn index(&self, book: &mut Book, text: &str) {
-        let (matter, place) = (self.matter.id, self.matter.place);
-        let text = format!("{} {text}", self.matter.title.as_deref().unwrap_or_default());
-        book.step(move |tx| store::search::index(tx, matter, place, &text));
-    }
-
     /// The committee says which way it goes.
     pub(super) fn sort(&mut self, book: &mut Book, on: Day, sorting: Sorting) -> Result<()> {
         let (hours, minutes) = (hour(book, 9, 16), minute(book));
@@ -412,9 +404,6 @@ impl<'w> Course<'w> {
         let actor = self.village.committee.actor();
         book.change(need, Verb::Sort, actor, at);
         book.change(&mut self.matter, Verb::Sort, actor, at);
-        if sorting.is_public() {
-            self.index(book, &public_text);
-        }
         Ok(())
     }
 

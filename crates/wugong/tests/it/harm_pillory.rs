@@ -57,7 +57,6 @@ fn unchecked<I: store::Key + From<uuid::Uuid>>(town: &Town, page: &str, sql: &'s
         let one = deed.get(I::from(id))?;
         deed.change(&one, Verb::Change)
     });
-    store::search::fill(&town.db, town.county).unwrap();
 }
 
 fn pillory(town: &Town, page: &str) {

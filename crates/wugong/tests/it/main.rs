@@ -82,6 +82,7 @@ mod release;
 mod resolution;
 mod room;
 mod search;
+mod search_public;
 mod stage;
 mod stage_place;
 mod story;

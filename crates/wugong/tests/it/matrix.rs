@@ -124,6 +124,8 @@ const TABLE: &[Row] = &[
     get("/api/v1/announcements/{id}/questions", Who::Anybody),
     get("/api/v1/disclosures", Who::Anybody),
     get("/api/v1/record", Who::Anybody),
+    get("/api/v1/public", Who::Anybody),
+    get("/p/{code}/public.atom", Who::Anybody),
     get("/p/{code}/feed.atom", Who::Anybody),
     get("/m/{number}/feed.atom", Who::Anybody),
     get("/p/{code}/meetings.ics", Who::Anybody),
@@ -1027,7 +1029,7 @@ impl Scene {
             (path, false) if path.starts_with("/api/v1/") && path.contains('{') => {
                 format!("/api/v1{}", self.path(&path["/api/v1".len()..], false)?)
             }
-            ("/p/{code}/feed.atom" | "/p/{code}/meetings.ics", false)
+            ("/p/{code}/feed.atom" | "/p/{code}/public.atom" | "/p/{code}/meetings.ics", false)
             | ("/p/{code}/facilities.geojson" | "/p/{code}/matters.geojson", false) => {
                 path.replace("{code}", "429990101201")
             }

@@ -126,7 +126,7 @@ fn ask(town: &Town, path: &str, headers: &[(&str, &str)]) -> Page {
     town.visitor().ask(request, Body::empty())
 }
 
-fn json(town: &Town, path: &str) -> Value {
+pub fn json(town: &Town, path: &str) -> Value {
     let page = ask(town, path, &[]).is(200);
     assert_eq!(page.header("content-type"), Some("application/json"));
     serde_json::from_str(&page.html()).unwrap()
@@ -317,6 +317,8 @@ fn a_wrong_question_is_answered_with_a_problem_and_not_with_everything() {
             ("/api/v1/matters/ZX-2026-999", 404),
             ("/api/v1/matters/%00", 404),
             ("/api/v1/projects/1", 404),
+            ("/api/v1/public?kind=honour", 400),
+            ("/api/v1/public?after=x", 400),
             ("/api/v1/nothing", 404),
             ("/api/v1/cases?after=x", 400),
             ("/api/v1/meetings?past=2", 400),

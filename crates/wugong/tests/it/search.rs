@@ -17,7 +17,7 @@ fn raised(town: &Town, what: &str, title: &str, text: &str) -> String {
     number.unwrap().to_string()
 }
 
-fn look(visitor: &Visitor, query: &[(&str, &str)]) -> crate::page::Page {
+pub fn look(visitor: &Visitor, query: &[(&str, &str)]) -> crate::page::Page {
     let query: Vec<String> = query
         .iter()
         .map(|(name, value)| {

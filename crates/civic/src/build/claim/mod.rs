@@ -16,6 +16,7 @@ use crate::build::project::{Project, ProjectState};
 use crate::id::{AccountId, ClaimId, MatterId, PlaceId, ProjectId};
 use crate::money::Fen;
 use crate::people::standing::Post;
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -333,6 +334,12 @@ impl Recorded for Claim {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["account_name", "reason"])
+    }
+}
+
+impl Public for Claim {
+    fn public(&self) -> Option<Listing> {
+        Some(Heading::new(Kind::Claim, self.claimed_on).under(self.project).says(&self.reason))
     }
 }
 

@@ -5,6 +5,7 @@ use crate::build::award::instalments;
 use crate::id::{AccountId, ClaimId, MatterId, PaymentId, ProjectId};
 use crate::money::Fen;
 use crate::people::standing::Post;
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::rules::award::{AwardScheme, Trigger};
@@ -251,5 +252,12 @@ impl Recorded for Payment {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["office", "voucher", "reason", "refused_because"])
+    }
+}
+
+impl Public for Payment {
+    fn public(&self) -> Option<Listing> {
+        (self.state == PaymentState::Confirmed)
+            .then(|| Listing::part_of(self.claim).says([&self.office]).says(&self.reason))
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{Budget, LINE_MAX, Plan, Project, ProjectRefusal, ProjectState, TEXT_MAX, fits};
 use crate::id::{ChangeOrderId, MatterId, ProjectId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::text;
@@ -71,6 +72,12 @@ impl Recorded for ChangeOrder {
     }
     fn shown(&self) -> Shown {
         Shown::Texts(&["reason", "approved_by", "lines_before", "sources_before", "lines_after", "sources_after"])
+    }
+}
+
+impl Public for ChangeOrder {
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::part_of(self.project).says([&self.reason]))
     }
 }
 

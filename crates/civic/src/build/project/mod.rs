@@ -16,6 +16,7 @@ use crate::decide::matter::Matter;
 use crate::decide::resolution::{Resolution, ResolutionState};
 use crate::id::{MatterId, PlaceId, ProjectId, ResolutionId};
 use crate::money::Fen;
+use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -487,6 +488,15 @@ impl Recorded for Project {
                 "stopped_because",
             ]),
         }
+    }
+}
+
+impl Public for Project {
+    fn public(&self) -> Option<Listing> {
+        let (plan, day) = (&self.plan, self.published_on.filter(|_| self.is_public())?);
+        let listing = Heading::new(Kind::Project, day).titled(&plan.title).at(self.place).under(self.matter);
+        let lines = self.budget.lines.iter().map(|line| &line.name);
+        Some(listing.says([&plan.what, &plan.spot, &plan.scale]).says(lines).says(&self.stopped_because))
     }
 }
 

@@ -9,6 +9,7 @@ pub use explanation::Explanation;
 use crate::decide::meeting::{Meeting, MeetingState, Sort};
 use crate::id::{CountId, MatterId, MeetingId, MotionId, OptionId, TopicId};
 use crate::people::membership::area_words;
+use crate::public::{Listing, Public};
 use crate::record::{Hash, Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::rules::{Item, Mode, RuleRefusal};
@@ -245,6 +246,12 @@ impl Recorded for Motion {
     fn shown(&self) -> Shown {
         // Who moved it stands on the signed paper.
         Shown::Texts(&["text"])
+    }
+}
+
+impl Public for Motion {
+    fn public(&self) -> Option<Listing> {
+        (self.state != MotionState::Withdrawn).then(|| Listing::part_of(self.meeting).says([&self.text]))
     }
 }
 

@@ -8,13 +8,14 @@ mod views;
 
 pub use handling::{AnswerForm, SortForm, answer, sort};
 pub use raising::{Intake, raise};
-pub use views::{BySlip, Clock, Public};
+pub use views::{ByAnybody, BySlip, Clock};
 
 use crate::decide::answer::ReplyChannel;
 use crate::decide::code::SlipCode;
 use crate::decide::complaint::Desk;
 use crate::decide::matter::{Matter, MatterRefusal};
 use crate::id::{AccountId, ConsentId, FileId, MatterId, NeedId, PlaceId, ResidentId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::TextFault;
 use crate::refusals;
@@ -398,6 +399,13 @@ impl Recorded for Need {
     fn shown(&self) -> Shown {
         // What was said stays with those who handle it; everybody reads what was made of it.
         if self.is_public() { Shown::Texts(&["public_text", "referred_to", "reply", "reason"]) } else { Shown::Nothing }
+    }
+}
+
+impl Public for Need {
+    fn public(&self) -> Option<Listing> {
+        self.is_public()
+            .then(|| Listing::part_of(self.matter).says(&self.public_text).says(&self.reply).says(&self.reason))
     }
 }
 

@@ -39,7 +39,7 @@ pub struct BySlip<'a> {
 
 /// What everybody sees of a need. The raiser's words, voice, spot, name and phone are not in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Public<'a> {
+pub struct ByAnybody<'a> {
     pub raised: Day,
     /// The surname, by consent.
     pub surname: Option<String>,
@@ -91,8 +91,8 @@ impl Need {
     }
 
     /// What everybody sees, if anybody may see anything. `matter` is the living matter.
-    pub fn public<'a>(&'a self, matter: &Matter, today: Day) -> Option<Public<'a>> {
-        (self.is_public() && matter.is_public()).then(|| Public {
+    pub fn public<'a>(&'a self, matter: &Matter, today: Day) -> Option<ByAnybody<'a>> {
+        (self.is_public() && matter.is_public()).then(|| ByAnybody {
             raised: self.raised,
             surname: self.name.as_deref().filter(|_| self.show_surname).map(surname),
             text: self.public_text.as_deref(),

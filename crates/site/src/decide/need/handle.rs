@@ -27,7 +27,7 @@ use store::Deed;
 use store::Kept;
 use store::decide::{answer, matter, need};
 use store::people::place;
-use store::{Tx, files, messages, search};
+use store::{Tx, files, messages};
 
 /// Characters of an answer that go into a text message; the rest stands under the code.
 const MESSAGE_MAX: usize = 120;
@@ -412,9 +412,6 @@ pub(super) async fn sort(visit: Visit, Path(id): Path<String>, fields: Fields) -
         let (need, own) = sorted(&need, &own, &form, number, deed.today).map_err(|faults| told(&faults))?;
         deed.change(&own, Verb::Sort)?;
         deed.change(&need, Verb::Sort)?;
-        if let (Some(title), Some(text)) = (&own.title, &need.public_text) {
-            search::index(deed.tx, own.id, own.place, &format!("{title}\n{text}"))?;
-        }
         Ok(format!("/needs/{id}?done=sorted"))
     })
     .await;
@@ -481,7 +478,6 @@ fn put_under(deed: &mut Deed<'_, '_>, from: MatterId, into: &Matter) -> Result<(
     // The survivor's row says the same as before; its version is raised, so that of two who merge the same two in opposite directions
     // at the same instant one is told.
     done.survivor.change(deed.tx, deed.now)?;
-    search::index(deed.tx, from.id, from.place, "")?;
     for old in need::raised_with(deed.tx, from.id)? {
         if old.state == NeedState::Withdrawn {
             continue;

@@ -8,6 +8,7 @@ pub(super) mod manage;
 pub(super) mod meeting;
 pub(super) mod people;
 pub(super) mod programme;
+pub(super) mod public;
 pub(super) mod record;
 pub(super) mod share;
 pub(super) mod stage;
@@ -45,6 +46,7 @@ pub(super) fn routes() -> Vec<Route> {
     routes.extend(evaluate::routes());
     routes.extend(share::routes());
     routes.extend(programme::routes());
+    routes.extend(public::routes());
     routes.extend(record::routes());
     routes
 }

@@ -7,6 +7,7 @@ pub mod evaluate;
 pub mod manage;
 pub mod people;
 pub mod programme;
+pub mod public;
 pub mod record;
 pub mod share;
 pub mod stage;

@@ -1,0 +1,58 @@
+//! Lists everything public in a place, for feeds and the API.
+
+use super::Hit;
+use crate::decide::matter::Within;
+use crate::{Result, Tx, args, sql};
+use civic::public::Kind;
+use civic::token::Token;
+
+/// One page, latest day first, behind the seat `after`. Each level has its own statement, so that it reads one index in order.
+pub fn latest(
+    tx: &mut Tx<'_>,
+    within: Within,
+    kind: Option<Kind>,
+    after: Option<i64>,
+    rows_max: u32,
+) -> Result<Vec<Hit>> {
+    let (below, kind) = (after.unwrap_or(i64::MAX), kind.map(Token::as_str));
+    let hamlet = if let Within::Near(hamlet, _) = within { Some(hamlet) } else { None };
+    match within {
+        Within::County if kind.is_none() => tx.all(
+            sql!(
+                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id
+                 FROM search_text t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
+                 WHERE t.county_id = $1 AND t.seat < $2
+                 ORDER BY t.seat DESC LIMIT $3"
+            ),
+            args![below, rows_max],
+        ),
+Within::County => tx.all(
+            sql!(
+                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id
+                 FROM search_text t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
+                 WHERE t.county_id = $1 AND t.seat < $2 AND t.kind = $4
+                 ORDER BY t.seat DESC LIMIT $3"
+            ),
+            args![below, rows_max, kind],
+        ),
+Within::Township(township) => tx.all(
+            sql!(
+                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id
+                 FROM search_text t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
+                 WHERE t.county_id = $1 AND t.seat < $2 AND (CAST($4 AS TEXT) IS NULL OR t.kind = $4) AND t.township_id = $5
+                 ORDER BY t.seat DESC LIMIT $3"
+            ),
+            args![below, rows_max, kind, township],
+        ),
+Within::Village(village) | Within::Near(_, village) => tx.all(
+            sql!(
+                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id
+                 FROM search_text t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
+                 WHERE t.county_id = $1 AND t.seat < $2 AND (CAST($4 AS TEXT) IS NULL OR t.kind = $4) AND t.village_id = $5
+                     AND ($6 OR t.place_id IN ($5, $7))
+                 ORDER BY t.seat DESC LIMIT $3"
+            ),
+            args![below, rows_max, kind, village, hamlet.is_none(), hamlet],
+        ),
+}
+}

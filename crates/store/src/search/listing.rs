@@ -1,0 +1,68 @@
+//! The table `listing`: the result of each noun's `public()`.
+
+use crate::{FromRow, Reader, Result, Tx, args, sql};
+use civic::public::{Heading, Listing};
+use civic::record::Noun;
+use civic::token::Token;
+use uuid::Uuid;
+
+impl FromRow for Listing {
+    const TABLE: &'static str = "listing";
+    fn from_row(row: &mut Reader<'_>) -> Result<Self> {
+        let (parent, text, kind, day) = (row.get()?, row.get()?, row.token_or_none()?, row.get()?);
+        let (title, place, number, stage) = (row.get()?, row.get()?, row.get()?, row.token_or_none()?);
+        let heading = kind.zip(day).map(|(kind, day)| Heading { kind, day, title, place, number, stage });
+        Ok(Self { parent, heading, text })
+    }
+}
+
+pub(super) fn get(tx: &mut Tx<'_>, id: Uuid) -> Result<Option<Listing>> {
+    tx.optional(
+        sql!("SELECT parent_id, text, kind, on_day, title, place_id, number, stage FROM listing WHERE county_id = $1 AND noun_id = $2"),
+        args![id],
+    )
+}
+
+/// Replaces a noun's listing; `None` deletes it.
+pub(super) fn set(tx: &mut Tx<'_>, noun: Noun, id: Uuid, listing: Option<&Listing>) -> Result<()> {
+    let Some(listing) = listing else { return delete(tx, id) };
+    let heading = listing.heading.as_ref();
+    tx.change(
+        sql!(
+            "INSERT INTO listing (county_id, noun_id, noun, parent_id, text, kind, on_day, title, place_id, number, stage)
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
+             ON CONFLICT (county_id, noun_id) DO UPDATE SET parent_id = excluded.parent_id, text = excluded.text, kind = excluded.kind,
+                 on_day = excluded.on_day, title = excluded.title, place_id = excluded.place_id, number = excluded.number, stage = excluded.stage"
+        ),
+        args![id, noun.as_str(), listing.parent, listing.text.as_str(), heading.map(|own| own.kind.as_str()), heading.map(|own| own.day),
+            heading.and_then(|own| own.title.as_deref()), heading.and_then(|own| own.place), heading.and_then(|own| own.number.as_deref()),
+            heading.and_then(|own| own.stage).map(Token::as_str)],
+    )
+}
+
+pub(super) fn delete(tx: &mut Tx<'_>, id: Uuid) -> Result<()> {
+    tx.run(sql!("DELETE FROM listing WHERE county_id = $1 AND noun_id = $2"), args![id]).map(drop)
+}
+
+/// Id and text of a noun's newest 500 parts, newest first, and whether each has children itself.
+pub(super) fn parts(tx: &mut Tx<'_>, parent: Uuid) -> Result<Vec<(Uuid, String, bool)>> {
+    tx.all(
+        sql!(
+            "SELECT l.noun_id, l.text, (SELECT c.noun_id FROM listing c WHERE c.county_id = $1 AND c.parent_id = l.noun_id LIMIT 1) IS NOT NULL
+             FROM listing l WHERE l.county_id = $1 AND l.parent_id = $2 AND l.kind IS NULL ORDER BY l.noun_id DESC LIMIT 500"
+        ),
+        args![parent],
+    )
+}
+
+/// The id of each child of a noun, whether it has a heading, and whether it has children itself.
+pub(super) fn children(tx: &mut Tx<'_>, parent: Uuid) -> Result<Vec<(Uuid, bool, bool)>> {
+    tx.all(
+        sql!(
+            "SELECT l.noun_id, l.kind IS NOT NULL,
+                 (SELECT c.noun_id FROM listing c WHERE c.county_id = $1 AND c.parent_id = l.noun_id LIMIT 1) IS NOT NULL
+             FROM listing l WHERE l.county_id = $1 AND l.parent_id = $2 ORDER BY l.noun_id LIMIT 20000"
+        ),
+        args![parent],
+    )
+}
