@@ -60,39 +60,39 @@ macro_rules! settings {
 
 settings! {
     data = "wugong-data":
-        "Folder of the database (SQLite), of photos and recordings, and of the secret. Back it up as a whole.";
+        "Directory for the SQLite database, photos, recordings and the secret. Back up the whole directory.";
     database = "DATA/wugong.db":
-        "A file (SQLite) or postgres://user:password@host/name. On another machine add ?sslmode=verify-full.";
+        "Path of a SQLite file, or postgres://user:password@host/name. For a remote server, add ?sslmode=verify-full.";
     database_threads = "4":
-        "Reading threads on SQLite, connections on PostgreSQL; from 1 to 64.";
+        "Number of SQLite reader threads or PostgreSQL connections, from 1 to 64.";
     data_region = "":
-        "Where this machine and its backups are: mainland (China) or elsewhere. The operator states it; `wugong doctor` cannot measure it.";
+        "Location of this machine and its backups: mainland (China) or elsewhere. `wugong doctor` relies on your answer.";
     data_hosts = "":
-        "Other hosts that may get personal data (database, gateway), with commas. List a host once you know that it is in mainland China.";
+        "Comma-separated database and gateway hosts that may receive personal data. List only hosts in mainland China.";
     listen = "127.0.0.1:8080":
-        "Address and port. Keep it on this machine and put a server with TLS before it.";
+        "Address and port to listen on. Use a loopback address behind a reverse proxy that terminates TLS.";
     base_url = "http://LISTEN":
-        "How people reach it, for instance https://wugong.example.cn. QR codes and links carry it.";
+        "Public URL of the site, such as https://wugong.example.cn. Links and QR codes use it.";
     behind_proxy = "false":
-        "true when a server stands before it and sets X-Forwarded-For; rate limits then count the right address.";
+        "Set to true if a reverse proxy sets X-Forwarded-For. Rate limits then use the client address from that header.";
     rules = "":
-        "Folder with further rule packs (*.toml). A county officer takes them into force.";
+        "Directory with additional rule packs (*.toml). A county officer must activate each pack.";
     fonts = "":
-        "Folder with further fonts for printed documents, searched before those of the system.";
+        "Directory with additional fonts for printed documents. Wugong searches it before the system fonts.";
     messages = "log":
-        "log writes messages and codes to DATA/messages.log, for trying out only; or the https:// address of a gateway, which gets JSON by POST.";
+        "The https:// URL of a message gateway, or log. Use log only for trials: it writes messages and codes to DATA/messages.log.";
     messages_secret = "" (hidden):
-        "Sent to the gateway as Authorization: Bearer ..., so that it knows us.";
+        "Bearer token that Wugong sends to the gateway in the Authorization header.";
     secret_file = "DATA/secret":
-        "32 random bytes that codes and forms are checked with; made at the first start. Several servers of one database share it.";
+        "File with the 32-byte key for codes and forms. The first start creates it. All servers of one database need the same key.";
     log = "auto":
-        "human, json, or auto: human on a terminal, json elsewhere. Neither holds what people wrote.";
+        "Log format: human, json or auto. With auto, a terminal gets human and anything else json. Logs hold no text that users wrote.";
     log_level = "info":
-        "error, warn, info, debug, trace, or a filter such as info,store=debug.";
+        "Log level: error, warn, info, debug, trace, or a filter such as info,store=debug.";
     metrics_listen = "":
-        "Address and port on which /metrics answers in Prometheus' text, for instance 127.0.0.1:9464; nothing: nowhere. Never one that people reach.";
+        "Address and port for Prometheus /metrics, such as 127.0.0.1:9464. Empty turns metrics off. Never use a public address.";
     shutdown_seconds = "20":
-        "How long requests that have begun may take to end after the program was told to stop.";
+        "Seconds that running requests may take to finish after a stop signal, up to 3600.";
 }
 
 /// Where a value came from.
@@ -441,17 +441,18 @@ fn keys(path: &Path, text: &str) -> Result<BTreeMap<String, String>> {
 pub fn document() -> String {
     let mut out = String::from(
         "# Settings\n\n\
-         Each setting has one name: `--base-url` on the command line, `WUGONG_BASE_URL` in the environment, `base_url` in the file that\n\
-         `--settings FILE` or `WUGONG_SETTINGS` names (TOML). A flag goes before the environment, the environment before the file.\n\
-         `wugong settings --explain` says what holds and where it came from. A name that is no setting is refused.\n\n\
-         | name | when nothing is said | what it means |\n|---|---|---|\n",
+         You can give each setting as a flag (`--base-url`), an environment variable (`WUGONG_BASE_URL`) or a key in a TOML file (`base_url`).\n\
+         Name the file with `--settings FILE` or `WUGONG_SETTINGS`. Flags override the environment, and the environment overrides the file.\n\
+         `wugong settings --explain` prints each value and its source. Wugong refuses to start with an unknown setting.\n\n\
+         | name | default | meaning |\n\
+         |---|---|---|\n",
     );
     for setting in ALL {
         let default = if setting.default.is_empty() { String::new() } else { format!("`{}`", setting.default) };
         let _ = writeln!(out, "| `{}` | {default} | {} |", setting.name, setting.meaning);
     }
     out.push_str(
-        "\n## A file to begin with\n\n\
+        "\n## Example file\n\n\
          ```toml\n\
          data = \"/var/lib/wugong\"\n\
          listen = \"127.0.0.1:8080\"\n\
@@ -459,8 +460,8 @@ pub fn document() -> String {
          behind_proxy = true\n\
          messages = \"https://gateway.example.cn/send\"\n\
          ```\n\n\
-         Keep `messages_secret` and a database password out of a file that others can read: `WUGONG_MESSAGES_SECRET` and `WUGONG_DATABASE`.\n\n\
-         ## What the gateway gets\n\n\
+         Keep secrets out of files that other users can read. Use `WUGONG_MESSAGES_SECRET` and `WUGONG_DATABASE` instead.\n\n\
+         ## Gateway requests\n\n\
          ```\n\
          POST /send\n\
          Authorization: Bearer the-secret\n\
@@ -468,15 +469,18 @@ pub fn document() -> String {
          Content-Type: application/json\n\n\
          {\"id\":\"01a2b3c4-...\",\"to\":\"13900000000\",\"text\":\"...\"}\n\
          ```\n\n\
-         Any answer from 200 to 299 within five seconds means that it has the message. Anything else is tried again, each time after a longer\n\
-         while, eight times in all, with the same key; a gateway that has seen the key answers 200 and sends nothing. A message given up\n\
-         stands among the failed jobs.\n\n\
-         ## Asking how it is\n\n\
-         | address | answers | for |\n|---|---|---|\n\
-         | `/healthz` | 200 as long as the program lives, whatever else is wrong | whoever starts it again |\n\
-         | `/readyz` | 200 when the database answers and there is a county, else 503 | the server before it, which then sends nobody here |\n\n\
-         Both answer under every host name, without a sign-in and before there is a county. With an https `base_url` every answer tells\n\
-         browsers to stay on https for a year (`Strict-Transport-Security`): set it once the certificate is there to stay.\n",
+         The gateway accepts a message by returning a 2xx status within five seconds. Otherwise Wugong retries with growing delays.\n\
+         It makes at most eight attempts, all with the same key. For a key that it has already accepted, the gateway must return 200 and send nothing.\n\
+         After the last attempt, the operator sees the message among the failed jobs.\n\n\
+         ## Health checks\n\n\
+         | path | response | used by |\n\
+         |---|---|---|\n\
+         | `/healthz` | 200 while the process runs | the supervisor, to restart the process |\n\
+         | `/readyz` | 200 if the database responds and holds a county, otherwise 503 | the reverse proxy, to route requests |\n\n\
+         Both paths work under any host name and need no sign-in. They respond even before a county exists.\n\n\
+         ## HTTPS\n\n\
+         With an https `base_url`, every response carries `Strict-Transport-Security`. Browsers then refuse plain HTTP for a year.\n\
+         Set such a URL only when you can keep a valid certificate in place.\n",
     );
     out
 }
