@@ -214,6 +214,7 @@ ids! {
     MeetingTag MeetingId "a meeting";
     AttendanceTag AttendanceId "an attendance";
     PointTag PointId "a point raised";
+    PromiseTag PromiseId "a promise";
     MotionTag MotionId "a motion";
     CountTag CountId "a count of hands";
     ResolutionTag ResolutionId "a resolution";

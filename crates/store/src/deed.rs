@@ -45,7 +45,8 @@ impl<'t, 'c> Deed<'t, 'c> {
     pub fn put<K: Kept>(&mut self, one: &K, verb: Verb) -> Result<()> {
         one.put(self.tx, self.now)?;
         self.derive(one, true)?;
-        self.record(one, verb)
+        self.record(one, verb)?;
+        one.entail(self, verb)
     }
 
     /// Writes a changed noun and answers it with its new version; [`Error::Clash`] if somebody changed it since it was read.
@@ -81,7 +82,8 @@ impl<'t, 'c> Deed<'t, 'c> {
     /// Writes the entry and the derived rows of a noun whose own rows are written.
     pub(crate) fn follow<K: Kept>(&mut self, one: &K, verb: Verb) -> Result<()> {
         self.derive(one, false)?;
-        self.record(one, verb)
+        self.record(one, verb)?;
+        one.entail(self, verb)
     }
 
     /// Writes the derived rows. A `new` noun has none yet, which saves looking for them.

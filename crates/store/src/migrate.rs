@@ -77,6 +77,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     151 "0151_retirement"
     152 "0152_honour_pause"
     155 "0155_rounded_times"
+    170 "0170_promise"
     175 "0175_listing"
 };
 

@@ -149,6 +149,9 @@ impl Worker {
             Some(Some(message)) => port.send(job.id, message),
             Some(None) => Err("the message cannot be read".to_owned()),
             None if job.kind == store::people::erasure::JOB => self.note_erasure(county, &job),
+            None if job.kind == store::decide::promise::source::JOB => {
+                site::decide::promise::fill(&self.0, county).map_err(|error| format!("{error:?}"))
+            }
             None if job.kind == store::manage::roster::REMIND => self.remind(county, &job),
             None if job.kind == store::search::JOB => {
                 store::search::fill(self.db(), county.id).map_err(|error| error.to_string())

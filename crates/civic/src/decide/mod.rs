@@ -19,6 +19,7 @@ pub mod poll;
 pub mod poll_paper;
 pub mod posting;
 pub mod prior_step;
+pub mod promise;
 pub mod resolution;
 pub mod roll;
 pub mod topic;

@@ -46,6 +46,10 @@ tokens! {
         HandleComplaints = "handle_complaints",
         /// Keep a light meeting (yard meeting, evening talk): points and who takes them.
         HoldTalk = "hold_talk",
+        /// Say that a promise is done, takes longer or is given up.
+        KeepPromise = "keep_promise",
+        /// Remind a post of a late promise at one's place.
+        Remind = "remind",
         /// Write topics and options, record prior steps.
         PrepareTopic = "prepare_topic",
         /// Open a stage of a matter when its conditions hold, and mark it as done.
@@ -343,6 +347,7 @@ pub const fn posts(action: Action) -> &'static [Post] {
         | Action::ReportFault
         | Action::AnswerSurvey
         | Action::CastBallot
+        | Action::Remind
         | Action::JoinPanel
         | Action::JoinConversation
         | Action::AskQuestion => &[],
@@ -380,6 +385,7 @@ pub const fn posts(action: Action) -> &'static [Post] {
         Action::CheckAccount => &[Post::Supervision],
         Action::HoldTalk | Action::KeepWorks => &[Post::Facilitator, Post::Committee],
         Action::KeepMeeting => &[Post::Committee, Post::Facilitator],
+        Action::KeepPromise => &[Post::Committee, Post::Township, Post::County, Post::Facilitator],
         Action::Post => &[Post::Committee],
         Action::RecordObjection => &[Post::Supervision, Post::Committee, Post::Facilitator],
         Action::ReadRoll => &[Post::Committee, Post::Supervision],
@@ -422,7 +428,7 @@ pub fn permit(asker: &Asker, action: Action, path: &[PlaceId], visibility: Visib
         }
         Action::OwnThings | Action::SignUp if asker.signed_in => return Permit::Yes(None),
         // Everybody who lives there is asked, and nobody else.
-        Action::AnswerSurvey | Action::CastBallot | Action::JoinPanel | Action::JoinConversation
+        Action::AnswerSurvey | Action::CastBallot | Action::Remind | Action::JoinPanel | Action::JoinConversation
             if asker.resident && path.first().is_some_and(|place| asker.home.contains(place)) =>
         {
             return Permit::Yes(None);

@@ -166,6 +166,14 @@ impl Task {
         Ok(Self { evidence, state, ended, ..self.clone() })
     }
 
+    /// Opens it again, because the office that set it does not find it done.
+    pub(crate) fn reopened(&self) -> Result<Self, TaskRefusal> {
+        match self.state {
+            TaskState::Done => Ok(Self { state: TaskState::Open, ended: None, ..self.clone() }),
+            from => Err(TaskRefusal::OutOfOrder { from }),
+        }
+    }
+
     /// Drops it with the reason.
     pub fn dropped(&self, reason: &str, today: Day) -> Result<Self, TaskRefusal> {
         self.open()?;
@@ -286,6 +294,7 @@ mod tests {
         let steps = states::steps(
             TaskState::ALL,
             &[
+                &|s| at(s).reopened().map(|one| one.state),
                 &|s| at(s).shown(&evidence(), false, day("2026-06-01")).map(|one| one.state),
                 &|s| at(s).shown(&evidence(), true, day("2026-06-01")).map(|one| one.state),
                 &|s| at(s).dropped("不办了", day("2026-06-01")).map(|one| one.state),

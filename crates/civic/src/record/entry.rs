@@ -101,6 +101,8 @@ tokens! {
         Attendance = "attendance",
         /// A point raised at a meeting.
         Point = "point",
+        /// A promise.
+        Promise = "promise",
         /// A motion.
         Motion = "motion",
         /// A count of hands on a motion.

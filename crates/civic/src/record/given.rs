@@ -56,6 +56,7 @@ const PUBLIC: &[Noun] = &[
     Noun::PriorStep,
     Noun::Programme,
     Noun::Project,
+    Noun::Promise,
     Noun::Rectification,
     Noun::Resolution,
     Noun::Retirement,
@@ -81,6 +82,8 @@ pub fn given(entry: &Entry) -> Given {
         // These two are written with a need and with a fault report, in the same millisecond.
         Noun::Matter if facts(entry).get("number").is_none_or(Json::is_null) => Given::Apart,
         Noun::Facility if entry.verb == Verb::Change && entry.post.is_none() => Given::Apart,
+        // The moment of a verdict would point at the raiser.
+        Noun::Promise if matches!(entry.verb, Verb::Confirm | Verb::Object) && entry.post.is_none() => Given::Apart,
         Noun::Count => Given::Whole,
         _ if entry.facts == CLEARED || holds_few(entry) || holds_bare_digest(entry) => Given::Digest,
         _ => Given::Whole,

@@ -10,6 +10,7 @@ pub mod objection;
 pub mod panel;
 pub mod poll;
 pub mod posting;
+pub mod promise;
 pub mod resolution;
 pub mod talk;
 pub mod topic;
@@ -26,6 +27,7 @@ pub fn routes() -> Vec<Route> {
     routes.extend(need::routes());
     routes.extend(complaint::routes());
     routes.extend(resolution::routes());
+    routes.extend(promise::routes());
     routes.extend(posting::routes());
     routes.extend(objection::routes());
     routes.extend(conversation::routes());

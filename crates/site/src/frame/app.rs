@@ -7,6 +7,7 @@ use super::opened::Openings;
 use super::retired::Notices;
 use super::shared::Shared;
 use super::words::{Lang, W, Words};
+use crate::decide::promise::Reminded;
 use civic::id::{Chance, CountyId};
 use civic::people::sign_in::{Secret, keyed};
 use civic::rules::{Pack, Rules};
@@ -94,6 +95,7 @@ struct Inner {
     measures: Measures,
     openings: Openings,
     notices: Notices,
+    reminded: Reminded,
 }
 
 /// The secret of one county, made of that of the installation.
@@ -117,11 +119,16 @@ impl App {
             measures: Measures::default(),
             openings: Openings::default(),
             notices: Notices::default(),
+            reminded: Reminded::default(),
         }))
     }
     /// What it was made from.
     pub fn setup(&self) -> &Setup {
         &self.0.setup
+    }
+    /// The reminders of today.
+    pub(crate) fn reminded(&self) -> &Reminded {
+        &self.0.reminded
     }
     /// The database.
     pub fn db(&self) -> &Db {

@@ -8,10 +8,19 @@ const JSON: &str = "application/json";
 const MAP: &str = "application/geo+json";
 
 /// Lists whose page and answer both take a place.
-const BY_PLACE: [&str; 8] =
-    ["postings", "resolutions", "projects", "organisations", "bases", "announcements", "disclosures", "waivers"];
+const BY_PLACE: [&str; 9] = [
+    "postings",
+    "resolutions",
+    "promises",
+    "projects",
+    "organisations",
+    "bases",
+    "announcements",
+    "disclosures",
+    "waivers",
+];
 /// What has an answer wherever it has a page.
-const SINGLE: [&str; 5] = ["organisations", "bases", "programmes", "announcements", "rectifications"];
+const SINGLE: [&str; 6] = ["promises", "organisations", "bases", "programmes", "announcements", "rectifications"];
 
 /// Media types and addresses of the same thing for programs; `home` is the page of the place in the header.
 pub fn alternates(path: &str, home: &str) -> Vec<(&'static str, String)> {

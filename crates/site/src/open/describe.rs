@@ -1,6 +1,6 @@
 //! What the JSON answers look like, for programs and for the people who write them: made from the handlers and shapes themselves.
 
-use super::json::{build, decide, evaluate, manage, meeting, people, programme, public, record, share, stage};
+use super::json::{build, decide, evaluate, manage, meeting, people, programme, promise, public, record, share, stage};
 use utoipa::OpenApi;
 
 #[derive(OpenApi)]
@@ -28,6 +28,8 @@ use utoipa::OpenApi;
         decide::one_posting,
         meeting::meetings,
         meeting::one_meeting,
+        promise::promises,
+        promise::one_promise,
         stage::gates,
         stage::waivers,
         build::projects,

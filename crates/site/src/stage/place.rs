@@ -184,6 +184,7 @@ fn ways(v: &View, stage: Stage, code: &str, near: bool, open: &Open) -> Vec<WayV
             }));
             ways.push(way(format!("/meetings?at={code}"), "place-meetings-all"));
             ways.push(way(format!("/resolutions?at={code}"), "resolutions-title"));
+            ways.push(way(format!("/promises?at={code}"), "promises-title"));
             ways.push(way(format!("/postings?at={code}"), "postings-title"));
             ways.push(way("/look-up".to_owned(), "nav-look-up"));
         }

@@ -132,6 +132,12 @@ pub const PUBLIC: &[Form] = &[
         public: "text who_acts hangs_at reason",
         ..FORM
     },
+    Form {
+        routes: "/promises/{id}/done /promises/{id}/later /promises/{id}/give-up",
+        pages: "decide/promise/",
+        public: "note why reason",
+        ..FORM
+    },
     Form { routes: "/objections/{id}", pages: "decide/objection/answer", public: "answer", ..FORM },
     Form { routes: "/m/{number}/poll", pages: "decide/poll/new", public: "title options decided_by", ..FORM },
     Form { routes: "/m/{number}/panel", pages: "decide/panel/new", public: "title task draw_by", ..FORM },
@@ -247,6 +253,7 @@ pub const PRIVATE_ROUTES: &str = "
     /password /places/{place}/end /polls/{id}/ballot /polls/{id}/close /polls/{id}/lot /polls/{id}/paper
     /polls/{id}/sheets /postings/{id}/object /postings/{id}/object-for /postings/{id}/take-down
     /projects/{id}/begin /projects/{id}/built /projects/{id}/pledge /q/{code}/withdraw
+    /promises/{id}/remind /promises/{id}/verdict /s/{code}/promises/{id}
     /questions/{id}/told /r/{id}/certify /removal /removals/{id} /roll/household
     /roll/household/{household}/end /roll/household/{household}/label /roll/household/{household}/person
     /roll/import /roll/import/take /roll/members /roll/members/{membership}/end

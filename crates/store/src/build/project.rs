@@ -90,6 +90,10 @@ impl Kept for Project {
         let budget = budget(tx, self.id, self.edition)?;
         Ok(Project { budget, ..self })
     }
+
+    fn entail(&self, deed: &mut Deed<'_, '_>, verb: Verb) -> Result<()> {
+        crate::decide::promise::source::follow_project(deed, self, verb)
+    }
 }
 
 /// A line of a budget: its name, how much of it, what covers it, its money, its work.

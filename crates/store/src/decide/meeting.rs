@@ -97,6 +97,10 @@ impl Kept for Meeting {
         }
         Ok(Entry::facts_again(&self, salts))
     }
+
+    fn entail(&self, deed: &mut crate::Deed<'_, '_>, verb: civic::record::Verb) -> Result<()> {
+        crate::decide::promise::source::follow_meeting(deed, self, verb)
+    }
 }
 
 /// The next column as the ids of a meeting's matters.

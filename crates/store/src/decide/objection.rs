@@ -56,6 +56,10 @@ impl Kept for Objection {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn entail(&self, deed: &mut Deed<'_, '_>, verb: civic::record::Verb) -> Result<()> {
+        crate::decide::promise::source::follow_objection(deed, self, verb)
+    }
 }
 
 /// The columns that say what an objection is about: one of them is empty.

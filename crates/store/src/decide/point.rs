@@ -39,6 +39,10 @@ impl Kept for Point {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn entail(&self, deed: &mut crate::Deed<'_, '_>, verb: civic::record::Verb) -> Result<()> {
+        crate::decide::promise::source::follow_point(deed, self, verb)
+    }
 }
 
 /// The points of a meeting in the order in which they were entered.

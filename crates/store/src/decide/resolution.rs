@@ -64,6 +64,10 @@ impl Kept for Resolution {
     fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
         whole(tx, self)
     }
+
+    fn entail(&self, deed: &mut crate::Deed<'_, '_>, verb: civic::record::Verb) -> Result<()> {
+        crate::decide::promise::source::follow_resolution(deed, self, &[], verb)
+    }
 }
 
 /// A resolution with every page of its signed paper.

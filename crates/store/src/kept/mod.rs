@@ -72,6 +72,10 @@ pub trait Kept: Recorded + Public + FromRow + Clone + Send + Sync + 'static {
     fn change(&self, tx: &mut Tx<'_>, _now: Timestamp) -> Result<()> {
         update(tx, self)
     }
+    /// Writes the other nouns that a write of this one entails, in the same deed. It must not change this noun again.
+    fn entail(&self, _deed: &mut crate::Deed<'_, '_>, _verb: civic::record::Verb) -> Result<()> {
+        Ok(())
+    }
     /// Adds the parts that lie in other tables.
     fn whole(self, _tx: &mut Tx<'_>) -> Result<Self> {
         Ok(self)

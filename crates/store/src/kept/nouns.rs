@@ -42,6 +42,7 @@ nouns! {
     civic::decide::posting::Correction,
     civic::decide::posting::Posting,
     civic::decide::prior_step::PriorStep,
+    civic::decide::promise::Promise,
     civic::decide::resolution::Resolution,
     civic::decide::roll::Roll,
     civic::decide::topic::Topic,

@@ -2,8 +2,10 @@
 
 use crate::decide::convocation::{rule, rule_or_none};
 use crate::decide::matter::Within;
+use crate::decide::promise;
 use crate::kept::{Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
+use civic::decide::promise::Promise;
 use civic::id::{AnnouncementId, DisclosureId, PlaceId};
 use civic::money::Fen;
 use civic::programme::disclosure::{Disclosure, DisclosureKind, Period};
@@ -218,6 +220,8 @@ pub struct Told {
     pub raised: i64,
     /// What was decided, in its order.
     pub decided: Vec<Decided>,
+    /// The promises that were owed in the period, as they stand now.
+    pub promises: Vec<Promise>,
     /// What people gave.
     pub given: Vec<Given>,
     /// Awards that were paid; less what went back.
@@ -247,6 +251,7 @@ pub fn told(tx: &mut Tx<'_>, village: PlaceId, period: Period) -> Result<Told> {
             ),
             within,
         )?,
+        promises: promise::list::of_period(tx, village, period)?,
         given: tx.all(
             sql!(
                 "SELECT m.number, COALESCE(m.title, ''), COALESCE(CAST(SUM(c.amount_fen) AS BIGINT), 0),

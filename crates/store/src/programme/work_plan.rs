@@ -64,6 +64,10 @@ impl Kept for Task {
         }
         Ok(())
     }
+
+    fn entail(&self, deed: &mut crate::Deed<'_, '_>, verb: civic::record::Verb) -> Result<()> {
+        crate::decide::promise::source::follow_task(deed, self, verb)
+    }
 }
 
 /// The tasks of a programme in the order of their last days.

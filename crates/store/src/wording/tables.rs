@@ -77,6 +77,7 @@ pub(super) static TABLES: &[Table] = tables! {
     decide::motion::Motion, "motion" "id" versioned ["meeting_id" > "meeting"]: "text" "mover" "seconder";
     decide::motion::Count, "motion_count" "id" fixed ["meeting_id" > "meeting"]: "reason" "teller" "scrutineer" "dissent";
     decide::point::Point, "point" "id" versioned ["meeting_id" > "meeting"]: "text" "taken_by" "reason";
+    decide::promise::Promise, "promise" "id" versioned []: "what" "who_acts" "note";
     decide::resolution::Resolution, "resolution" "id" versioned []: "text" "who_acts";
     decide::posting::Posting, "posting" "id" versioned []: "text" "hangs_at";
     decide::posting::Correction, "posting_correction" "id" fixed ["matter_id" > "matter"]: "before_text" "after_text" "reason";

@@ -19,6 +19,7 @@ use civic::decide::need::{
 };
 use civic::decide::option::{self, OptionForm, TopicOption};
 use civic::decide::point::{self, Point, PointOutcome};
+use civic::decide::promise::source::Clause;
 use civic::decide::topic::{self, Topic, TopicForm};
 use civic::id::PlaceId;
 use civic::people::consent::{self, Consent, ConsentKind, ConsentWay, Given};
@@ -420,7 +421,13 @@ impl<'w> Course<'w> {
             let form = AnswerForm { reply: text, adoption, reason };
             let (answered, matter) = need::answer(need, &self.matter, &form, today).allowed("an answer")?;
             *need = answered;
-            book.change(need, Verb::Answer, actor, at);
+            let promised = need.sorting == Some(Sorting::AtOnce);
+            let clause = Clause::of_answer(need, &matter, today.plus(5), today).ok().filter(|_| promised);
+            let about = matter.id;
+            book.change_by(need, actor, at, move |deed, need| {
+                deed.change(need, Verb::Answer)?;
+                clause.iter().try_for_each(|clause| store::decide::promise::source::follow_answer(deed, clause, about))
+            });
             if matter != self.matter {
                 self.matter = matter;
                 book.change(&mut self.matter, Verb::Answer, actor, at);

@@ -13,12 +13,14 @@ use std::ops::RangeInclusive;
 pub(super) struct Draw {
     bytes: ChaCha20Rng,
     serial: u64,
+    /// Where the reserved draws end. Further draws come from a stream of their own.
+    reserved_until: Option<u128>,
 }
 
 impl Draw {
     /// Begins.
     pub(super) fn new(seed: u64) -> Self {
-        Self { bytes: ChaCha20Rng::seed_from_u64(seed), serial: 0 }
+        Self { bytes: ChaCha20Rng::seed_from_u64(seed), serial: 0, reserved_until: None }
     }
 
     /// Sets aside the salts and the id of one entry about `noun`. The answer draws them later; this stream skips them.
@@ -26,7 +28,7 @@ impl Draw {
         let reserved = self.clone();
         // An entry draws the same amount for every verb.
         drop(Entry::of(noun, Verb::Create, actor, at, self));
-        reserved
+        Self { reserved_until: Some(self.bytes.get_word_pos()), ..reserved }
     }
 
     /// Thirty-two bytes, for a secret.
@@ -73,6 +75,10 @@ impl Draw {
 
 impl Chance for Draw {
     fn fill(&mut self, bytes: &mut [u8]) {
+        // A deed may entail further nouns. Their ids must not repeat those of the next deed.
+        if self.reserved_until.take_if(|end| self.bytes.get_word_pos() >= *end).is_some() {
+            self.bytes.set_stream(self.serial);
+        }
         self.bytes.fill_bytes(bytes);
     }
     fn serial(&mut self) -> u64 {

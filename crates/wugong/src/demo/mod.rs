@@ -23,6 +23,7 @@ mod network;
 mod people;
 mod poll;
 mod programme;
+mod promise;
 mod share;
 mod sheet;
 mod size;
@@ -96,9 +97,16 @@ pub fn generate(
         writer.join().map_err(|_| anyhow!("the thread that writes the demo county broke"))??;
         made
     })?;
+    promise::live(db, summary.county, seed, &When::new(now)?)?;
     summary.entries += disclosure::hang_out(db, summary.county, seed, &When::new(now)?)?;
-    progress(&format!("sealing {} entries of the record", summary.entries));
-    while db.write_now(summary.county, |tx| seal::many(tx, SEALED_MAX)).context("sealing the record")? > 0 {}
+    progress(&format!("sealing about {} entries of the record", summary.entries));
+    // Deeds entail entries that the book does not count.
+    summary.entries = 0;
+    while let sealed @ 1.. =
+        db.write_now(summary.county, |tx| seal::many(tx, SEALED_MAX)).context("sealing the record")?
+    {
+        summary.entries += sealed;
+    }
     db.write_now(summary.county, |tx| {
         tx.much(false)?;
         Ok::<_, store::Error>(tx.commit_quiet(Quiet::Nothing, ()))

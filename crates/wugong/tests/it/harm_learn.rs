@@ -103,6 +103,7 @@ impl World<'_> {
         self.send(&self.form(who, "/postings/{id}/object", "/object").set("text", OBJECTION).set("who", "unnamed"));
         self.send(&self.form(who, "/announcements/{id}/ask", "/ask").set("text", QUESTION));
         self.send(&self.form(who, "/f/{number}/report", "/report").set("finding", "defect").set("words", FAULT));
+        self.send(&who.get(&crate::promise::late(self.town)).ok().form_ending("/remind"));
         let doors = crate::room::doors(&crate::resolution::committee(self.town), &self.scene.room);
         doors.iter().find(|door| door.content().contains(&person.home.to_string())).unwrap().send().is(303);
     }

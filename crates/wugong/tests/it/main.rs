@@ -76,6 +76,7 @@ mod practice_base;
 mod program;
 mod programme;
 mod project;
+mod promise;
 mod proxy;
 mod record;
 mod release;

@@ -335,6 +335,19 @@ const TABLE: &[Row] = &[
     also(404, post("/mine/honours/{id}/remove", Who::SignedIn)),
     get("/cases", Who::Anybody),
     get("/cases/{id}", Who::Anybody),
+    // Promises. The scene's is that of a point, on which a facilitator reports too.
+    get("/promises", Who::Anybody),
+    get("/promises/{id}", Who::Anybody),
+    get("/promises/{id}/photo", Who::Anybody),
+    get("/api/v1/promises", Who::Anybody),
+    get("/api/v1/promises/{id}", Who::Anybody),
+    get("/promises/{id}/done", Who::Here(&[Post::Facilitator, Post::Committee])),
+    post("/promises/{id}/done", Who::Here(&[Post::Facilitator, Post::Committee])),
+    post("/promises/{id}/later", Who::Here(&[Post::Facilitator, Post::Committee])),
+    post("/promises/{id}/give-up", Who::Here(&[Post::Facilitator, Post::Committee])),
+    post("/promises/{id}/remind", Who::Neighbour),
+    post("/promises/{id}/verdict", Who::SignedIn),
+    post("/s/{code}/promises/{id}", Who::Anybody),
     // Topics and talks
     get("/m/{number}/prepare", Who::Here(&[Post::Committee])),
     post("/m/{number}/topic", Who::Here(&[Post::Committee])),
@@ -668,6 +681,8 @@ pub struct Scene {
     pub topic_number: String,
     option: String,
     pub talk: String,
+    promise: String,
+    promise_kept: String,
     point: String,
     pub room: String,
     attendance: String,
@@ -750,6 +765,20 @@ impl Scene {
         let committee = town.staff(Post::Committee, town.village);
         crate::topic::make_topic(&committee, &topic_number);
         let talk = crate::topic::hold_talk(&committee, &topic_number);
+        let promise = crate::promise::newest(town);
+        committee
+            .get(&talk)
+            .ok()
+            .form_ending("/point")
+            .set("point", "巷口垫碎石")
+            .set("taken_by", "村委会")
+            .send()
+            .is(303);
+        let promise_kept = crate::promise::newest(town);
+        crate::promise::done(&committee, &promise_kept)
+            .upload("photo", "lane.jpg", "image/jpeg", &crate::resolution::photo(9))
+            .send()
+            .is(303);
         let action = |page: &str, part: &str| {
             let forms = committee.get(page).ok().forms();
             forms.into_iter().map(|f| f.action.clone()).find(|a| a.contains(part)).unwrap()
@@ -840,6 +869,8 @@ impl Scene {
             topic_number,
             option,
             talk,
+            promise,
+            promise_kept,
             point,
             resolution,
             posting,
@@ -918,6 +949,10 @@ impl Scene {
             ("/meetings/{id}/motion/{motion}/recuse", false) => format!("{}/recuse", self.motion),
             ("/meetings/{id}/motion/{motion}/count", false) => format!("{}/count", self.motion),
             ("/meetings/{id}/motion/{motion}/withdraw", false) => format!("{}/withdraw", self.motion),
+            ("/promises/{id}/photo", false) => format!("{}/photo", self.promise_kept),
+            (path, false) if path.contains("/promises/{id}") => {
+                path.replace("/promises/{id}", &self.promise).replace("/s/{code}", &self.slip)
+            }
             ("/talks/{id}", false) => self.talk.clone(),
             ("/talks/{id}/point", false) => format!("{}/point", self.talk),
             ("/talks/{id}/point/{point}", false) => self.point.clone(),

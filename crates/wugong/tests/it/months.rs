@@ -9,6 +9,7 @@ use crate::lot::{Lot, cut_down, fresh, said, seeds};
 use crate::meeting::{call_form, lane};
 use crate::need::{code_of, filled, row};
 use crate::page::Visitor;
+use crate::promise;
 use crate::resolution::{committee, object, post};
 use crate::town::Town;
 use civic::decide::work::WorkKind;
@@ -125,7 +126,7 @@ enum Seen {
 }
 
 /// Something that happens once: not before `from`, and at `at` at the latest, as soon as a worker is awake.
-struct Promise {
+struct Expectation {
     what: String,
     from: i64,
     at: i64,
@@ -248,7 +249,7 @@ struct Village {
     last: Last,
     awake: bool,
     sent: Sent,
-    promises: Vec<Promise>,
+    expectations: Vec<Expectation>,
     doors: Vec<Door>,
     /// What is owed an answer, and by which day.
     owed: BTreeMap<Uuid, usize>,
@@ -256,6 +257,7 @@ struct Village {
     raised: Vec<civic::decide::code::SlipCode>,
     hanging: Vec<Hanging>,
     objections: Vec<(Uuid, usize)>,
+    promises: Vec<Promised>,
     /// How many surveys began in a quarter.
     asked: BTreeMap<String, usize>,
     facility: String,
@@ -263,11 +265,20 @@ struct Village {
     names: usize,
 }
 
+/// A promise of an answer or a resolution.
+struct Promised {
+    page: String,
+    /// The raiser's slip, until the raiser has said "not yet" once.
+    slip: Option<civic::decide::code::SlipCode>,
+    due: usize,
+    kept: bool,
+}
+
 struct Hanging {
     posting: String,
     until: usize,
-    /// The promise that its matter stands disclosed.
-    promise: usize,
+    /// The expectation that its matter stands disclosed.
+    expectation: usize,
     objections: usize,
 }
 
@@ -281,12 +292,13 @@ impl Village {
             last: Last::default(),
             awake: true,
             sent: Sent::default(),
-            promises: Vec::new(),
+            expectations: Vec::new(),
             doors: Vec::new(),
             owed: BTreeMap::new(),
             raised: Vec::new(),
             hanging: Vec::new(),
             objections: Vec::new(),
+            promises: Vec::new(),
             asked: BTreeMap::new(),
             facility,
             people,
@@ -335,7 +347,7 @@ impl Village {
     ) {
         let what = format!("{what} (begun on {})", self.text(self.today()));
         let seen = Seen::Rows(Arc::new(times));
-        self.promises.push(Promise { what, from, at, until: i64::MAX, met: None, seen });
+        self.expectations.push(Expectation { what, from, at, until: i64::MAX, met: None, seen });
     }
 
     // ---- time ----
@@ -344,8 +356,8 @@ impl Village {
     fn go_to(&mut self, end: i64) {
         loop {
             let now = self.now();
-            let edges = self.promises.iter().filter(|promise| promise.met.is_none());
-            let edges = edges.flat_map(|promise| [promise.from - 5 * MINUTE, promise.at + 15 * MINUTE]);
+            let edges = self.expectations.iter().filter(|expectation| expectation.met.is_none());
+            let edges = edges.flat_map(|expectation| [expectation.from - 5 * MINUTE, expectation.at + 15 * MINUTE]);
             let doors = self.doors.iter().flat_map(|door| {
                 let over = self.almanac.start(door.last + 1);
                 [over - 5 * MINUTE, over + 15 * MINUTE]
@@ -365,46 +377,48 @@ impl Village {
         if self.awake {
             self.worker.turn(&mut self.last).unwrap();
             while self.worker.jobs(&self.sent).unwrap() != Round::default() {}
-            for promise in self.promises.iter_mut().filter(|promise| promise.met.is_none() && promise.at <= now) {
+            for expectation in
+                self.expectations.iter_mut().filter(|expectation| expectation.met.is_none() && expectation.at <= now)
+            {
                 // At night a message waits for the morning, unless it would expire first.
                 let night = !(7 * 60 + 15..21 * 60).contains(&(now / MINUTE + 8 * 60).rem_euclid(24 * 60));
-                if night && matches!(promise.seen, Seen::Messages(_)) && promise.until - now > 3 * 60 * MINUTE {
+                if night && matches!(expectation.seen, Seen::Messages(_)) && expectation.until - now > 3 * 60 * MINUTE {
                     continue;
                 }
-                promise.met = Some(now < promise.until);
+                expectation.met = Some(now < expectation.until);
             }
         }
         let times: Vec<(usize, Times)> = self
-            .promises
+            .expectations
             .iter()
             .enumerate()
-            .filter_map(|(at, promise)| match &promise.seen {
+            .filter_map(|(at, expectation)| match &expectation.seen {
                 Seen::Rows(times) => Some((at, times.clone())),
                 Seen::Messages(_) => None,
             })
             .collect();
         let rows = self.town.read(move |tx| times.iter().map(|(at, times)| Ok((*at, times(tx)?))).collect());
         let mut rows: BTreeMap<usize, i64> = rows;
-        for (at, promise) in self.promises.iter_mut().enumerate() {
-            let seen = match &promise.seen {
+        for (at, expectation) in self.expectations.iter_mut().enumerate() {
+            let seen = match &expectation.seen {
                 Seen::Rows(_) => rows.remove(&at).unwrap(),
                 Seen::Messages(to) => {
                     let sent = self.sent.0.lock().unwrap();
                     i64::try_from(sent.iter().filter(|number| *number == to).count()).unwrap()
                 }
             };
-            let may = match promise.met {
+            let may = match expectation.met {
                 Some(in_time) => i64::from(in_time)..=i64::from(in_time),
-                None if promise.from <= now => 0..=1,
+                None if expectation.from <= now => 0..=1,
                 None => 0..=0,
             };
             let (hour, minute) =
                 ((now.div_euclid(60 * MINUTE) + 8).rem_euclid(24), now.div_euclid(MINUTE).rem_euclid(60));
             let moment = format!("{} {hour:02}:{minute:02}", self.almanac.text(today));
-            assert!(may.contains(&seen), "{moment}: {} happened {seen} times, not {may:?}", promise.what);
+            assert!(may.contains(&seen), "{moment}: {} happened {seen} times, not {may:?}", expectation.what);
             // What happened stays so, also when the clock goes back.
             if seen == 1 {
-                promise.met = Some(true);
+                expectation.met = Some(true);
             }
         }
         for door in self.doors.iter().filter(|door| today.abs_diff(door.last) <= 1) {
@@ -419,6 +433,38 @@ impl Village {
             );
         }
         self.what_is_late_shows(today);
+        if !self.promises.is_empty() {
+            let late = self.town.visitor().get("/api/v1/promises?part=late").ok().html();
+            for one in &self.promises {
+                assert_eq!(
+                    late.contains(&one.page),
+                    !one.kept && one.due < today,
+                    "{}: promised by {}",
+                    self.text(today),
+                    self.text(one.due)
+                );
+            }
+        }
+    }
+
+    /// Notes the newest promise. It is in time to the end of its day.
+    fn promised(&mut self, slip: Option<civic::decide::code::SlipCode>, due: usize) {
+        let page = promise::newest(&self.town);
+        self.promises.push(Promised { page: page.clone(), slip, due, kept: false });
+        let open = Box::new(move |town: &Town| !town.visitor().get(&page).ok().text().contains("已超"));
+        self.doors.push(Door { what: "a promise is in time".to_owned(), first: 0, last: due, open });
+    }
+
+    /// A resident reminds of the oldest promise that is days late, and the committee calls it done. A raiser puts it back once.
+    fn keep_a_promise(&mut self) {
+        let (today, town) = (self.today(), &self.town);
+        let Some(one) = self.promises.iter_mut().find(|one| !one.kept && one.due + 3 < today) else { return };
+        town.resident(self.people[0].1).get(&one.page).ok().form_ending("/remind").send().is(303);
+        promise::done(&committee(town), &one.page).send().is(303);
+        one.kept = one.slip.is_none();
+        if let Some(code) = one.slip.take() {
+            promise::judge(town, code, &one.page, "not").says("提的人说还没好");
+        }
     }
 
     /// The list of work shows as late what is owed an answer since yesterday or longer, and nothing else.
@@ -463,6 +509,7 @@ impl Village {
         }
         self.go_to(self.almanac.start(self.today()) + step.days * DAY + step.minute * MINUTE);
         self.awake = true;
+        self.keep_a_promise();
         self.deed(step.deed);
         self.look();
     }
@@ -498,7 +545,8 @@ impl Village {
             Deed::Answer if !self.raised.is_empty() => {
                 let need = row(&self.town, self.raised.remove(0));
                 crate::need_work::sort(&who, &need, "西巷排水", "西巷一下雨就淹。").is(303);
-                crate::need_work::answer(&who, &row(&self.town, need.code), "本周清沟。").is(303);
+                promise::answer(&self.town, need.code, self.almanac.text(today + 7)).send().is(303);
+                self.promised(Some(need.code), today + 7);
                 self.owed.remove(&need.id.uuid());
             }
             Deed::HangOut => self.hang_out(&who, today),
@@ -513,8 +561,8 @@ impl Village {
                 self.objections.push((id, at));
                 self.hanging[at].objections += 1;
                 // Nothing stands disclosed over the head of somebody.
-                let promise = &mut self.promises[self.hanging[at].promise];
-                (promise.from, promise.at) = (i64::MAX / 2, i64::MAX / 2);
+                let expectation = &mut self.expectations[self.hanging[at].expectation];
+                (expectation.from, expectation.at) = (i64::MAX / 2, i64::MAX / 2);
             }
             Deed::Settle if !self.objections.is_empty() => {
                 let (id, at) = self.objections.remove(0);
@@ -524,9 +572,9 @@ impl Village {
                 self.hanging[at].objections -= 1;
                 if self.hanging[at].objections == 0 {
                     let (over, now) = (self.almanac.start(self.hanging[at].until + 1), self.now());
-                    let promise = &mut self.promises[self.hanging[at].promise];
-                    promise.from = over.max(now);
-                    promise.at = if over > now { over } else { now + 10 * MINUTE };
+                    let expectation = &mut self.expectations[self.hanging[at].expectation];
+                    expectation.from = over.max(now);
+                    expectation.at = if over > now { over } else { now + 10 * MINUTE };
                 }
             }
             Deed::Call => {
@@ -611,7 +659,14 @@ impl Village {
                 let now = self.now();
                 let what = format!("a code is sent to {phone}");
                 let seen = Seen::Messages(phone.clone());
-                self.promises.push(Promise { what, from: now, at: now, until: now + 10 * MINUTE, met: None, seen });
+                self.expectations.push(Expectation {
+                    what,
+                    from: now,
+                    at: now,
+                    until: now + 10 * MINUTE,
+                    met: None,
+                    seen,
+                });
                 let from = now + 10 * MINUTE;
                 let at = self.almanac.start(self.almanac.day(from) + 1);
                 self.within("a number to which a code was sent goes", (from, at), move |tx| {
@@ -642,7 +697,8 @@ impl Village {
     fn hang_out(&mut self, who: &Visitor, today: usize) {
         let passed = self.town.passed(Body::GroupMeeting, self.almanac.text(today), 35);
         let form = who.get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
-        let resolution = form.set("who_acts", "村委会").send().is(303);
+        let resolution = form.set("who_acts", "村委会").set("deadline", self.almanac.text(today + 30)).send().is(303);
+        self.promised(None, today + 30);
         let resolution = resolution.location().split('?').next().unwrap().to_owned();
         let posting = post(who, &resolution, self.almanac.text(today));
         // Fifteen full days; the day on which it is hung out is none of them.
@@ -655,7 +711,7 @@ impl Village {
             last: until,
             open: Box::new(open),
         });
-        self.hanging.push(Hanging { posting, until, promise: self.promises.len(), objections: 0 });
+        self.hanging.push(Hanging { posting, until, expectation: self.expectations.len(), objections: 0 });
         let matter = passed.matter;
         self.on("a matter stands disclosed", until + 1, move |tx| {
             let moved = "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'matter' AND noun_id = $2 AND verb = 'change' AND post IS NULL";
@@ -733,7 +789,7 @@ impl Village {
         let seen = Seen::Messages(phone);
         let what = format!("a reminder of a turn from {}", self.text(from));
         let until_at = self.almanac.start(from + 1);
-        self.promises.push(Promise { what, from: evening, at: evening, until: until_at, met: None, seen });
+        self.expectations.push(Expectation { what, from: evening, at: evening, until: until_at, met: None, seen });
         self.on("who had a turn is forgotten", until + 90 + 1, move |tx| {
             let kept = "SELECT COUNT(*) FROM sign_up WHERE county_id = $1 AND resident_id = $2";
             Ok(1 - tx.number(kept, args![resident])?)
@@ -780,10 +836,14 @@ fn two_years(engine: &str) {
             let lived = std::panic::catch_unwind(AssertUnwindSafe(|| {
                 let village = live(town, plan);
                 record_goes_on(&village.town);
-                let kept = village.promises.iter().filter(|promise| promise.met == Some(true)).count();
-                eprintln!("seed {seed} on {engine}: {kept} of {} promises had their day", village.promises.len());
+                let kept = village.expectations.iter().filter(|expectation| expectation.met == Some(true)).count();
+                eprintln!(
+                    "seed {seed} on {engine}: {kept} of {} expectations had their day",
+                    village.expectations.len()
+                );
                 // Years in which nothing falls due would prove nothing.
                 assert!(plan.len() < STEPS || kept > 60, "{kept}");
+                assert!(plan.len() < STEPS || village.promises.iter().any(|one| one.kept));
             }));
             lived.err().map(|what| said(what.as_ref()))
         };

@@ -143,6 +143,12 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     let posting = crate::resolution::post(&keeper, &crate::resolution::resolve(&keeper, &long_ago), "2026-03-20");
     pages.push(keeper.get(&format!("{posting}/take-down")).ok());
 
+    // Promises: one that asks its raiser, and a late one.
+    let (slip, asking) = crate::promise::asking(town, &resident);
+    pages.extend(
+        [format!("/s/{}", slip.digits()), asking, crate::promise::late(town)].map(|path| resident.get(&path).ok()),
+    );
+
     // Votes, panels, conversations: while people take part, and when a number decides.
     let poll = crate::poll::made(&keeper, &decided.number);
     pages.push(keeper.get(&format!("{poll}/keep?q=柳")).ok());

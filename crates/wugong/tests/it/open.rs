@@ -25,6 +25,8 @@ const TWINS: &[(&str, &str)] = &[
     ("/talks/{id}", "/api/v1/meetings/{id}"),
     ("/resolutions", "/api/v1/resolutions"),
     ("/r/{id}", "/api/v1/resolutions/{id}"),
+    ("/promises", "/api/v1/promises"),
+    ("/promises/{id}", "/api/v1/promises/{id}"),
     ("/postings", "/api/v1/postings"),
     ("/postings/{id}", "/api/v1/postings/{id}"),
     ("/postings/{id}/answers", "/api/v1/postings/{id}"),
@@ -90,7 +92,7 @@ const ALONE: &[(&str, &[&str])] = &[
     ),
     (
         "a picture, to whose address answers lead, or which its page shows",
-        &["/works/{id}/photo/{n}", "/f/{number}/photo/{n}"],
+        &["/works/{id}/photo/{n}", "/promises/{id}/photo", "/f/{number}/photo/{n}"],
     ),
     ("for people with a browser", &["/assets/{name}", "/set", "/sign-in", "/staff-link/{token}", "/demo"]),
     (

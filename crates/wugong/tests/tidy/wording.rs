@@ -80,6 +80,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       motion.item motion.outcome motion_count.base_of motion_count.measure motion_count.outcome need.via need.who need.affected
       need.desk need.sorting need.pressing need.adoption objection.outcome overview panel.changes panel_file conversation_file point.outcome
       poll.chosen poll.lot practice_base.theme practice_base.links prior_step.body project.nature project.purpose
+      promise.source promise.shelf
       project_source.things final_account_income.things rectification.cause schema_version statement.fault survey.steps
       survey.root task.evidence waiver.condition"),
     ("it is never public",

@@ -16,6 +16,7 @@ use civic::decide::matter::{Category, Matter, PlanState, merge as merged};
 use civic::decide::need::{
     Adoption, AnswerForm, Need, NeedRefusal, NeedState, Pressing, SortForm, Sorting, answer as answered, sort as sorted,
 };
+use civic::decide::promise::source::Clause;
 use civic::id::{AccountId, Chance, MatterId, NeedId, PlaceId};
 use civic::people::place::{Place, village_of, whole_name};
 use civic::people::standing::{Action, Post, Visibility};
@@ -550,7 +551,10 @@ pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) 
     let app = visit.app.clone();
     // A message is read by somebody whose language nobody has asked for.
     let zh = visit.app.words(Lang::Zh);
-    let typed = fields.clone();
+    let mut typed = fields.clone();
+    let Some(due) = typed.day_or_none("due", &visit.w()) else {
+        return whole(&visit, &loaded, Some((Part::Reply, typed)), None, StatusCode::UNPROCESSABLE_ENTITY).await;
+    };
     let done = once(&visit, post, &fields, move |deed| {
         let asked = need::at_village(deed.tx, id)?;
         let mut matter = matter::living(deed.tx, asked.matter)?;
@@ -573,6 +577,10 @@ pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) 
                 let text = message(&need, &matter, village, &zh, &to, deed.today);
                 messages::send_answer(deed.tx, one.id, phone, &text, deed.now, deed.chance)?;
             }
+        }
+        if let Some(due) = due {
+            let clause = Clause::of_answer(&deed.get(id)?, &matter, due, deed.today).refuse()?;
+            store::decide::promise::source::follow_answer(deed, &clause, matter.id)?;
         }
         if matter.plan == before {
             deed.moved(matter.id)?;

@@ -3,6 +3,7 @@
 use super::alike::{Alike, living_by_number};
 use crate::decide::complaint::pass::{self, DeskView};
 use crate::decide::complaint::{hand_over, held, office};
+use crate::decide::promise::{self, PromiseView};
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, address, once, see_other};
 use crate::people::place::brand;
 use askama::Template;
@@ -240,6 +241,7 @@ struct SlipPage {
     /// The values of the forms that take it back or pass it up.
     back: Fields,
     withdraws: bool,
+    promises: Vec<PromiseView>,
     href: String,
     desks: Vec<DeskView>,
     handed: Option<String>,
@@ -299,6 +301,7 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
     } else {
         w.t(&format!("need-slip-{}", civic::token::Token::as_str(need.state)))
     };
+    let promises = promise::on_slip(visit, code).await?;
     // Who finds a slip learns from it which village it is of, and no more than that.
     let status = if back.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let page = SlipPage {
@@ -318,6 +321,7 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
         href: format!("/s/{}", code.digits()),
         case: case.map(|need| format!("/complaints/{}", need.id)),
         withdraws: raised,
+        promises,
         matter,
         same: same.and_then(|matter| matter.title).filter(|_| raised),
         alikes: alikes.iter().filter_map(|matter| Alike::new(matter, &w, false)).collect(),

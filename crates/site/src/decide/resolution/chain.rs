@@ -5,11 +5,12 @@ use crate::decide::objection::events as objected;
 use crate::frame::W;
 use civic::decide::objection::{Against, Objection};
 use civic::decide::posting::{Correction, Posting};
+use civic::decide::promise::Promise;
 use civic::decide::resolution::{Resolution, ResolutionState};
 use civic::id::MatterId;
 use civic::time::Day;
 use store::Tx;
-use store::decide::{correction, objection, posting, resolution};
+use store::decide::{correction, objection, posting, promise, resolution};
 
 /// Resolutions of a matter and what came of them.
 #[derive(Clone, Debug, Default)]
@@ -20,14 +21,17 @@ pub struct After {
     pub corrections: Vec<Correction>,
     /// What was objected.
     pub objections: Vec<Objection>,
+    /// The promises of all four sources.
+    pub promises: Vec<Promise>,
 }
 
-/// Loads them for a matter and those merged into it: four statements, however many there are.
+/// Loads them for a matter and those merged into it: five statements, however many there are.
 pub fn load(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<After> {
     Ok(After {
         resolutions: resolution::of_matter(tx, matter)?,
         postings: posting::of_matter(tx, matter)?,
         corrections: correction::of_matter(tx, matter)?,
+        promises: promise::of_matter(tx, matter)?,
         objections: objection::of_matter(tx, matter)?,
     })
 }
@@ -63,6 +67,7 @@ pub fn events(after: &After, w: &W, today: Day) -> Vec<Event> {
             details,
         });
     }
+    events.extend(crate::decide::promise::chain::events(&after.promises, w, today));
     for one in &after.postings {
         let days = one.posted_on.until(one.until);
         let left = one.days_left(today);

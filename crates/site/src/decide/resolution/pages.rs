@@ -3,6 +3,7 @@
 
 use super::chain::state_words;
 use super::why::Why;
+use crate::decide::promise::PromiseView;
 use crate::frame::{Error, Page, Result, View, Visit, W, photo_file};
 use askama::Template;
 use axum::extract::Path;
@@ -13,6 +14,7 @@ use civic::decide::motion::{Count, Motion};
 use civic::decide::need::Need;
 use civic::decide::posting::Posting;
 use civic::decide::prior_step::{self as prior_step_law, PriorStep};
+use civic::decide::promise::source::Source;
 use civic::decide::resolution::{Resolution, ResolutionState};
 use civic::decide::topic::Topic;
 use civic::id::{FileId, PlaceId, ResolutionId};
@@ -103,6 +105,7 @@ struct ResolutionPage {
     who_acts: String,
     deadline: Option<String>,
     effective: String,
+    promises: Vec<PromiseView>,
     meeting_href: String,
     why: Why,
     steps: Vec<StepView>,
@@ -131,14 +134,14 @@ struct FirstView {
 /// The page of a resolution.
 pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let id = id_of(&id)?;
-    let (loaded, steps, needs, topics, scans) = visit
+    let (loaded, steps, needs, topics, scans, promised) = visit
         .read(move |tx| {
             let loaded = load(tx, id)?;
             let steps = prior_step::of_matter(tx, loaded.matter.id)?;
             let needs = need::of_matter(tx, loaded.matter.id)?;
             let topics = topic::of_matter(tx, loaded.matter.id)?;
             let scans = resolution::scans(tx, id)?;
-            Ok((loaded, steps, needs, topics, scans))
+            Ok((loaded, steps, needs, topics, scans, store::decide::promise::of_source(tx, Source::Resolution(id))?))
         })
         .await?;
     let path = loaded.path();
@@ -165,6 +168,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>) -> Result<Respons
         } else {
             w.day(&effective_on, &today)
         },
+        promises: promised.iter().map(|one| PromiseView::of(one, &visit, &path)).collect(),
         meeting_href: format!("/meetings/{}", loaded.meeting.id),
         why: loaded.why(&w, &rules, &today),
         steps: step_views(&steps, resolved_on, &w, today),

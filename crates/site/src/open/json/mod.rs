@@ -8,6 +8,7 @@ pub(super) mod manage;
 pub(super) mod meeting;
 pub(super) mod people;
 pub(super) mod programme;
+pub(super) mod promise;
 pub(super) mod public;
 pub(super) mod record;
 pub(super) mod share;
@@ -40,6 +41,7 @@ pub(super) fn routes() -> Vec<Route> {
     routes.extend(people::routes());
     routes.extend(decide::routes());
     routes.extend(meeting::routes());
+    routes.extend(promise::routes());
     routes.extend(stage::routes());
     routes.extend(build::routes());
     routes.extend(manage::routes());

@@ -7,6 +7,7 @@ pub mod evaluate;
 pub mod manage;
 pub mod people;
 pub mod programme;
+pub mod promise;
 pub mod public;
 pub mod record;
 pub mod share;

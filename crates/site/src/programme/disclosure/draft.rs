@@ -1,6 +1,7 @@
 //! The sheet as the books tell it. The committee reads it over, adds what stands in no book here, and hangs it out.
 
 use super::title;
+use crate::decide::promise::view::{short, standing};
 use crate::frame::{Lang, W};
 use civic::build::workday::Workdays;
 use civic::money::Fen;
@@ -78,6 +79,10 @@ pub fn draft(w: &W, kind: DisclosureKind, period: Period, told: &Told) -> Draft 
     if general && !told.decided.is_empty() {
         plain.push(w.t1("disclosure-says-decided", "n", told.decided.len()));
     }
+    if general && !told.promises.is_empty() {
+        let kept = told.promises.iter().filter(|one| one.is_kept()).count();
+        plain.push(w.t2("disclosure-says-promises", "n", told.promises.len(), "kept", kept));
+    }
     if !given.is_empty() {
         plain.push(w.t1("disclosure-says-given", "what", given));
     }
@@ -119,6 +124,14 @@ pub fn draft(w: &W, kind: DisclosureKind, period: Period, told: &Told) -> Draft 
             lines.push(&about(&one.number, &one.title, &w.money(&one.amount)));
         }
     }
+    if general && !told.promises.is_empty() {
+        lines.head(&w.t("disclosure-part-promises"));
+        for one in &told.promises {
+            let late = if one.late(period.until.plus(1)) { w.t("disclosure-promise-late") } else { String::new() };
+            let text = w.list(&[&standing(one, w, |day| w.full_day(day)), &late]);
+            lines.push(&w.t2("disclosure-promise", "what", short(one), "text", text));
+        }
+    }
     let mut details = lines.text.trim_end().to_owned();
     if lines.out > 0 {
         details.push('\n');
@@ -148,6 +161,7 @@ mod tests {
         let moved = |(number, title)| Moved { number, title, amount: Fen::new(999_999_999_900) };
         Told {
             raised: 99_999,
+            promises: Vec::new(),
             decided: each.clone().map(|(number, title)| Decided { number, title, on }).collect(),
             given: each
                 .clone()

@@ -118,6 +118,7 @@ struct TaskView {
     rests: String,
     reason: Option<String>,
     evidence: Vec<LinkView>,
+    promise: Option<String>,
     keep: Option<String>,
 }
 
@@ -150,7 +151,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let id = id_of(&id)?;
     let (w, today) = (visit.w(), visit.today);
     let words = w.clone();
-    let (loaded, brands, tasks, names) = visit
+    let (loaded, brands, tasks, names, promises) = visit
         .read(move |tx| {
             let loaded = load(tx, id)?;
             let brands = programme::brands(tx, id)?;
@@ -165,7 +166,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
                 })
                 .collect();
             let names = work_plan::organisations(tx, id)?;
-            Ok((loaded, brands, tasks, names))
+            Ok((loaded, brands, tasks, names, store::decide::promise::of_programme(tx, id)?))
         })
         .await?;
     let path = loaded.path();
@@ -187,7 +188,8 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let mut road: Vec<(i16, i8, MonthView)> = Vec::new();
     for (task, evidence) in tasks {
         let (year, month) = (task.due.year(), task.due.month());
-        let view = task_view(&task, evidence, &names, &w, today, keeps);
+        let promise = promises.iter().find(|(of, _)| *of == task.id).map(|(_, id)| format!("/promises/{id}"));
+        let view = task_view(&task, evidence, promise, &names, &w, today, keeps);
         match road.last_mut().filter(|(y, m, _)| (*y, *m) == (year, month)) {
             Some((_, _, last)) => last.tasks.push(view),
             None => {
@@ -224,6 +226,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
 fn task_view(
     task: &Task,
     evidence: Vec<LinkView>,
+    promise: Option<String>,
     names: &[(OrganisationId, String)],
     w: &W,
     today: Day,
@@ -252,6 +255,7 @@ fn task_view(
         },
         reason: task.reason.as_ref().map(|reason| w.t1("task-dropped-because", "reason", reason)),
         evidence,
+        promise,
         keep: (keeps && open).then(|| format!("/tasks/{}", task.id)),
     }
 }

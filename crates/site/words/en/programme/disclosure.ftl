@@ -47,6 +47,10 @@ disclosure-things = { $n ->
    *[other] { $n } things
 }
 disclosure-part-decided = What was decided
+disclosure-says-promises = Promises kept: { $kept } of { $n }.
+disclosure-part-promises = Promises, and how they stand
+disclosure-promise = { $what } ({ $text })
+disclosure-promise-late = late, not kept yet
 disclosure-part-given = What people gave
 disclosure-part-awards = Awards that came in
 disclosure-part-accounts = Final accounts, and what was spent

@@ -1,0 +1,128 @@
+//! A promise in the reader's words, with the buttons that this reader gets. `decide/promise/parts.html` prints it.
+
+use crate::frame::{Visit, W};
+use civic::decide::promise::{self as law, Promise, PromiseState};
+use civic::few::Figure;
+use civic::id::PlaceId;
+use civic::people::standing::{Action, Post};
+use civic::time::Day;
+
+/// The characters of a promise that a line of a list shows.
+const SHORT_MAX: usize = 40;
+
+/// The beginning of its words, on one line.
+pub(crate) fn short(one: &Promise) -> String {
+    let words = one.what.replace('\n', " ");
+    let short: String = words.chars().take(SHORT_MAX).collect();
+    if short.len() < words.len() { format!("{short}…") } else { short }
+}
+
+/// The body that acts.
+pub(super) fn who(one: &Promise, w: &W) -> String {
+    one.who.clone().unwrap_or_else(|| w.token(one.post))
+}
+
+/// Who owes it, by when, and how it stands. `day` writes a day.
+pub(crate) fn standing(one: &Promise, w: &W, day: impl Fn(&Day) -> String) -> String {
+    let dated = |key, on: Option<Day>| on.map(|on| w.t1(key, "day", day(&on))).unwrap_or_default();
+    let due = one.due.map_or_else(|| w.t("promise-no-day"), |due| dated("promise-due", Some(due)));
+    let over = one.due.zip(one.ended).map(|(due, ended)| due.until(ended)).filter(|days| *days > 0);
+    let over = over.map(|days| w.t1("promise-came-late", "n", days)).unwrap_or_default();
+    let state = match one.state {
+        PromiseState::Open => {
+            w.list(&[&dated("promise-disputed", one.disputed), &dated("promise-expected", one.expected)])
+        }
+        PromiseState::Done => w.list(&[&dated("promise-done-on", one.ended), &over]),
+        PromiseState::Confirmed => w.list(&[&dated("promise-done-on", one.ended), &over, &w.token(one.state)]),
+        PromiseState::GivenUp | PromiseState::Void => w.token(one.state),
+    };
+    w.list(&[&who(one, w), &due, &state])
+}
+
+/// The post in which the reader owes it. `path` holds the places whose standings reach it.
+pub(super) fn owing_post(one: &Promise, visit: &Visit, path: &[PlaceId]) -> Option<Post> {
+    let standings = &visit.signed.as_ref()?.standings;
+    standings.iter().find(|held| path.contains(&held.place) && one.owed_by(held.post)).map(|held| held.post)
+}
+
+/// How often residents reminded the post, as far as it may be told; `None` if nobody did.
+pub(super) fn reminders(count: i64, w: &W) -> Option<String> {
+    match law::reminders_shown(count) {
+        Some(0) => None,
+        Some(shown) => Some(w.t1("promise-reminders", "n", shown)),
+        None => Some(w.t1("promise-reminders-few", "least", Figure::Group.least())),
+    }
+}
+
+/// One promise on a page.
+#[derive(Default)]
+pub(crate) struct PromiseView {
+    pub href: String,
+    pub what: String,
+    pub standing: String,
+    /// The days that are left or over.
+    pub days: Option<String>,
+    pub late: bool,
+    pub note: Option<String>,
+    pub photo: bool,
+    pub confirmed: bool,
+    /// Whether the reader may call it done.
+    pub reports: bool,
+    pub reminders: Option<String>,
+    pub reminds: bool,
+    pub reminded: bool,
+    /// Whether a visitor could remind after signing in.
+    pub signs_in: bool,
+    /// Where the reader's verdict goes.
+    pub verdict: Option<String>,
+    /// The key of its form.
+    pub form: String,
+}
+
+impl PromiseView {
+    /// As everybody reads it, with "done" for a reader who owes it at one of the places in `path`.
+    pub(crate) fn of(one: &Promise, visit: &Visit, path: &[PlaceId]) -> Self {
+        let (w, today) = (visit.w(), visit.today);
+        let days = match one.due.map(|due| today.until(due)) {
+            _ if !one.is_open() => None,
+            Some(left) if left < 0 => Some(w.t1("days-over", "n", -left)),
+            _ if one.late(today) => Some(w.token(law::Verdict::NotYet)),
+            Some(0) => Some(w.t("need-clock-today")),
+            left => left.map(|left| w.t1("days-left", "n", left)),
+        };
+        Self {
+            href: format!("/promises/{}", one.id),
+            what: short(one),
+            standing: standing(one, &w, |day| w.day(day, &today)),
+            days,
+            late: one.late(today),
+            note: one.note.as_ref().map(|note| w.t1("promise-note-is", "note", note)),
+            photo: one.photo.is_some(),
+            confirmed: one.state == PromiseState::Confirmed,
+            reports: one.is_open() && owing_post(one, visit, path).is_some(),
+            ..Self::default()
+        }
+    }
+
+    /// Adds the reminders of a late promise, and the button for the residents of `circle`.
+    pub(super) fn reminding(self, one: &Promise, visit: &Visit, circle: PlaceId, count: i64) -> Self {
+        if !self.late {
+            return self;
+        }
+        let may = matches!(visit.own_resident(), Ok(Some(_))) && visit.could(Action::Remind, &[circle]);
+        let reminded = may && visit.app.reminded().in_session(visit, one.id);
+        Self {
+            reminders: reminders(count, &visit.w()),
+            reminds: may && !reminded,
+            reminded,
+            signs_in: visit.signed.is_none(),
+            form: visit.form_key(),
+            ..self
+        }
+    }
+
+    /// Asks a raiser whether it is done, while the promise takes an answer.
+    pub(super) fn asking(self, one: &Promise, visit: &Visit, action: String) -> Self {
+        Self { verdict: one.asks(visit.today).then_some(action), form: visit.form_key(), ..self }
+    }
+}

@@ -1,0 +1,139 @@
+//! Keeps promises and their sources in step. Every deed comes here through [`crate::Kept::entail`], so no writer can forget it.
+
+use super::{of_matter, of_source};
+use crate::build::project;
+use crate::decide::{matter, point};
+use crate::{Deed, Result, args, sql};
+use civic::build::project::{Project, ProjectState};
+use civic::decide::meeting::{Meeting, MeetingState};
+use civic::decide::objection::{Against, Objection, ObjectionOutcome};
+use civic::decide::point::Point;
+use civic::decide::promise::Promise;
+use civic::decide::promise::source::{self as law, Clause, Source};
+use civic::decide::resolution::{Resolution, ResolutionState};
+use civic::id::{MatterId, PointId, ResolutionId, TaskId};
+use civic::programme::work_plan::Task;
+use civic::record::Verb;
+use uuid::Uuid;
+
+/// The kind of job that calls [`fill`]. The migration writes one for each county.
+pub const JOB: &str = "promise";
+
+/// Makes the promise of a clause, or lets it follow the source that was written with `verb`.
+fn follow(deed: &mut Deed<'_, '_>, clause: &Clause, verb: Verb) -> Result<()> {
+    let Some(before) = of_source(deed.tx, clause.source)? else {
+        return clause.promise(deed.id()).map_or(Ok(()), |new| deed.put(&new, Verb::Create));
+    };
+    // A correction must not call a promise done again after a raiser put it back.
+    let written = match verb {
+        Verb::Erase => clause.rewords(&before).map(|after| deed.erase(&after)),
+        Verb::Correct => clause.rewords(&before).map(|after| deed.change(&after, verb)),
+        _ => clause.ends(&before, deed.today).map(|after| deed.change(&after, Verb::End)),
+    };
+    written.transpose().map(drop)
+}
+
+/// Makes the promise of an answer. The same answer to several raisers of one matter is one promise.
+pub fn follow_answer(deed: &mut Deed<'_, '_>, clause: &Clause, matter: MatterId) -> Result<()> {
+    let stands = of_matter(deed.tx, matter)?.iter().any(|one| one.is_open() && one.what == clause.what);
+    if stands { Ok(()) } else { follow(deed, clause, Verb::Answer) }
+}
+
+/// Pass `projects` only when works ended: their acceptance calls the promise done once, not with each later write.
+pub(crate) fn follow_resolution(
+    deed: &mut Deed<'_, '_>,
+    one: &Resolution,
+    projects: &[Project],
+    verb: Verb,
+) -> Result<()> {
+    if !matter::living(deed.tx, one.matter)?.is_public() {
+        return Ok(());
+    }
+    let sent_back = deed.tx.number(
+        sql!(
+            "SELECT COUNT(*) FROM posting p JOIN objection o ON o.county_id = p.county_id AND o.posting_id = p.id
+             WHERE p.county_id = $1 AND p.resolution_id = $2 AND o.outcome = 'to_meeting'"
+        ),
+        args![one.id],
+    )?;
+    let holds = one.state != ResolutionState::Void && sent_back == 0;
+    follow(deed, &Clause::of_resolution(one, holds, projects), verb)
+}
+
+fn follow_works(deed: &mut Deed<'_, '_>, id: ResolutionId, verb: Verb) -> Result<()> {
+    let one = deed.get(id)?;
+    let projects = project::of_matter(deed.tx, one.matter)?;
+    follow_resolution(deed, &one, &projects, verb)
+}
+
+pub(crate) fn follow_project(deed: &mut Deed<'_, '_>, one: &Project, verb: Verb) -> Result<()> {
+    match (one.resolution, one.state) {
+        (Some(id), ProjectState::Accepted) => follow_works(deed, id, verb),
+        _ => Ok(()),
+    }
+}
+
+pub(crate) fn follow_objection(deed: &mut Deed<'_, '_>, one: &Objection, verb: Verb) -> Result<()> {
+    let (Against::Posting(posting), Some(ObjectionOutcome::ToMeeting)) = (one.against, one.outcome) else {
+        return Ok(());
+    };
+    let id = deed.get(posting)?.resolution;
+    let resolution = deed.get(id)?;
+    follow_resolution(deed, &resolution, &[], verb)
+}
+
+pub(crate) fn follow_point(deed: &mut Deed<'_, '_>, one: &Point, verb: Verb) -> Result<()> {
+    Clause::of_point(one, &deed.get(one.meeting)?).map_or(Ok(()), |clause| follow(deed, &clause, verb))
+}
+
+pub(crate) fn follow_meeting(deed: &mut Deed<'_, '_>, one: &Meeting, verb: Verb) -> Result<()> {
+    if one.state != MeetingState::Cancelled {
+        return Ok(());
+    }
+    point::of_meeting(deed.tx, one.id)?.iter().try_for_each(|point| follow_point(deed, point, verb))
+}
+
+pub(crate) fn follow_task(deed: &mut Deed<'_, '_>, one: &Task, verb: Verb) -> Result<()> {
+    let owner = deed.get(one.owner)?;
+    let level = deed.get(owner.place)?.kind.level();
+    follow(deed, &Clause::of_task(one, &owner, level, deed.today), verb)
+}
+
+/// The way back: a point or a task follows its promise, so nobody reports the same thing twice.
+pub(super) fn follow_promise(deed: &mut Deed<'_, '_>, one: &Promise) -> Result<()> {
+    let written = match one.source {
+        Source::Point(id) => {
+            law::point_after(&deed.get(id)?, one).map(|after| deed.change(&after, Verb::Change).map(drop))
+        }
+        Source::Task(id) => {
+            law::task_after(&deed.get(id)?, one).map(|after| deed.change(&after, Verb::Change).map(drop))
+        }
+        Source::Resolution(_) | Source::Answer => None,
+    };
+    written.unwrap_or(Ok(()))
+}
+
+/// Makes the missing promises of up to 100 sources from an older release, from behind the id `after`.
+/// Answers where to go on, or `None` at the end. It is safe to run twice.
+pub fn fill(deed: &mut Deed<'_, '_>, after: Uuid) -> Result<Option<Uuid>> {
+    let page: Vec<(Uuid, String)> = deed.tx.all(
+        sql!(
+            "SELECT r.id AS id, 'resolution' FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
+             WHERE r.county_id = $1 AND r.id > $2 AND m.plan <> 'closed'
+             UNION ALL SELECT p.id, 'point' FROM point p WHERE p.county_id = $1 AND p.id > $2 AND p.outcome IS NULL
+             UNION ALL SELECT t.id, 'task' FROM task t WHERE t.county_id = $1 AND t.id > $2 AND t.state = 'open'
+             ORDER BY id LIMIT 100"
+        ),
+        args![after],
+    )?;
+    // With this verb a promise that exists already keeps its state.
+    let verb = Verb::Correct;
+    for (id, kind) in &page {
+        match kind.as_str() {
+            "resolution" => follow_works(deed, ResolutionId::from(*id), verb),
+            "point" => deed.get(PointId::from(*id)).and_then(|one| follow_point(deed, &one, verb)),
+            _ => deed.get(TaskId::from(*id)).and_then(|one| follow_task(deed, &one, verb)),
+        }?;
+    }
+    Ok(page.last().map(|(id, _)| *id))
+}

@@ -1,0 +1,349 @@
+//! Promises: four sources make them, the post calls them done, raisers judge them, and residents remind.
+
+use crate::need::{code_of, filled, row};
+use crate::need_work::{page_of, sort};
+use crate::page::{Form, Page, Visitor};
+use crate::resolution::{committee, object, photo, resolved_and_posted};
+use crate::town::{Town, on_both};
+use civic::decide::code::SlipCode;
+use civic::id::ResidentId;
+use civic::people::standing::Post;
+use uuid::Uuid;
+
+const LIST: &str = "/promises?at=429990101201";
+const GRAVEL: &str = "明天拉两车碎石垫上。";
+
+/// The page of the newest promise.
+pub fn newest(town: &Town) -> String {
+    let (id,): (Uuid,) =
+        town.read(|tx| tx.one("SELECT id FROM promise WHERE county_id = $1 ORDER BY id DESC LIMIT 1", &[]));
+    format!("/promises/{id}")
+}
+
+/// The form that calls a promise done, with a sentence.
+pub fn done(who: &Visitor, promise: &str) -> Form {
+    who.get(&format!("{promise}/done")).ok().form_ending("/done").set("note", "碎石垫好了")
+}
+
+/// The holder of a slip answers `done` or `not`.
+pub fn judge(town: &Town, code: SlipCode, promise: &str, is: &str) -> Page {
+    town.visitor().get(&format!("/s/{}", code.digits())).ok().form_ending(promise).press("is", is).is(303).follow().ok()
+}
+
+/// The form that answers a sorted need with a promise.
+pub fn answer(town: &Town, code: SlipCode, due: &str) -> Form {
+    let form = page_of(&committee(town), &row(town, code)).ok().form_ending("/answer");
+    form.set("adoption", "adopted").set("reply", GRAVEL).set("due", due)
+}
+
+fn raised(town: &Town, raiser: &Visitor) -> SlipCode {
+    let code = code_of(&filled(raiser, "巷口有个大坑", "西巷口").send().is(303));
+    sort(&committee(town), &row(town, code), "巷口的坑", "巷口有坑，不好走。").is(303);
+    code
+}
+
+/// Gravel by tomorrow; the raiser's slip and the promise's page.
+fn gravel(town: &Town, raiser: &Visitor) -> (SlipCode, String) {
+    let code = raised(town, raiser);
+    answer(town, code, &town.today().plus(1).to_string()).send().is(303);
+    (code, newest(town))
+}
+
+/// A promise that was called done; the raiser's slip and the promise's page.
+pub fn asking(town: &Town, raiser: &Visitor) -> (SlipCode, String) {
+    let (code, promise) = gravel(town, raiser);
+    done(&committee(town), &promise).send().is(303);
+    (code, promise)
+}
+
+/// The page of a promise that is late today, because its raiser put it back.
+pub fn late(town: &Town) -> String {
+    let (code, promise) = asking(town, &town.visitor());
+    judge(town, code, &promise, "not");
+    promise
+}
+
+fn neighbour(town: &Town, name: &str) -> ResidentId {
+    town.villager(town.hamlet, town.household(town.hamlet, name), name)
+}
+
+fn api(town: &Town, path: &str) -> serde_json::Value {
+    serde_json::from_slice(&town.visitor().get(&format!("/api/v1{path}")).ok().bytes).unwrap()
+}
+
+fn count(town: &Town, sql: &'static str) -> i64 {
+    town.read(move |tx| tx.number(sql, &[]))
+}
+
+fn verifies(town: &Town) {
+    let report = town.verify();
+    assert!(report.problems.is_empty(), "{:?}", report.problems);
+}
+
+#[test]
+fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
+    on_both(|town| {
+        let (anybody, who) = (town.visitor(), committee(town));
+        let (code, promise) = gravel(town, &anybody);
+        anybody.get(&format!("/s/{}", code.digits())).ok().says("答应4月13日前").hides("是不是好了");
+        done(&who, &promise).set("note", "").send().is(422).says("写一句，或者拍一张");
+        let stale = done(&who, &promise);
+        done(&who, &promise).send().is(303).follow().ok().says("4月12日说做好了").hides("是不是好了");
+        stale.send().is(422).says("已经有了结果");
+        judge(town, code, &promise, "not").says("提的人说还没好");
+        anybody.get(LIST).ok().says("晚了1件");
+        done(&who, &promise).set("note", "").upload("photo", "a.jpg", "image/jpeg", &photo(3)).send().is(303);
+        anybody.get(&format!("{promise}/photo")).ok();
+        judge(town, code, &promise, "done").says("提的人说好了").click("巷口的坑").ok().says("答应的事，提的人说好了");
+        anybody.get(LIST).ok().says("做到1件").click("下载 CSV").ok().says(GRAVEL);
+        town.at("2026-06-12 9:00");
+        anybody.get(&format!("/s/{}", code.digits())).ok().hides("还没好");
+        verifies(town);
+    });
+}
+
+#[test]
+fn only_a_raiser_judges_and_the_verdict_names_nobody() {
+    on_both(|town| {
+        let [she, other] = ["李秀英", "王桂兰"].map(|name| town.resident(neighbour(town, name)));
+        let (_, promise) = asking(town, &she);
+        let key = Uuid::from_u128(7).to_string();
+        let forged =
+            |who: &Visitor, path: String| who.post(&path, &[("csrf", &who.csrf()), ("form", &key), ("is", "done")]);
+        for stranger in [&other, &committee(town)] {
+            stranger.get(LIST).ok().hides("是不是好了");
+            forged(stranger, format!("{promise}/verdict")).is(403);
+        }
+        forged(&other, format!("/s/{}{promise}", raised(town, &other).digits())).is(404);
+        she.get(LIST).ok().says("是不是好了").form_ending("/verdict").press("is", "done").is(303);
+        she.get(&promise).ok().form_ending("/verdict").press("is", "not").is(303);
+        committee(town).get(&promise).ok().says("提的人说还没好").hides("李秀英");
+        assert_eq!(
+            count(town, "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'promise' AND actor IS NULL"),
+            2
+        );
+    });
+}
+
+#[test]
+fn a_private_need_a_refusal_and_a_wrong_day_make_no_promise() {
+    on_both(|town| {
+        let code = raised(town, &town.visitor());
+        for due in ["明天", "2026-04-11", "2062-04-13"] {
+            assert_eq!(answer(town, code, due).send().is(422).form_ending("/answer").value("reply"), Some(GRAVEL));
+        }
+        answer(town, code, "2026-04-13")
+            .set("adoption", "not_adopted")
+            .set("reason", "没有钱")
+            .send()
+            .is(422)
+            .says("不用写日子");
+        answer(town, code, "").send().is(303);
+        let (who, need) =
+            (committee(town), row(town, code_of(&filled(&town.visitor(), "隔壁占了檐沟", "东头").send())));
+        page_of(&who, &need)
+            .ok()
+            .form_ending("/sort")
+            .set("sorting", "mediation")
+            .set("referred_to", "调解委员会")
+            .send()
+            .is(303);
+        let form = page_of(&who, &need).ok().hides("答应哪天前").form_ending("/answer");
+        form.set("reply", "周五调解").forge("due", "2026-04-17").send().is(422).says("这件事不公开");
+        town.visitor().get(LIST).ok().says("还没有答应过的事");
+    });
+}
+
+#[test]
+fn a_reminder_counts_once_a_day_and_leaves_only_a_number() {
+    on_both(|town| {
+        let (_, promise) = gravel(town, &town.visitor());
+        let people = ["甲一", "乙二", "丙三", "丁四", "戊五"].map(|name| neighbour(town, name));
+        let press = |who: &Visitor| who.post(&format!("{promise}/remind"), &[("csrf", &who.csrf())]);
+        let counted = || count(town, "SELECT reminders FROM promise_reminder WHERE county_id = $1");
+        press(&town.resident(people[0])).is(409);
+        town.at("2026-04-14 9:00");
+        let (she, card, township) =
+            (town.resident(people[0]), town.resident(people[0]), town.staff(Post::Township, town.township));
+        let traces = "SELECT (SELECT COUNT(*) FROM entry WHERE county_id = $1) + (SELECT COUNT(*) FROM form_key WHERE county_id = $1)
+            + (SELECT COUNT(*) FROM rate_limit WHERE county_id = $1)";
+        let before = count(town, traces);
+        she.get(LIST).ok().form_ending("/remind").send().is(303).follow().ok().says("您催过了");
+        // Another sign-in in her name learns nothing, and counts nothing.
+        card.get(LIST).ok().hides("您催过了").form_ending("/remind").send().is(303).follow().ok().says("您催过了");
+        assert_eq!((counted(), count(town, traces)), (1, before));
+        press(&township).is(403);
+        township.get("/promises?at=429990101000").ok().says("竹溪村").says("已超1天").says("不到5次");
+        assert!(api(town, &promise)["reminders"].is_null());
+        town.at("2026-04-15 0:05");
+        for one in people {
+            press(&town.resident(one)).is(303);
+        }
+        assert_eq!((counted(), api(town, &promise)["reminders"].as_i64()), (6, Some(5)));
+        town.visitor().get("/promises").ok().says("至少5次");
+    });
+}
+
+#[test]
+fn a_later_day_hides_nothing_and_the_quarter_lists_what_was_not_kept() {
+    on_both(|town| {
+        let who = committee(town);
+        let [late, dropped, kept] = [(); 3].map(|()| gravel(town, &town.visitor()).1);
+        let form = who.get(&format!("{late}/done")).ok().form_ending("/later").set("why", "石场停工");
+        form.clone().set("due", "2026-04-13").send().is(422).says("日子要在4月14日");
+        form.set("due", "2026-08-01").send().is(303);
+        who.get(&format!("{dropped}/done")).ok().form_ending("/give-up").set("reason", "没有钱").send().is(303);
+        done(&who, &kept).send().is(303);
+        town.at("2026-07-01 9:00");
+        town.visitor().get(LIST).ok().says("晚了1件").says("现在说要到8月1日").says("没有钱");
+        wugong::work::Worker::new(town.app.clone()).open_disclosures().unwrap();
+        let sheet = committee(town)
+            .get("/disclosures?at=429990101201")
+            .ok()
+            .click("4月到6月村务公开")
+            .ok()
+            .form_ending("/hang-out");
+        sheet.send().is(303).follow().ok().says("有3件，做到了1件").says("过了日子，还没做到").says("没做到，不办了");
+    });
+}
+
+#[test]
+fn a_resolution_that_does_not_hold_is_not_owed() {
+    for recount in [true, false] {
+        on_both(|town| {
+            let (who, passed, resolution, posting) = resolved_and_posted(town);
+            who.get(&resolution).ok().says("答应6月30日前").click("说说办得怎样").ok();
+            if recount {
+                town.recounted(&passed, 19, "有几只手数了两遍");
+            } else {
+                object(&town.visitor(), &posting, "没有通知东头的人").is(303);
+                let page = who.get(&posting).ok().click("去答复").ok();
+                page.form(&page.path).set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
+            }
+            who.get(&resolution).ok().says("不用办了").hides("说说办得怎样");
+            verifies(town);
+        });
+    }
+}
+
+#[test]
+fn accepted_works_keep_the_promise_of_their_resolution() {
+    on_both(|town| {
+        let (who, supervision, _, project) = crate::acceptance::finished(town);
+        crate::acceptance::said(crate::acceptance::form(&who, &project)).set("verdict", "pass").send().is(303);
+        assert_eq!(api(town, &newest(town))["state"], "open");
+        supervision.get(&format!("{project}/acceptance")).ok().form_ending("/confirm").send().is(303);
+        assert_eq!(api(town, &newest(town))["state"], "done");
+        verifies(town);
+    });
+}
+
+#[test]
+fn a_point_and_its_promise_follow_each_other() {
+    on_both(|town| {
+        let keeper = town.staff(Post::Facilitator, town.village);
+        let talk = |title| crate::topic::hold_talk(&committee(town), &town.public_matter(town.hamlet, title));
+        for (title, outcome, state) in [("西巷", "adopted", "done"), ("东巷", "not_adopted", "void")] {
+            let form =
+                keeper.get(&talk(title)).ok().forms().into_iter().find(|form| form.action.contains("/point/")).unwrap();
+            form.set("outcome", outcome).set("reason", "量过了").send().is(303);
+            assert_eq!(api(town, &newest(town))["state"], state);
+        }
+        let page = talk("南巷");
+        done(&keeper, &newest(town)).send().is(303);
+        town.visitor().get(&page).ok().says("碎石垫好了");
+        assert_eq!(
+            api(town, "/promises")["items"].as_array().unwrap().len(),
+            3,
+            "a point that nobody took is no promise"
+        );
+        verifies(town);
+    });
+}
+
+#[test]
+fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
+    on_both(|town| {
+        let ((county, page), who) = (crate::programme::programme(town), committee(town));
+        let owner = crate::organisation::enter(&who, "429990101201", "villagers_committee", "竹溪村村民委员会");
+        crate::programme::task_form(&county, &page, &owner).set("funding", "县财政局").send().is(303);
+        let promise = newest(town);
+        county.get(&format!("{promise}/done")).is(403);
+        done(&who, &promise).send().is(303).follow().ok().hides("是不是好了");
+        county
+            .get(&page)
+            .ok()
+            .says("做完了")
+            .click("看这件答应的事")
+            .ok()
+            .form_ending("/verdict")
+            .press("is", "not")
+            .is(303);
+        let show = county.get(&page).ok().click("补上看得到的地方").ok().form_ending("/show");
+        show.set("way", "whole").set("evidence", &town.public_matter(town.hamlet, "巷子排水")).send().is(303);
+        assert_eq!(api(town, &promise)["state"], "done");
+        verifies(town);
+    });
+}
+
+#[test]
+fn a_long_list_goes_on_without_a_gap() {
+    on_both(|town| {
+        let (county, page) = crate::programme::programme(town);
+        let owner = crate::organisation::enter(&county, "429990000000", "office", "县共缔办");
+        for n in 0..52 {
+            let due = if n < 8 { "2026-04-01" } else { "2026-06-30" };
+            crate::programme::task_form(&county, &page, &owner)
+                .set("goal", &format!("任务{n}号"))
+                .set("due", due)
+                .send()
+                .is(303);
+        }
+        let first = town.visitor().get("/promises").ok().says("晚了8件").says("任务5号").hides("任务6号");
+        first.click("晚了的还有").ok().hides("任务5号").says("任务6号").says("任务7号").hides("任务8号");
+        let next = api(town, "/promises")["next"].as_str().unwrap().replace("/api/v1", "");
+        assert_eq!(api(town, &next)["items"][0]["what"], "任务50号");
+    });
+}
+
+#[test]
+fn a_dossier_holds_the_promise_and_its_photo_but_not_the_moment_of_a_verdict() {
+    on_both(|town| {
+        let (code, promise) = gravel(town, &town.visitor());
+        done(&committee(town), &promise).upload("photo", "a.jpg", "image/jpeg", &photo(3)).send().is(303);
+        let number = api(town, &promise)["matter"].as_str().unwrap().to_owned();
+        let take = || {
+            let path = crate::dossier::taken(town, &town.staff(Post::Auditor, town.root), &number);
+            let ended = crate::program::Place::new().run(&["verify", path.to_str().unwrap()]);
+            assert_eq!(ended.code, 0, "{ended:?}");
+            let parts = crate::dossier::parts(&path);
+            parts
+                .iter()
+                .map(|(name, bytes)| format!("{name}{}", String::from_utf8_lossy(bytes)))
+                .collect::<Vec<_>>()
+                .concat()
+        };
+        let all = take();
+        assert!(all.contains("碎石垫好了") && all.contains(".jpg"));
+        judge(town, code, &promise, "done");
+        let all = take();
+        assert!(all.contains("提的人说好了") && !all.contains(r#""verb":"confirm""#));
+    });
+}
+
+#[test]
+fn an_upgrade_makes_the_promises_of_open_resolutions_points_and_tasks() {
+    crate::trouble::on_empty("promises", |engine, place, url| {
+        let backup = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/release-0124/backup.zip");
+        assert_eq!(place.run(&["restore", backup, "--database", url]).code, 0);
+        let server = place.serve(&["serve", "--database", url]);
+        let whole = || {
+            std::thread::sleep(std::time::Duration::from_millis(200));
+            let (_, body) = server.get("/api/v1/promises");
+            ["resolution", "point", "task"].iter().all(|source| body.contains(&format!(r#""source":"{source}""#)))
+        };
+        assert!((0..150).any(|_| whole()), "{engine}: {:?}", server.get("/api/v1/promises"));
+        let ended = place.run(&["verify", "--database", url]);
+        assert_eq!(ended.code, 0, "{ended:?}");
+    });
+}
