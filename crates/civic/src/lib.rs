@@ -20,6 +20,7 @@ pub mod manage;
 pub mod money;
 pub mod overview;
 pub mod people;
+pub mod persons;
 pub mod point;
 pub mod programme;
 pub mod public;

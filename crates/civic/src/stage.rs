@@ -7,6 +7,7 @@ use crate::decide::matter::{Matter, PlanState};
 use crate::decide::resolution::{Resolution, ResolutionState};
 use crate::id::{MatterId, WaiverId};
 use crate::people::standing::Post;
+use crate::persons::{Mention, Persons};
 use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault, Value};
@@ -138,6 +139,12 @@ pub struct Waiver {
     pub waived_on: Day,
     /// When it was entered.
     pub recorded_at: Timestamp,
+}
+
+impl Persons for Waiver {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::minutes("waiver.name", "who answers for a waiver; public")]
+    }
 }
 
 refusals! {

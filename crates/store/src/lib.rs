@@ -24,6 +24,7 @@ pub mod messages;
 pub mod migrate;
 pub mod overview;
 pub mod people;
+pub mod persons;
 pub mod programme;
 pub mod record;
 pub mod retirement;

@@ -79,6 +79,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     155 "0155_rounded_times"
     170 "0170_promise"
     175 "0175_listing"
+    180 "0180_persons"
 };
 
 /// The text of a migration for one engine, and its digest.

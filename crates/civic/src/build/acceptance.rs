@@ -10,6 +10,7 @@ use super::workday::Workdays;
 use crate::few;
 use crate::id::{AcceptanceId, AccountId, DefectId, FileId, MatterId, ProjectId};
 use crate::money::Fen;
+use crate::persons::{Mention, Persons};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -115,6 +116,15 @@ pub struct Acceptance {
     pub version: i64,
 }
 
+impl Persons for Acceptance {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::office("acceptance.entered_by", "to make sure that a second person confirms"),
+            Mention::minutes("acceptance.members", "who answers for an acceptance; public"),
+        ]
+    }
+}
+
 /// Something that has to be mended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Defect {
@@ -137,6 +147,12 @@ pub struct Defect {
     /// The day on which it was looked at again.
     pub rechecked_on: Option<Day>,
     pub version: i64,
+}
+
+impl Persons for Defect {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::office("defect.mended_by", "to make sure that a second person rechecks")]
+    }
 }
 
 impl Defect {

@@ -12,6 +12,7 @@ use super::workday::Workdays;
 use crate::id::{AccountId, ContributionId, HouseholdId, MatterId, ProjectId, ResidentId};
 use crate::money::Fen;
 use crate::people::standing::Post;
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -221,6 +222,26 @@ pub struct Contribution {
     /// When it was entered.
     pub recorded_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Contribution {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::Contribution, "contribution.resident_id", Until::Request, "to know who gave")
+                .any_sign_in(),
+            Mention::new(
+                Holding::HouseholdContribution,
+                "contribution.household_id",
+                Until::Files,
+                "to know which household gave",
+            )
+            .erasure(Erasure::Stays),
+            Mention::office(
+                "contribution.entered_by, confirmed_by",
+                "to prove that a second person confirmed; a giver's own account is erased with the giver",
+            ),
+        ]
+    }
 }
 
 refusals! {
@@ -608,7 +629,10 @@ impl Contribution {
 
     /// The same without the person: that something was given stays, who gave it does not.
     pub fn erased(&self) -> Self {
-        Self { giver: Giver::Unnamed, named: false, conditions: None, ..self.clone() }
+        // Until it arrives, a pledge on the site carries the giver's own account.
+        let entered_by =
+            self.entered_by.filter(|_| self.given_on.is_some() || self.channel != ContributionChannel::Web);
+        Self { giver: Giver::Unnamed, named: false, conditions: None, entered_by, ..self.clone() }
     }
 
     /// The day by which lists are ordered: that of the contribution, before it that of the promise. Never the amount.

@@ -15,6 +15,7 @@ use crate::decide::resolution::{Resolution, ResolutionState};
 use crate::id::{AccountId, FinalAccountId, MatterId, ProjectId, ResolutionId};
 use crate::money::Fen;
 use crate::people::standing::Post;
+use crate::persons::{Mention, Persons};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -132,6 +133,12 @@ pub struct FinalAccount {
     /// When it was entered.
     pub recorded_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for FinalAccount {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::office("final_account.entered_by, checked_by", "to make sure that a second person checks")]
+    }
 }
 
 refusals! {

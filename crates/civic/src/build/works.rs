@@ -5,6 +5,7 @@
 
 use super::project::{Project, ProjectState};
 use crate::id::{FileId, MatterId, ProjectId, WorksId};
+use crate::persons::{Mention, Persons};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -44,6 +45,12 @@ pub struct Works {
     pub photos: Vec<FileId>,
     /// When it was entered.
     pub recorded_at: Timestamp,
+}
+
+impl Persons for Works {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::minutes("works.seen", "who saw what the diary says; public")]
+    }
 }
 
 refusals! {

@@ -3,6 +3,7 @@
 
 use crate::decide::need::Need;
 use crate::id::{AccountId, AnswerId, MatterId, NeedId};
+use crate::persons::{Mention, Persons};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusals;
 use crate::time::Day;
@@ -58,6 +59,12 @@ pub struct Answer {
     /// Who told it or handed it over.
     pub by: Option<AccountId>,
     pub version: i64,
+}
+
+impl Persons for Answer {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::office("answer.by_id", "who brought the answer")]
+    }
 }
 
 refusals! {

@@ -4,6 +4,7 @@ use super::convocation::rule_word;
 use super::meeting::{Meeting, MeetingState, Sort};
 use super::roll::{Roll, RollRow, Weight};
 use crate::id::{AttendanceId, HouseholdId, MatterId, MeetingId, ResidentId, RollId};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusals;
 use crate::rules::{InForce, Measure, Mode, Quorum, RuleRef, Ruled, StandIn};
@@ -61,6 +62,22 @@ pub struct Attendance {
     /// When it was entered.
     pub recorded_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Attendance {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Attendance,
+                "attendance.resident_id",
+                Until::Files,
+                "to prove the quorum of one meeting",
+            )
+            .erasure(Erasure::Stays),
+            Mention::new(Holding::Represented, "attendance.unit_id", Until::Files, "to count each unit once")
+                .erasure(Erasure::Stays),
+        ]
+    }
 }
 
 /// A unit of the roll as it sits at the meeting.

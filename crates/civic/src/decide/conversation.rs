@@ -7,6 +7,7 @@
 use crate::decide::matter::Matter;
 use crate::few::{self, Figure};
 use crate::id::{ConversationId, MatterId, PlaceId};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -111,6 +112,26 @@ pub struct Conversation {
     pub outcome: Option<Outcome>,
     pub created_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Conversation {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Answers,
+                "conversation_answer.resident_id",
+                Until::Counted,
+                "to let each person answer once",
+            )
+            .erasure(Erasure::Stays),
+            Mention::new(
+                Holding::Statement,
+                "statement.writer_id",
+                Until::Counted,
+                "to hold each person to three statements",
+            ),
+        ]
+    }
 }
 
 refusals! {

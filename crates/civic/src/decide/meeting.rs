@@ -2,6 +2,7 @@
 
 use super::attendance::Headcount;
 use crate::id::{MatterId, MeetingId, PlaceId, RollId};
+use crate::persons::{Mention, Persons};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
@@ -131,6 +132,12 @@ pub struct Meeting {
     pub closed_at: Option<Timestamp>,
     pub created_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Meeting {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::minutes("meeting.kept_by, recorder", "who answers for the minutes")]
+    }
 }
 
 /// Longest title, in characters.

@@ -3,6 +3,7 @@
 use super::convocation::rule_word;
 use super::posting::Posting;
 use crate::id::{FinalAccountId, MatterId, ObjectionId, PostingId, ResidentId};
+use crate::persons::{Holding, Mention, Persons, Until};
 use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
@@ -121,6 +122,20 @@ pub struct Objection {
     /// When it was entered.
     pub recorded_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Objection {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Objection,
+                "objection.resident_id",
+                Until::Request,
+                "to answer an author who gave a name",
+            )
+            .opened(),
+        ]
+    }
 }
 
 refusals! {

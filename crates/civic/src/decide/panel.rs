@@ -4,6 +4,7 @@
 
 use crate::decide::matter::Matter;
 use crate::id::{MatterId, PanelId, PlaceId, ResidentId};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -107,6 +108,27 @@ pub struct Panel {
     pub changes: Vec<Change>,
     pub created_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Panel {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Volunteer,
+                "panel_volunteer.resident_id",
+                Until::AfterDraw(KEPT_DAYS.into()),
+                "to draw among the volunteers",
+            )
+            .erasure(Erasure::WithName),
+            Mention::new(
+                Holding::Lot,
+                "panel_volunteer.resident_id, number",
+                Until::AfterDraw(KEPT_DAYS.into()),
+                "to seat or replace a person once the lists are public",
+            )
+            .erasure(Erasure::Stays),
+        ]
+    }
 }
 
 refusals! {

@@ -11,6 +11,7 @@ use crate::evaluate::survey::Frame;
 use crate::few::{Figure, enough};
 use crate::id::{Chance, MatterId, PlaceId, PollId};
 use crate::money::Fen;
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -133,6 +134,21 @@ pub struct Poll {
     pub outcome: Option<Outcome>,
     pub created_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Poll {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Ballot,
+                "poll_ballot.voter_id",
+                Until::AfterEnd(COUNTED_AFTER.into()),
+                "to give each voter one ballot",
+            )
+            .erasure(Erasure::Stays),
+            Mention::office("poll_teller.account_id", "to keep the two tellers apart, until the count"),
+        ]
+    }
 }
 
 /// A ballot of a sheet of paper: of nobody.

@@ -2,6 +2,7 @@
 
 use super::meeting::{Meeting, MeetingState, Sort};
 use crate::id::{HouseholdId, MatterId, MeetingId, ResidentId, RollId};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Hash, Noun, Recorded, Sheet};
 use crate::refusals;
 use crate::rules::Mode;
@@ -54,6 +55,15 @@ pub struct Roll {
     /// SHA-256 over mode, day and rows; an edited roll shows.
     pub digest: [u8; 32],
     pub frozen_at: Timestamp,
+}
+
+impl Persons for Roll {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::Roll, "roll_row.unit_id", Until::Files, "to prove who could vote at one meeting")
+                .erasure(Erasure::Stays),
+        ]
+    }
 }
 
 /// One unit of a roll.

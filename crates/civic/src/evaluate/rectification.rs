@@ -5,6 +5,7 @@
 
 use crate::decide::matter::Matter;
 use crate::id::{AccountId, MatterId, RectificationId, SurveyId};
+use crate::persons::{Mention, Persons};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -72,6 +73,12 @@ pub struct Rectification {
     pub reopened: i64,
     pub created_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Rectification {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::office("rectification.done_by", "to make sure that a second person rechecks")]
+    }
 }
 
 refusals! {

@@ -9,6 +9,7 @@ use crate::decide::matter::Matter;
 use crate::few::{self, Figure};
 use crate::hex::hex;
 use crate::id::{Chance, MatterId, PlaceId, SurveyId};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -106,6 +107,20 @@ pub struct Survey {
     pub outcome: Option<Outcome>,
     pub created_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Survey {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Survey,
+                "survey_part.taker_id",
+                Until::AfterEnd(KEPT_DAYS.into()),
+                "to let each answer once; not joined with the answers",
+            )
+            .erasure(Erasure::Stays),
+        ]
+    }
 }
 
 /// One answer: of nobody, at no time.

@@ -9,6 +9,7 @@ use super::facility::{Facility, FacilityRefusal};
 use crate::decide::code::SlipCode;
 use crate::decide::convocation::rule_word;
 use crate::id::{AccountId, FacilityId, FileId, InspectionId, MatterId, PlaceId, ResidentId};
+use crate::persons::{Holding, Mention, Persons, Until};
 use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::TextFault;
@@ -82,6 +83,21 @@ pub struct Inspection {
     /// When it was entered.
     pub recorded_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Inspection {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Inspection,
+                "inspection.resident_id",
+                Until::Request,
+                "to show a report to its author",
+            )
+            .any_sign_in(),
+            Mention::office("inspection.helper_id", "which helper entered a report"),
+        ]
+    }
 }
 
 refusals! {

@@ -8,6 +8,7 @@
 
 use super::facility::{Facility, FacilityState};
 use crate::id::{AccountId, FacilityId, MatterId, PlaceId, ResidentId, RosterId, SignUpId, SlotId};
+use crate::persons::{Holding, Mention, Persons, Until};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -88,6 +89,16 @@ pub struct Slot {
     pub people: u32,
     pub state: SlotState,
     pub version: i64,
+}
+
+impl Persons for Slot {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::Turn, "sign_up.resident_id", Until::AfterEnd(KEPT_DAYS), "to know who takes a turn")
+                .any_sign_in(),
+            Mention::office("sign_up.helper_id", "which helper entered a turn"),
+        ]
+    }
 }
 
 /// That somebody took a turn. It makes no entry in the record, so that stepping back leaves nothing behind, and goes

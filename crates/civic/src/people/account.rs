@@ -3,6 +3,7 @@
 
 use crate::id::{AccountId, MatterId, PlaceId, ResidentId};
 use crate::people::resident::NAME_MAX;
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -62,6 +63,24 @@ pub struct Account {
     pub created: Day,
     pub closed: Option<Day>,
     pub version: i64,
+}
+
+impl Persons for Account {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::SignIn, "account.id", Until::Closed, "to sign in")
+                .erasure(Erasure::Emptied)
+                .any_sign_in(),
+            Mention::new(
+                Holding::SignIn,
+                "account_resident.account_id, resident_id",
+                Until::Closed,
+                "to know which residents a phone serves",
+            )
+            .erasure(Erasure::Emptied)
+            .any_sign_in(),
+        ]
+    }
 }
 
 /// That an account serves a resident, from a day until a day.

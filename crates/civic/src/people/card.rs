@@ -2,6 +2,7 @@
 
 use crate::id::{AccountId, CardId, Chance, MatterId, ResidentId};
 use crate::people::sign_in::{Secret, keyed};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusals;
 use crate::text;
@@ -118,6 +119,16 @@ pub struct Card {
     pub until: Day,
     pub used: Option<Day>,
     pub version: i64,
+}
+
+impl Persons for Card {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::Card, "card.resident_id, account_id", Until::Files, "to sign the holder in once")
+                .erasure(Erasure::Stays)
+                .any_sign_in(),
+        ]
+    }
 }
 
 refusals! {

@@ -3,6 +3,7 @@
 
 use crate::id::{AccountId, ConsentId, MatterId, NeedId, ResidentId};
 use crate::people::errand::{ERRAND_SECONDS, Errand};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusals;
 use crate::time::Timestamp;
@@ -53,6 +54,17 @@ pub struct Consent {
     /// When it was withdrawn. From that instant it allows nothing; what was done before stays done.
     pub withdrawn: Option<Timestamp>,
     pub version: i64,
+}
+
+impl Persons for Consent {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::Consent, "consent.resident_id", Until::Files, "to prove who agreed")
+                .erasure(Erasure::Stays)
+                .any_sign_in(),
+            Mention::office("consent.helper_id", "which helper may act"),
+        ]
+    }
 }
 
 refusals! {

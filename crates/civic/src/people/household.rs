@@ -1,6 +1,7 @@
 //! A household: the people who count as one where a village counts by households.
 
 use crate::id::{HouseholdId, MatterId, PlaceId};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::TextFault;
 use crate::refusals;
@@ -24,6 +25,17 @@ pub struct Household {
     /// Its last day; open when `None`.
     pub until: Option<Day>,
     pub version: i64,
+}
+
+impl Persons for Household {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::Membership, "household.id", Until::Files, "to count a household once")
+                .erasure(Erasure::Stays)
+                .any_sign_in()
+                .opened(),
+        ]
+    }
 }
 
 refusals! {

@@ -2,6 +2,7 @@
 //! never stored with the person.
 
 use crate::id::{HouseholdId, MatterId, MembershipId, PlaceId, ResidentId};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusals;
 use crate::text;
@@ -65,6 +66,22 @@ pub struct Membership {
     /// The households for which an elected representative stands, where the village noted them.
     pub represents: Vec<HouseholdId>,
     pub version: i64,
+}
+
+impl Persons for Membership {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Membership,
+                "membership.resident_id, household_id",
+                Until::Files,
+                "to know who may take part on which day",
+            )
+            .erasure(Erasure::Stays)
+            .any_sign_in()
+            .opened(),
+        ]
+    }
 }
 
 refusals! {

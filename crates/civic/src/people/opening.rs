@@ -16,6 +16,8 @@ tokens! {
         Need = "need",
         /// A complaint. Its author sees this; the counts for auditors and supervision leave it out.
         Complaint = "complaint",
+        /// An objection, in its author's words.
+        Objection = "objection",
         /// Who sits at a meeting or stands on its roll.
         Meeting = "meeting",
         /// Names and numbers for giving answers.

@@ -2,6 +2,7 @@
 //! (limits E1, E8).
 
 use crate::id::{MatterId, ResidentId};
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -32,6 +33,16 @@ pub struct Resident {
     /// The first day on which the person is of age, rounded by [`rounded`]. Kept like the name.
     pub adult_from: Day,
     pub version: i64,
+}
+
+impl Persons for Resident {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::Name, "resident.id", Until::AfterLeaving(KEPT_DAYS), "to know who is on the roll")
+                .erasure(Erasure::Emptied)
+                .any_sign_in(),
+        ]
+    }
 }
 
 refusals! {

@@ -2,6 +2,7 @@
 
 use crate::id::{AccountId, MatterId, OrganisationId, PlaceId, StandingId};
 use crate::people::place::Level;
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::TextFault;
 use crate::refusals;
@@ -175,6 +176,16 @@ pub struct Standing {
     pub until: Option<Day>,
     /// What it rests on (an election result, a letter), in words.
     pub document: Option<String>,
+}
+
+impl Persons for Standing {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::Standing, "standing.account_id", Until::Files, "to know who holds a post")
+                .erasure(Erasure::Stays)
+                .any_sign_in(),
+        ]
+    }
 }
 
 impl Standing {

@@ -6,6 +6,7 @@ use super::announcement::Announcement;
 use crate::decide::code::SlipCode;
 use crate::decide::convocation::rule_word;
 use crate::id::{AnnouncementId, MatterId, QuestionId};
+use crate::persons::{Holding, Mention, Persons, Until};
 use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
@@ -76,6 +77,20 @@ pub struct Question {
     /// When it was entered.
     pub recorded_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Question {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Slip,
+                "question.phone",
+                Until::Request,
+                "to call back; the number goes once the answer was told",
+            )
+            .described(),
+        ]
+    }
 }
 
 refusals! {

@@ -4,6 +4,7 @@
 
 use crate::decide::matter::Matter;
 use crate::id::{HonourId, MatterId, PlaceId, ResidentId};
+use crate::persons::{Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -83,6 +84,20 @@ pub struct Honour {
     pub state: HonourState,
     pub created_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Honour {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Honour,
+                "honour.resident_id",
+                Until::AfterYes(SHOWN_DAYS.into()),
+                "to ask the person who is thanked",
+            )
+            .any_sign_in(),
+        ]
+    }
 }
 
 refusals! {

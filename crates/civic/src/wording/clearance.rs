@@ -3,6 +3,7 @@
 use super::{Harm, letters, sentences};
 use crate::id::{AccountId, ClearanceId, HeldTextId, MatterId, PlaceId, ResidentId};
 use crate::people::standing::Post;
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::TextFault;
 use crate::refusals;
@@ -71,6 +72,21 @@ pub struct Clearance {
     /// The second person's reason.
     pub reason: Option<String>,
     pub version: i64,
+}
+
+impl Persons for Clearance {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Clearance,
+                "clearance.resident_id",
+                Until::Days(KEPT_DAYS),
+                "to ask the named person",
+            )
+            .erasure(Erasure::WithName)
+            .any_sign_in(),
+        ]
+    }
 }
 
 refusals! {

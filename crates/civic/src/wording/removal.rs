@@ -4,6 +4,7 @@ use super::bare::{ENDS, letters, replaced, sentences, spans};
 use crate::decide::code::SlipCode;
 use crate::hex::hex;
 use crate::id::{MatterId, PlaceId, RemovalId};
+use crate::persons::{Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet, text_digest};
 use crate::refusal::TextFault;
 use crate::refusals;
@@ -51,6 +52,24 @@ pub struct Removal {
     /// The office's answer, for the holder of the slip.
     pub answer: Option<String>,
     pub version: i64,
+}
+
+impl Persons for Removal {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Slip,
+                "removal.words",
+                Until::Request,
+                "to find a published name; the words go with the answer",
+            )
+            .described(),
+            Mention::office(
+                "removal_recusal.account_id",
+                "to hide a request from an officer who had a hand in the text",
+            ),
+        ]
+    }
 }
 
 refusals! {

@@ -12,6 +12,21 @@ use store::decide::caster;
 use store::people::account;
 use uuid::Uuid;
 
+/// Recognises the visitor's sign-in in the vote or conversation `subject`.
+pub(crate) fn mark(visit: &Visit, subject: Uuid) -> Result<[u8; 32]> {
+    let (resident, signed) = (visit.resident()?, visit.signed.as_ref().ok_or(Error::SignIn)?);
+    let key = if signed.helped.is_some() {
+        format!("helper {}", signed.account)
+    } else if signed.account_kind == AccountKind::Phone {
+        signed.account.to_string()
+    } else {
+        // Every card of a resident opens the same account, so only the session tells a new card from the old one.
+        visit.session_token().ok_or(Error::SignIn)?.to_owned()
+    };
+    let text = format!("{subject} {resident} {key}");
+    Ok(keyed(&visit.app.code_secret(visit.county.id), "wugong.caster.1", &[text.as_bytes()]))
+}
+
 /// The two sign-ins.
 pub(super) struct Casting {
     subject: Uuid,
@@ -25,19 +40,17 @@ impl Casting {
     pub fn of(tx: &mut Tx<'_>, visit: &Visit, (subject, from): (Uuid, Day), voter: Uuid) -> Result<Self> {
         let (resident, signed) = (visit.resident()?, visit.signed.as_ref().ok_or(Error::SignIn)?);
         let since = |day: Day| if day < from { CasterWay::Settled } else { CasterWay::Recent };
-        let (key, way, phone) = if signed.helped.is_some() {
-            (format!("helper {}", signed.account), CasterWay::Helper, None)
+        let (way, phone) = if signed.helped.is_some() {
+            (CasterWay::Helper, None)
         } else if signed.account_kind == AccountKind::Phone {
             let link = account::links(tx, signed.account)?.into_iter().find(|link| link.resident == resident);
-            (signed.account.to_string(), since(link.ok_or(Error::Forbidden)?.from), Some(signed.account))
+            (since(link.ok_or(Error::Forbidden)?.from), Some(signed.account))
         } else {
-            // Every card of a resident opens the same account, so only the session tells a new card from the old one.
-            // Its beginning is rounded down by up to a day, which must not make it look older.
+            // A session's beginning is rounded down by up to a day, which must not make it look older.
             let began = visit.zone.day(signed.session.began.plus_seconds(24 * 3_600 - 1));
-            (visit.session_token().ok_or(Error::SignIn)?.to_owned(), since(began), None)
+            (since(began), None)
         };
-        let text = format!("{subject} {resident} {key}");
-        let mark = keyed(&visit.app.code_secret(visit.county.id), "wugong.caster.1", &[text.as_bytes()]);
+        let mark = mark(visit, subject)?;
         Ok(Self {
             subject,
             voter,

@@ -1,6 +1,6 @@
 //! Decide together.
 
-mod caster;
+pub(crate) mod caster;
 pub mod complaint;
 pub mod conversation;
 pub mod matter;

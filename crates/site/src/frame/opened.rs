@@ -40,6 +40,7 @@ const SOMEBODY: &[(&str, Opened)] = &[
     ("/complaints/{id}/answer", Opened::Complaint),
     ("/complaints/{id}/arrived", Opened::Complaint),
     ("/complaints/{id}/pass", Opened::Complaint),
+    ("/objections/{id}", Opened::Objection),
     ("/needs/{id}/note", Opened::Need),
     ("/gifts/{id}", Opened::Contribution),
     ("/faults/{id}", Opened::Fault),

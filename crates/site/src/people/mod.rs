@@ -11,6 +11,7 @@ pub mod practice_base;
 mod quiet_hours;
 mod roll;
 mod sign_in;
+pub(crate) mod sign_in_age;
 mod standing;
 
 pub use gone::sweep;

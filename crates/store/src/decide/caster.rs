@@ -49,9 +49,12 @@ pub fn part(tx: &mut Tx<'_>, subject: Uuid) -> Result<()> {
     Ok(())
 }
 
-/// In how many running votes and conversations a resident's sign-in is noted.
-pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<i64> {
-    tx.number(sql!("SELECT COUNT(*) FROM caster WHERE county_id = $1 AND resident_id = $2"), args![resident])
+/// The running votes and conversations in which a resident's sign-in is noted, each with the mark of that sign-in.
+pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, rows_max: u32) -> Result<Vec<(Uuid, Vec<u8>)>> {
+    tx.all(
+        sql!("SELECT subject_id, mark FROM caster WHERE county_id = $1 AND resident_id = $2 LIMIT $3"),
+        args![resident, rows_max],
+    )
 }
 
 /// Forgets the sign-ins of a resident. The choices still count.

@@ -9,6 +9,7 @@ pub use described::{Described, described};
 
 use crate::{FromRow, Result, Tx, Value, args};
 use civic::id::PlaceId;
+use civic::persons::Persons;
 use civic::public::Public;
 use civic::record::{Entry, Facts, Recorded};
 use civic::time::Timestamp;
@@ -50,7 +51,7 @@ pub type Salts<'s> = &'s dyn Fn(&str) -> Option<[u8; 16]>;
 /// A noun with one row in the table [`FromRow::TABLE`]. Write it through a [`crate::Deed`] and read it with [`Tx::get`].
 ///
 /// A noun that also has rows in other tables overrides `put`, `change` and `whole`.
-pub trait Kept: Recorded + Public + FromRow + Clone + Send + Sync + 'static {
+pub trait Kept: Recorded + Persons + Public + FromRow + Clone + Send + Sync + 'static {
     /// The type of its id. The bound holds once the noun stands in `kept/nouns.rs`.
     type Id: Key;
     /// Its columns, in the order in which [`FromRow`] reads them.

@@ -1,13 +1,9 @@
-//! Erasing a person's data on wish: the name, the day of coming of age, phone, consents and own words go, with the salts of their
-//! digests; ids stay, and say nothing any more. What the person took part in stays counted.
+//! Erases a person. This file empties the roll and closes accounts; [`crate::persons`] erases all other kinds of data.
+//! Bare ids stay, so what the person took part in stays counted.
 
-use super::{account, card, consent, household, membership, name_request, resident, roll_import, session};
-use crate::build::contribution;
-use crate::decide::objection;
-use crate::manage::{inspection, roster};
+use super::{account, card, consent, household, membership, resident, roll_import, session};
 use crate::record::entry::erase_salts;
-use crate::share::honour;
-use crate::{Beside, Deed, Result, Tx, jobs};
+use crate::{Deed, Result, Tx, jobs, persons};
 use civic::decide::need::Need;
 use civic::id::{AccountId, HouseholdId, ResidentId};
 use civic::people::account::{Account, AccountState};
@@ -15,6 +11,7 @@ use civic::people::card::{Card, CardState};
 use civic::people::household::{Household, LABEL_MAX};
 use civic::people::membership::Membership;
 use civic::people::resident::surname;
+use civic::persons::Erasure;
 use civic::programme::question::Question;
 use civic::record::{Noun, Verb};
 use civic::time::Day;
@@ -25,32 +22,12 @@ use std::collections::BTreeSet;
 /// without its resident, and `"question":id` where a question was taken back.
 pub const JOB: &str = "erasure.note";
 
-/// More objections than one person makes in a life.
-const OBJECTIONS_MAX: u32 = 1_000;
-
-/// More gifts than one person makes in a life.
-const GIFTS_MAX: u32 = 10_000;
-
 /// Erases a resident on wish, with everything that the person said and gave. It writes nothing when nothing is left,
 /// so that a replay may run twice.
 pub fn resident(deed: &mut Deed<'_, '_>, id: ResidentId) -> Result<()> {
     let before = deed.written().len();
     let accounts = off_the_roll(deed, id)?;
-    for own in objection::of_resident(deed.tx, id, None, OBJECTIONS_MAX)? {
-        objection::erase(deed, &own)?;
-    }
-    for Beside(given, _) in contribution::of_resident(deed.tx, id, None, GIFTS_MAX)? {
-        contribution::erase(deed, &given)?;
-    }
-    roster::erase(deed.tx, id)?;
-    for own in honour::of_resident(deed.tx, id)? {
-        let Ok(gone) = own.honour.removed() else { continue };
-        deed.erase(&gone)?;
-    }
-    for own in inspection::of_resident(deed.tx, id)? {
-        inspection::erase(deed, &own)?;
-    }
-    words(deed, id)?;
+    persons::erase(deed, id, Erasure::OnRequest)?;
     if deed.written().len() > before {
         note(deed, Some(id), &accounts)?;
     }
@@ -88,14 +65,10 @@ fn off_the_roll(deed: &mut Deed<'_, '_>, id: ResidentId) -> Result<Vec<AccountId
     }
     let gone = person.erased();
     resident::erase(deed.tx, &gone, deed.now)?;
-    crate::share::honour_pause::erase(deed.tx, id)?;
     erase_salts(deed.tx, Noun::Resident, id.uuid())?;
     roll_import::erase_salt(deed.tx, Noun::Resident, id.uuid())?;
     deed.follow(&gone, Verb::Erase)?;
-    name_request::end(deed.tx, id)?;
-    super::notification::erase(deed.tx, id)?;
-    crate::decide::caster::erase(deed.tx, id)?;
-    crate::wording::clearance::erase_resident(deed, id)?;
+    persons::erase(deed, id, Erasure::WithName)?;
     for household in households {
         label(deed, household, &person.name, yesterday)?;
     }
@@ -191,22 +164,6 @@ fn free_label(tx: &mut Tx<'_>, old: &Household, name: &str) -> Result<String> {
         }
     }
     Err(crate::Error::Clash)
-}
-
-/// What the person asked for in own words.
-fn words(deed: &mut Deed<'_, '_>, id: ResidentId) -> Result<()> {
-    use crate::decide::need;
-    // Each round takes the person out of what it erases, so the list grows shorter; the bound stops a list that would not.
-    for _ in 0..100 {
-        let needs = need::of_resident(deed.tx, id, None, 50)?;
-        if needs.is_empty() {
-            break;
-        }
-        for old in needs {
-            need::erase(deed, &old)?;
-        }
-    }
-    Ok(())
 }
 
 /// Erases what one need holds of its raiser, on the wish of who holds its slip.

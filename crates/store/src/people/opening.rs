@@ -1,10 +1,11 @@
 //! Who opened what is kept of persons. A row says the post and a keyed digest of the account, never a name; whoever is concerned sees day
 //! and post, auditors see numbers.
 
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{Beside, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::ResidentId;
 use civic::people::opening::Opened;
 use civic::people::standing::Post;
+use civic::persons::Holding;
 use civic::time::Day;
 use civic::token::Token;
 use uuid::Uuid;
@@ -52,7 +53,7 @@ impl FromRow for Seen {
 
 /// The openings of a resident: of the person's own page, of the households and of the rolls of the places where the person stands or stood,
 /// newest first, at most `rows_max`.
-pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, rows_max: u32) -> Result<Vec<Seen>> {
+fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, rows_max: u32) -> Result<Vec<Seen>> {
     tx.all(
         sql!(
             "SELECT o.day, o.kind, o.post, CAST(SUM(o.times) AS BIGINT) FROM opening o WHERE o.county_id = $1 AND o.subject_id IN (
@@ -68,17 +69,30 @@ pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, rows_max: u32) -> Resu
     )
 }
 
-/// As [`of_resident`], for every need that a resident raised under a name.
-pub fn of_needs(tx: &mut Tx<'_>, resident: ResidentId, rows_max: u32) -> Result<Vec<Seen>> {
-    tx.all(
-        sql!(
-            "SELECT o.day, o.kind, o.post, CAST(SUM(o.times) AS BIGINT) FROM need n
+/// The newest `rows_max` openings of one kind of a resident's data. Of needs and objections, only those in `visible` count.
+pub fn of_holding(
+    tx: &mut Tx<'_>,
+    holding: Holding,
+    resident: ResidentId,
+    visible: &[Uuid],
+    rows_max: u32,
+) -> Result<Vec<Seen>> {
+    let statement = match holding {
+        Holding::Membership => return of_resident(tx, resident, rows_max),
+        Holding::Need => sql!(
+            "SELECT o.day, o.kind, o.post, CAST(SUM(o.times) AS BIGINT), n.id FROM need n
              JOIN opening o ON o.county_id = n.county_id AND o.subject_id = n.id
-             WHERE n.county_id = $1 AND n.resident_id = $2
-             GROUP BY o.day, o.kind, o.post ORDER BY o.day DESC, o.kind, o.post LIMIT $3"
+             WHERE n.county_id = $1 AND n.resident_id = $2 GROUP BY n.id, o.day, o.kind, o.post ORDER BY o.day DESC LIMIT $3"
         ),
-        args![resident, rows_max],
-    )
+        Holding::Objection => sql!(
+            "SELECT o.day, o.kind, o.post, CAST(SUM(o.times) AS BIGINT), n.id FROM objection n
+             JOIN opening o ON o.county_id = n.county_id AND o.subject_id = n.id
+             WHERE n.county_id = $1 AND n.resident_id = $2 GROUP BY n.id, o.day, o.kind, o.post ORDER BY o.day DESC LIMIT $3"
+        ),
+        other => return Err(crate::persons::unwritten(other)),
+    };
+    let rows: Vec<Beside<Seen, Uuid>> = tx.all(statement, args![resident, rows_max])?;
+    Ok(rows.into_iter().filter(|Beside(_, id)| visible.contains(id)).map(|Beside(seen, _)| seen).collect())
 }
 
 /// How often each kind was opened in each post from one day until another, both counted in, for auditors.

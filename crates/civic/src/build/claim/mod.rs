@@ -16,6 +16,7 @@ use crate::build::project::{Project, ProjectState};
 use crate::id::{AccountId, ClaimId, MatterId, PlaceId, ProjectId};
 use crate::money::Fen;
 use crate::people::standing::Post;
+use crate::persons::{Mention, Persons};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -107,6 +108,12 @@ pub struct Claim {
     /// When it was entered.
     pub recorded_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Claim {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::office("claim.entered_by, reviewed_by, decided_by", "to keep claim, review and decision apart")]
+    }
 }
 
 refusals! {

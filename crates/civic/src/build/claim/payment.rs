@@ -5,6 +5,7 @@ use crate::build::award::instalments;
 use crate::id::{AccountId, ClaimId, MatterId, PaymentId, ProjectId};
 use crate::money::Fen;
 use crate::people::standing::Post;
+use crate::persons::{Mention, Persons};
 use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -46,6 +47,12 @@ pub struct Payment {
     /// When it was entered.
     pub recorded_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Payment {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::office("payment.entered_by, judged_by", "to make sure that a second person confirms")]
+    }
 }
 
 /// What entries add up to: what was paid less what went back, of those in a state that `counts`.

@@ -16,6 +16,7 @@ use crate::decide::matter::Matter;
 use crate::decide::resolution::{Resolution, ResolutionState};
 use crate::id::{MatterId, PlaceId, ProjectId, ResolutionId};
 use crate::money::Fen;
+use crate::persons::{Mention, Persons};
 use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
@@ -158,6 +159,12 @@ pub struct Project {
     pub ended_on: Option<Day>,
     pub created_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Project {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::minutes("project.safety", "who looks after safety and quality; public")]
+    }
 }
 
 refusals! {

@@ -6,6 +6,7 @@ use crate::decide::convocation::rule_word;
 use crate::decide::meeting::{Meeting, MeetingState, Sort};
 use crate::decide::roll::Weight;
 use crate::id::{CountId, MatterId, MeetingId, MotionId};
+use crate::persons::{Mention, Persons};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::rules::{InForce, Measure, Mode, Of, Quorum, RuleRef, Ruled, Share};
 use crate::time::{Day, Timestamp};
@@ -85,6 +86,12 @@ pub struct Count {
     pub counted_on: Day,
     /// When it was entered.
     pub recorded_at: Timestamp,
+}
+
+impl Persons for Count {
+    fn persons() -> Vec<Mention> {
+        vec![Mention::minutes("motion_count.teller, scrutineer", "who answers for a count")]
+    }
 }
 
 /// Counts a motion. `recused` is the weight of those there who stood back from it; `rules` are those in force on the day of the

@@ -9,6 +9,7 @@ pub use explanation::Explanation;
 use crate::decide::meeting::{Meeting, MeetingState, Sort};
 use crate::id::{CountId, MatterId, MeetingId, MotionId, OptionId, TopicId};
 use crate::people::membership::area_words;
+use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::public::{Listing, Public};
 use crate::record::{Hash, Noun, Recorded, Sheet, Shown};
 use crate::refusals;
@@ -85,6 +86,16 @@ pub struct Motion {
     pub count: Option<CountId>,
     pub put_at: Timestamp,
     pub version: i64,
+}
+
+impl Persons for Motion {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::minutes("motion.mover, seconder", "who put a motion"),
+            Mention::new(Holding::Recusal, "motion_recusal.unit_id", Until::Files, "to prove who was recused")
+                .erasure(Erasure::Stays),
+        ]
+    }
 }
 
 refusals! {

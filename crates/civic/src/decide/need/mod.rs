@@ -15,6 +15,7 @@ use crate::decide::code::SlipCode;
 use crate::decide::complaint::Desk;
 use crate::decide::matter::{Matter, MatterRefusal};
 use crate::id::{AccountId, ConsentId, FileId, MatterId, NeedId, PlaceId, ResidentId};
+use crate::persons::{Holding, Mention, Persons, Until};
 use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::TextFault;
@@ -206,6 +207,29 @@ pub struct Need {
     /// The day on which a private case was handed to the body in `referred_to`.
     pub handed: Option<Day>,
     pub version: i64,
+}
+
+impl Persons for Need {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(
+                Holding::Need,
+                "need.resident_id",
+                Until::Request,
+                "to show a need to its raiser; a complaint opens only for an older sign-in",
+            )
+            .any_sign_in()
+            .opened(),
+            Mention::new(
+                Holding::Slip,
+                "need.name, phone",
+                Until::Request,
+                "to answer the raiser; the number goes once the answer has arrived, and both go with the words",
+            )
+            .described(),
+            Mention::office("need.helper_id, owner_id", "who entered a need, and who handles it"),
+        ]
+    }
 }
 
 refusals! {

@@ -6,6 +6,7 @@ use crate::id::{Chance, HouseholdId, MatterId, MembershipId, PlaceId, ResidentId
 use crate::people::household::Household;
 use crate::people::membership::{Basis, Membership};
 use crate::people::resident::Resident;
+use crate::persons::{Holding, Mention, Persons, Until};
 use crate::record::{Entry, Noun, Recorded, Sheet};
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
@@ -36,6 +37,15 @@ pub struct RollImport {
     pub digest: String,
     /// [`rows_digest`] of the rows that came with it.
     pub rows_digest: String,
+}
+
+impl Persons for RollImport {
+    fn persons() -> Vec<Mention> {
+        vec![
+            Mention::new(Holding::Record, "roll_import_row.noun_id", Until::Files, "to prove what an import wrote")
+                .described(),
+        ]
+    }
 }
 
 /// A row that came with an import and has no entry of its own: what the record knows of it is its digest.

@@ -1,14 +1,14 @@
 //! Who opened what is kept of the person: day, post and what, never a name.
 
-use super::data::person;
-use crate::decide::complaint::author;
-use crate::frame::{Error, Page, Result, View, Visit, post_name};
+use super::data::{person, visible};
+use crate::frame::{Page, Result, View, Visit, post_name};
 use askama::Template;
 use axum::response::Response;
-use civic::people::opening::{KEPT_DAYS, Opened};
+use civic::people::opening::KEPT_DAYS;
 use civic::people::standing::Visibility;
 use std::collections::BTreeMap;
 use store::people::opening::{self, Seen};
+use store::persons::holdings;
 
 /// Lines on the page.
 const LINES_MAX: usize = 200;
@@ -32,16 +32,24 @@ struct OpeningsPage {
 pub(super) async fn show(visit: Visit) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let (_, who) = person(&visit)?;
-    let signed = visit.signed.clone().ok_or(Error::SignIn)?;
+    let own = visit.clone();
     let seen = match who {
         None => Vec::new(),
         Some(who) => {
             visit
                 .read(move |tx| {
-                    let mut seen = opening::of_needs(tx, who, ROWS_MAX)?;
-                    let (_, hidden) = author::needs(tx, &signed, ROWS_MAX)?;
-                    seen.retain(|one| hidden.is_empty() || one.kind != Opened::Complaint);
-                    seen.extend(opening::of_resident(tx, who, ROWS_MAX)?);
+                    let kinds: Vec<_> = holdings().into_iter().filter(|one| one.opened).collect();
+                    let rows = visible(tx, &own, &kinds)?;
+                    let ids: Vec<_> = rows
+                        .needs
+                        .iter()
+                        .map(|need| need.id.uuid())
+                        .chain(rows.found.iter().map(|(_, row)| row.id))
+                        .collect();
+                    let mut seen = Vec::new();
+                    for kind in &kinds {
+                        seen.extend(opening::of_holding(tx, kind.holding, who, &ids, ROWS_MAX)?);
+                    }
                     Ok(seen)
                 })
                 .await?

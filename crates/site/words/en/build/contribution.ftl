@@ -171,9 +171,6 @@ mine-gift-hidden = Your name does not stand in the book.
 mine-gift-hide = Take my name off
 mine-gift-show = Show my name
 mine-gift-take-back = Take the promise back
-data-gifts-n = { $n ->
-    [one] One
-   *[other] { $n }
 }
 refusal-contribution-project = The project is “{ $state }”; nothing can be written down.
 refusal-contribution-amount = Please give an amount above zero and not over { $max }.

@@ -15,5 +15,4 @@ refusal-consent-other-errand = They agreed to another errand. Ask them again und
 refusal-consent-errand-over = This errand has ended; anything sent before still counts. To do more, ask them again under "Act for somebody".
 refusal-caster-another = An answer was given already. It cannot be seen or changed here. The person who gave it can change it on the same phone.
 data-consent-over = Agreed { $day }; it has ended
-data-cast = Ballots and answers not counted yet
-data-cast-text = { $n }, each with the sign-in that gave it; deleted at the count
+data-cast-text = { $n }, each with the sign-in that gave it

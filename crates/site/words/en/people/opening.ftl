@@ -3,6 +3,7 @@ opened-roll = the roll
 opened-household = data of a household
 opened-resident = data of a person
 opened-need = what was raised and how to reach the raiser
+opened-objection = an objection
 opened-meeting = the roll of a meeting
 opened-answers = the list for giving answers
 opened-gift = what you gave

@@ -168,7 +168,6 @@ mine-gift-hidden = 账本上没有您的名字。
 mine-gift-hide = 不写我的名字了
 mine-gift-show = 写上我的名字
 mine-gift-take-back = 不出了，撤掉
-data-gifts-n = { $n }笔
 refusal-contribution-project = 项目现在是“{ $state }”，不能记了。
 refusal-contribution-amount = 请写一个钱数，大于零，不超过{ $max }。
 refusal-contribution-days-of-people = 这么几个人一天做不了这么多工日，请分开记，或者改人数。

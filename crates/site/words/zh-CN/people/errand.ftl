@@ -15,5 +15,4 @@ refusal-consent-other-errand = 本人同意的不是这件事。要办这件，�
 refusal-consent-errand-over = 这次代办已经结束，先前交上的照样算。还要办，请到“替人办事”重新问本人。
 refusal-caster-another = 已经交过了，这里看不到，也不能改。要改，请交的人用原来的手机改。
 data-consent-over = { $day }同意，已经结束
-data-cast = 还没数的票和看法
-data-cast-text = { $n }份，记着是怎么登录交的，数完就删
+data-cast-text = { $n }份，记着是怎么登录交的

@@ -3,6 +3,7 @@ opened-roll = 花名册
 opened-household = 户的资料
 opened-resident = 个人资料
 opened-need = 提的事和联系办法
+opened-objection = 提的异议
 opened-meeting = 会议名册
 opened-answers = 答复名单
 opened-gift = 捐赠的登记

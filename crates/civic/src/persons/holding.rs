@@ -1,0 +1,129 @@
+//! The kinds of personal data, and how long each can be kept.
+
+use crate::tokens;
+
+tokens! {
+    /// One kind of personal data: one heading under "my data", in this order. The store must say how to find each.
+    pub enum Holding = "holding" {
+        /// The name on the roll and the day of coming of age.
+        Name = "name",
+        /// A request to correct the name.
+        NameRequest = "name_request",
+        /// The places and households of a resident.
+        Membership = "membership",
+        /// Accounts, and the residents whom they serve.
+        SignIn = "sign_in",
+        /// A browser that is signed in.
+        Session = "session",
+        /// The hours without messages.
+        QuietHours = "quiet_hours",
+        /// Sign-in cards.
+        Card = "card",
+        /// Posts.
+        Standing = "standing",
+        /// Consents.
+        Consent = "consent",
+        /// Notes that somebody acted in the resident's name.
+        Notification = "notification",
+        /// Needs and complaints under a name.
+        Need = "need",
+        /// Objections under a name.
+        Objection = "objection",
+        /// The frozen rolls of meetings.
+        Roll = "roll",
+        /// Meetings that the resident came to.
+        Attendance = "attendance",
+        /// Meetings at which somebody else came for the resident or the household.
+        Represented = "represented",
+        /// Motions from which the resident or the household stood aside.
+        Recusal = "recusal",
+        /// Ballots that are not counted yet, and sheets that were handed out.
+        Ballot = "ballot",
+        /// Answers in a running conversation.
+        Answers = "answers",
+        /// Authorship of a statement in a running conversation.
+        Statement = "statement",
+        /// The sign-in behind a ballot or answers.
+        Caster = "caster",
+        /// A yes to a panel whose lists are not made yet.
+        Volunteer = "volunteer",
+        /// A number on the lists of a panel.
+        Lot = "lot",
+        /// The note that somebody answered a survey.
+        Survey = "survey",
+        /// Contributions of a resident.
+        Contribution = "contribution",
+        /// Contributions of a household.
+        HouseholdContribution = "household_contribution",
+        /// Turns on a roster.
+        Turn = "turn",
+        /// Reports about a facility.
+        Inspection = "inspection",
+        /// Public thanks.
+        Honour = "honour",
+        /// The pause after declined thanks.
+        HonourPause = "honour_pause",
+        /// Sentences that would name the resident in public.
+        Clearance = "clearance",
+        /// Texts that wait for a clearance, by their author.
+        HeldText = "held_text",
+        /// The account that entered, confirmed or decided something in a post.
+        Office = "office",
+        /// Names typed into minutes and public papers. They are linked to nobody on the roll.
+        Minutes = "minutes",
+        /// Names and numbers that only the code of a slip finds.
+        Slip = "slip",
+        /// The log of openings.
+        Opening = "opening",
+        /// Ids and digests in the record.
+        Record = "record",
+        /// Codes, queued messages and guards against guessing or sending twice.
+        Technical = "technical",
+    }
+}
+
+/// How long a person stays in a field. Numbers are days; pass the constant that the sweep uses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Until {
+    /// As long as the minutes, book or other file that it belongs to.
+    Files,
+    /// Until the person erases it; otherwise with its file.
+    Request,
+    /// Until the office has answered.
+    Answered,
+    /// Until the account is closed.
+    Closed,
+    /// Until the session ends.
+    SignedOut,
+    /// At most so many days.
+    Days(i32),
+    /// So many days after the last day on the roll.
+    AfterLeaving(i32),
+    /// At most so many days after the last day of the vote, survey or turn.
+    AfterEnd(i32),
+    /// Until the vote or conversation is counted.
+    Counted,
+    /// So many days after the draw.
+    AfterDraw(i32),
+    /// At most so many days after the person agreed.
+    AfterYes(i32),
+}
+
+impl Until {
+    /// The key of its sentence in the words files, and the value of `$days` there.
+    pub const fn words(self) -> (&'static str, Option<i32>) {
+        match self {
+            Self::Files => ("kept-until-files", None),
+            Self::Request => ("kept-until-request", None),
+            Self::Answered => ("kept-until-answered", None),
+            Self::Closed => ("kept-until-closed", None),
+            Self::SignedOut => ("kept-until-signed-out", None),
+            Self::Days(days) => ("kept-until-days", Some(days)),
+            Self::AfterLeaving(days) => ("kept-until-after-leaving", Some(days)),
+            Self::AfterEnd(days) => ("kept-until-after-end", Some(days)),
+            Self::Counted => ("kept-until-counted", None),
+            Self::AfterDraw(days) => ("kept-until-after-draw", Some(days)),
+            Self::AfterYes(days) => ("kept-until-after-yes", Some(days)),
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! Nouns in which no person stands. A test compares this claim with the schema.
+
+use super::{Mention, Persons};
+
+macro_rules! nobody {
+    ($($noun:ty,)*) => {$(
+        impl Persons for $noun {
+            fn persons() -> Vec<Mention> {
+                Vec::new()
+            }
+        }
+    )*};
+}
+
+nobody! {
+    crate::build::project::ChangeOrder,
+    crate::decide::convocation::Convocation,
+    crate::decide::matter::Matter,
+    crate::decide::option::TopicOption,
+    crate::decide::point::Point,
+    crate::decide::posting::Correction,
+    crate::decide::posting::Posting,
+    crate::decide::prior_step::PriorStep,
+    crate::decide::resolution::Resolution,
+    crate::decide::topic::Topic,
+    crate::manage::convention::Convention,
+    crate::manage::facility::Facility,
+    crate::manage::roster::Roster,
+    crate::people::activity::Activity,
+    crate::people::organisation::Organisation,
+    crate::people::place::Place,
+    crate::people::practice_base::PracticeBase,
+    crate::people::should_build::ShouldBuild,
+    crate::programme::announcement::Announcement,
+    crate::programme::announcement::AnnouncementCorrection,
+    crate::programme::disclosure::Disclosure,
+    crate::programme::programme::LocalBrand,
+    crate::programme::programme::Programme,
+    crate::programme::work_plan::Task,
+    crate::record::dossier::Dossier,
+    crate::retirement::Retirement,
+    crate::rules::Activated,
+    crate::share::benefit::Benefit,
+    crate::share::case::Case,
+}
