@@ -64,9 +64,9 @@ pub fn private() -> Vec<Mention> {
         .described(),
         Mention::new(
             Holding::Record,
-            "entry.noun_id, actor",
+            "entry.noun_id, facts, actor",
             Until::Files,
-            "to prove what was written; the actor is a salted commitment",
+            "to prove what was written; facts hold ids, and texts and the actor only as salted digests",
         )
         .described(),
         technical("session.helping_id", "for whom a helper acts; it goes with the session"),

@@ -16,10 +16,10 @@ use civic::people::standing::{Action, Asker, Permit, Post, Visibility, permit};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-const NAME: &str = "欧阳慕雪";
+pub const NAME: &str = "欧阳慕雪";
 const HOME: &str = "梧桐里77号";
-const PHONE: &str = "13977001234";
-const NEED: &str = "我屋后的竹林塌了方";
+pub const PHONE: &str = "13977001234";
+pub const NEED: &str = "我屋后的竹林塌了方";
 const COMPLAINT: &str = "主任把沙石料拉回了自己家";
 const OBJECTION: &str = "这条沟正对着我家灶屋";
 const QUESTION: &str = "我在外头打工能不能办";
@@ -40,16 +40,16 @@ struct May {
     because: String,
 }
 
-struct Person {
-    id: ResidentId,
-    home: HouseholdId,
-    browser: Visitor,
+pub struct Person {
+    pub id: ResidentId,
+    pub home: HouseholdId,
+    pub browser: Visitor,
 }
 
 /// One run of the story.
-struct World<'t> {
+pub struct World<'t> {
     town: &'t Town,
-    scene: Scene,
+    pub scene: Scene,
     used: RefCell<Vec<Action>>,
 }
 
@@ -59,7 +59,7 @@ impl World<'_> {
     }
 
     /// The form whose action ends in `end`, on the scene's page of `route`.
-    fn form(&self, who: &Visitor, route: &'static str, end: &str) -> Form {
+    pub fn form(&self, who: &Visitor, route: &'static str, end: &str) -> Form {
         who.get(&self.path(route)).ok().form_ending(end)
     }
 
@@ -171,8 +171,8 @@ impl World<'_> {
     }
 }
 
-/// Runs the story; answers the marked resident and what each role read.
-fn lived(town: &Town, by_herself: bool) -> (Person, Vec<(&'static str, Vec<Seen>)>) {
+/// Runs the story; answers the marked resident and her world.
+pub fn played(town: &Town, by_herself: bool) -> (Person, World<'_>) {
     let [she, other] = [(NAME, HOME), ("欧阳听雨", "梧桐里88号")].map(|(name, label)| {
         let home = town.household(town.hamlet, label);
         let id = town.villager(town.hamlet, home, name);
@@ -186,6 +186,12 @@ fn lived(town: &Town, by_herself: bool) -> (Person, Vec<(&'static str, Vec<Seen>
     } else {
         world.in_private(&other, "4", "agree");
     }
+    (she, world)
+}
+
+/// The marked resident, and what each role read after her story.
+fn lived(town: &Town, by_herself: bool) -> (Person, Vec<(&'static str, Vec<Seen>)>) {
+    let (she, world) = played(town, by_herself);
     world.every_function_was_used();
     (she, world.read())
 }

@@ -25,7 +25,7 @@ fn enrol(town: &Town, place: PlaceId, name: &str) -> ResidentId {
     town.villager(place, town.household(place, name), name)
 }
 
-fn notice(who: &Visitor, title: &str, plain: &str) -> Form {
+pub fn notice(who: &Visitor, title: &str, plain: &str) -> Form {
     let form = who.get(NEW).ok().form(NEW);
     let at = form.values("at").last().unwrap().to_string();
     form.set("at", &at).set("title", title).set("plain", plain)
@@ -37,7 +37,7 @@ fn typed(stopped: Page) -> Form {
     stopped.is(422).says(STOPPED).forms().into_iter().find(|form| !form.values("clearance").is_empty()).unwrap()
 }
 
-fn hold(form: &Form) -> Page {
+pub fn hold(form: &Form) -> Page {
     typed(form.send()).press("clearance", "ask").follow().ok()
 }
 

@@ -71,6 +71,7 @@ mod people_place;
 mod people_roll;
 mod people_sign_in;
 mod people_standing;
+mod persons;
 mod poll;
 mod practice_base;
 mod program;

@@ -14,6 +14,7 @@ mod dependencies;
 mod few;
 mod forbidden;
 mod limits;
+mod persons;
 mod prose;
 mod public;
 mod retention;

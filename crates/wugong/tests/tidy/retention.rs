@@ -1,6 +1,7 @@
 //! Every column that can hold something of a person says for what and until when (个保法 art. 19: the shortest time needed).
 //!
-//! `docs/retention.md` has two tables. The first lists personal columns: `table.column | purpose | kept until`. The second lists
+//! `docs/retention.md` has two tables written by hand, after the one that `persons.rs` generates.
+//! The first lists personal columns: `table.column | purpose | kept until`. The second lists
 //! columns that could hold something of a person and do not: `table.column | why not`.
 //!
 //! A list of forbidden names misses `stars` and `stance`, so this guard asks for the meaning. These need a row, whatever their type:
@@ -19,7 +20,7 @@ use crate::{finds, none};
 const MECHANICAL: &str = "abbreviation adoption channel code day digest field from hash host id kind mode noun on pack piece \
                           plan post pressing rule salt sorting stage state type until verb via zone";
 
-const PATH: &str = "docs/retention.md";
+pub const PATH: &str = "docs/retention.md";
 
 /// Columns of later migrations are new.
 const RELEASED: u32 = 124;
@@ -28,7 +29,7 @@ const RELEASED: u32 = 124;
 const PERSONS: &str = "account helper household phone_code question resident subject taker unit voter writer";
 
 /// Rows of the Markdown tables whose first cell is `table.column` or `table.column, other, ..`: each column with the other cells.
-fn rows(markdown: &str) -> BTreeMap<String, Vec<String>> {
+pub fn rows(markdown: &str) -> BTreeMap<String, Vec<String>> {
     let mut rows = BTreeMap::new();
     for line in markdown.lines().filter_map(|line| line.trim().strip_prefix('|')) {
         let mut cells: Vec<String> =

@@ -260,6 +260,7 @@ async fn load_answering(visit: &Visit, id: &str) -> Result<Answering> {
         .await?;
     // That there is an objection everybody knows; its words and who wrote them are for those who answer.
     let post = hung.may(visit)?;
+    visit.opened([id.uuid()]);
     Ok(Answering { objection, hung, name, post })
 }
 
