@@ -21,6 +21,7 @@ nobody! {
     crate::decide::posting::Correction,
     crate::decide::posting::Posting,
     crate::decide::prior_step::PriorStep,
+    crate::decide::promise::Promise,
     crate::decide::resolution::Resolution,
     crate::decide::topic::Topic,
     crate::manage::convention::Convention,
