@@ -7,14 +7,16 @@
 //! - Writing: needs sent by 64 people over HTTP, each answered when it is on the disk, against the same statements through the same
 //!   driver, 64 needs a commit and no HTTP. Where strace is to be had: no need is answered before a sync that came after it.
 //! - A county of 370,000 residents: the same pages, and start, memory, backup.
-//! - What a page costs that is made anew, from 1,000 to 20,000 matters.
+//! - The cost of an uncached page: a public one from 1,000 to 20,000 matters, one behind a sign-in up to 400,000.
 
 pub mod child;
 mod county;
+mod curve;
 pub mod http;
 pub mod load;
 mod need;
 mod pages;
+mod signed;
 mod table;
 mod write;
 
@@ -71,6 +73,8 @@ pub enum Part {
     County,
     /// What a page costs from 1,000 to 20,000 matters
     Curve,
+    /// The cost of pages behind a sign-in from 1,000 to 400,000 matters
+    Signed,
 }
 
 /// How long a load lasts, and how often it takes turns with its baseline.
@@ -143,9 +147,13 @@ fn measure(bench: &Bench, folder: &Path) -> Result<Vec<String>> {
         let _ = std::fs::remove_dir_all(folder.join("county"));
     }
     if asked(Part::Curve) {
-        let done = county::curve(&mut table, &folder.join("curve"));
+        let done = curve::public(&mut table, &folder.join("curve"));
         table.ended("the curve", done);
         let _ = std::fs::remove_dir_all(folder.join("curve"));
+    }
+    if asked(Part::Signed) {
+        let done = signed::curve(&mut table, &folder.join("signed"));
+        table.ended("pages behind a sign-in", done);
     }
     Ok(table.end())
 }

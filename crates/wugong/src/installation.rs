@@ -2,7 +2,7 @@
 
 use crate::settings::Settings;
 use anyhow::{Context, Result, anyhow, bail};
-use civic::id::{Chance, CountyId};
+use civic::id::Chance;
 use civic::record::Actor;
 use civic::time::Timestamp;
 use std::io::Write;
@@ -133,11 +133,6 @@ pub fn county(db: &Db, named: Option<&str>) -> Result<County> {
             .cloned()
             .ok_or_else(|| anyhow!("there is no county {word}; there are: {}", list())),
     }
-}
-
-/// A fresh id of a county.
-pub fn fresh_county_id(now: Timestamp) -> CountyId {
-    CountyId::fresh(now, &mut Unforeseen)
 }
 
 /// The engine in a word.

@@ -40,7 +40,7 @@ pub use layout::{ItemView, NavLink, Page, View, address, cut, download, drawn, p
 pub use offload::offload;
 pub(crate) use once::see_other;
 pub use once::{AGAIN_MS, Cover, form_digest, form_key_at, once, once_quiet, once_told};
-pub use opened::write_down as write_openings;
+pub use opened::write_openings;
 pub use pages::routes;
 pub use pdf::{as_pdf, pdf};
 pub use photo::{Photo, file as photo_file, photos};

@@ -134,7 +134,7 @@ impl Openings {
 }
 
 /// Writes down what waits. What the database did not take waits on.
-pub async fn write_down(app: &App) {
+pub async fn write_openings(app: &App) {
     let mut counties: BTreeMap<CountyId, Vec<Opening>> = BTreeMap::new();
     for (county, row) in app.openings().take() {
         counties.entry(county).or_default().push(row);

@@ -1,9 +1,9 @@
 //! A county as large as one of China: its pages, how soon it answers, what it holds of the memory, and a backup while people write.
 
-use super::child::{Server, processor_time};
+use super::child::Server;
 use super::http::{Connection, browse};
 use super::load::{keep_busy, moment, on_runtime, steady, whole};
-use super::pages::{Pages, against_bare, page};
+use super::pages::{Pages, against_bare};
 use super::table::Table;
 use super::write::request;
 use super::{READERS, Times, demo, serve};
@@ -17,13 +17,6 @@ use std::time::Duration;
 
 /// People who send needs while a backup is made.
 const WRITERS: usize = 8;
-/// Matters of the counties by which the curve is drawn. They have as many people each, so that only the matters grow.
-const SIZES: [usize; 5] = [1_000, 2_500, 5_000, 10_000, 20_000];
-/// How much more a page may cost with twenty times the matters.
-const GROWN_MAX: f64 = 1.5;
-/// Pages asked for to learn what one costs, and how often that is done; the least of them counts, since other work only adds to it.
-const COLD: usize = 60;
-const COLD_ROUNDS: usize = 5;
 
 fn mebibytes(bytes: u64) -> f64 {
     u32::try_from(bytes / 1024).map_or(f64::INFINITY, |kibibytes| f64::from(kibibytes) / 1024.0)
@@ -59,6 +52,9 @@ pub fn large(table: &mut Table, times: Times, folder: &Path) -> Result<()> {
         move |person: usize, turn: usize| requests.get((person + turn) % requests.len()).cloned().unwrap_or_default();
     let rate = steady(server.address, READERS, half, times.lasts * 2, mixed)?;
     table.beside(&format!("99 of 100 at half of that load ({half:.0}/s)"), rate.millis(99), "ms", 25.0);
+
+    let (_, list) = pages.wide.get(1).context("the matters of the county")?;
+    super::signed::against_public(table, &server, &database, list, times)?;
 
     backup(table, &server, &pages.village, folder, &database)?;
     let memory = machine::memory_of(server.id()).context("the memory of the server")?;
@@ -112,67 +108,4 @@ fn backup(table: &mut Table, server: &Server, village: &str, folder: &Path, data
     ));
     table.at_most("writes that failed meanwhile", failed, &format!("{failed:.0}"), 0.0);
     Ok(())
-}
-
-/// What pages cost that are made anew, in counties with more and more matters. They take turns, since a machine is faster at one time than at
-/// another, and what a page says is paid for by its length: one matter has more to tell than another, and a list is full in a large county alone.
-pub fn curve(table: &mut Table, folder: &Path) -> Result<()> {
-    table.part(
-        "Milliseconds of processor time for 10 kB of pages that are made anew, by the matters of the county (SQLite)",
-    );
-    let mut counties = Vec::new();
-    for matters in SIZES {
-        let place = folder.join(matters.to_string());
-        let database = place.join("wugong.db").display().to_string();
-        demo(&[], &["--matters", &matters.to_string()], &place, &database)?.stop()?;
-        let server = serve(&place, &database)?;
-        let found = Pages::find(server.address)?;
-        let mut pages = Vec::new();
-        for (name, path) in found.all.into_iter().chain(found.wide) {
-            let paths = if path.starts_with("/m/") { found.matters.clone() } else { vec![path] };
-            let mut length = 0;
-            for path in &paths {
-                length += page(server.address, path)?.len();
-            }
-            pages.push((name, whole(length) / whole(paths.len()) / 10_000.0, paths));
-        }
-        counties.push((server, pages));
-    }
-    table.row("", &SIZES.map(|n| n.to_string()), "last / first");
-    let names: Vec<&'static str> =
-        counties.iter().take(1).flat_map(|(_, pages)| pages).map(|(name, ..)| *name).collect();
-    for (at, name) in names.into_iter().enumerate() {
-        let mut least = vec![f64::INFINITY; counties.len()];
-        for round in 0..=COLD_ROUNDS {
-            for ((server, pages), least) in counties.iter().zip(&mut least) {
-                let (name, length, paths) = pages.get(at).context("every county has the same pages")?;
-                let cost = cost(server, paths, round).with_context(|| format!("asking for {name}"))? / length;
-                // The first round warms.
-                *least = if round == 0 { *least } else { least.min(cost) };
-            }
-        }
-        table.flat(name, &least, GROWN_MAX);
-    }
-    Ok(())
-}
-
-/// The processor time that the server needs for one page of these paths, in milliseconds. Each is asked for under an address of its own, so
-/// that none was kept.
-fn cost(server: &Server, paths: &[String], round: usize) -> Result<f64> {
-    let (address, host) = (server.address, server.address.to_string());
-    let cold = |(turn, path): (usize, &String)| {
-        let sign = if path.contains('?') { '&' } else { '?' };
-        browse(&format!("{path}{sign}cold={round}.{turn}"), &host)
-    };
-    let requests: Vec<Vec<u8>> = (0..COLD).zip(paths.iter().cycle()).map(cold).collect();
-    let before = processor_time(server.id())?;
-    on_runtime(async move {
-        let mut connection = Connection::open(address).await?;
-        for request in requests {
-            let status = connection.send(&request).await?.status;
-            ensure!(status == 200, "it answers {status}");
-        }
-        Ok(())
-    })?;
-    Ok(processor_time(server.id())?.saturating_sub(before).as_secs_f64() * 1000.0 / whole(COLD))
 }

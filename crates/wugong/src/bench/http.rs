@@ -131,6 +131,15 @@ pub fn browse(path: &str, host: &str) -> Vec<u8> {
     format!("GET {path} HTTP/1.1\r\nhost: {host}\r\naccept-encoding: gzip, deflate, br\r\n\r\n").into_bytes()
 }
 
+/// Adds the cookie of a session to a request without a body.
+pub fn signed(mut request: Vec<u8>, session: Option<&str>) -> Vec<u8> {
+    if let Some(token) = session {
+        request.truncate(request.len().saturating_sub(2));
+        request.extend(format!("cookie: {}={token}\r\n\r\n", site::frame::SESSION_COOKIE).bytes());
+    }
+    request
+}
+
 /// A form as a browser sends it. `client` is the address that a server in front would name.
 pub fn post(path: &str, host: &str, client: &str, fields: &[(&str, &str)]) -> Vec<u8> {
     let body: Vec<String> =

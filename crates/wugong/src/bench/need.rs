@@ -2,13 +2,13 @@
 //! to a commit. What a page adds (parsing, guards, rendering, waiting for a commit of its own) is what the bench is after.
 
 use super::load::{Rate, moment};
-use crate::installation::{self};
+use crate::installation;
 use anyhow::{Context, Result};
 use civic::decide::answer::ReplyChannel;
 use civic::decide::complaint::Desk;
 use civic::decide::need::{Due, Intake, RaisedVia, Who};
 use civic::decide::{matter as matter_law, need as law};
-use civic::id::{Chance, MatterId, NeedId, PlaceId};
+use civic::id::PlaceId;
 use civic::people::place::PlaceCode;
 use civic::record::Verb;
 use std::time::Duration;
@@ -46,13 +46,20 @@ fn one(deed: &mut Deed<'_, '_>, code: PlaceCode, what: &str, client: &str) -> st
     if !limit::take(tx, &format!("need:{client}"), now, 600_000, 60)? {
         return Err(Error::Busy);
     }
-    let fresh = matter_law::raise(MatterId::fresh(now, chance), own.id, today);
-    let slip = need::fresh_code(tx, chance)?;
+    let slip = raise(deed, line.first().map_or(own.id, |place| place.id), what)?;
+    form_key::keep(deed.tx, "visitor", form, digest, &format!("/s/{slip}?sent=1&alike="), now)
+}
+
+/// Writes an unnamed need that is due today, and its matter. Answers the code of its slip.
+fn raise(deed: &mut Deed<'_, '_>, place: PlaceId, what: &str) -> store::Result<String> {
+    let (now, today) = (deed.now, deed.today);
+    let fresh = matter_law::raise(deed.id(), place, today);
+    let slip = need::fresh_code(deed.tx, deed.chance)?;
     let intake = Intake {
         desk: Desk::Village,
         what,
         audio: None,
-        place: line.first().map_or(own.id, |place| place.id),
+        place,
         spot: "村口",
         who: Who::Anonymous,
         name: "",
@@ -67,11 +74,28 @@ fn one(deed: &mut Deed<'_, '_>, code: PlaceCode, what: &str, client: &str) -> st
         raised: None,
     };
     let due = Some(Due { day: today, rule: "bench".to_owned() });
-    let raised = law::raise(NeedId::fresh(now, chance), &fresh, slip, &intake, due, now, today);
+    let raised = law::raise(deed.id(), &fresh, slip, &intake, due, now, today);
     let raised = raised.map_err(|_| Error::Missing)?;
     deed.put(&fresh, Verb::Create)?;
     deed.put(&raised, Verb::Create)?;
-    form_key::keep(deed.tx, "visitor", form, digest, &format!("/s/{}?sent=1&alike=", slip.digits()), now)
+    Ok(slip.digits())
+}
+
+/// Adds so many open needs to a county, spread over its villages.
+pub fn pile_up(database: &str, many: usize) -> Result<()> {
+    const AT_ONCE: usize = 20_000;
+    let db = Db::open(&Options { url: database.to_owned(), threads: 1 })?;
+    let county = installation::county(&db, None)?;
+    for from in (0..many).step_by(AT_ONCE) {
+        installation::deed(&db, &county, move |deed| {
+            deed.tx.much(true)?;
+            let root = place::root(deed.tx)?.id;
+            let villages = place::villages(deed.tx, root, deed.today, "", PLACES_MAX)?;
+            let mut turns = (from..many).take(AT_ONCE).zip(villages.iter().cycle());
+            turns.try_for_each(|(turn, village)| raise(deed, village.id, &what(1, turn)).map(drop))
+        })?;
+    }
+    Ok(())
 }
 
 /// Writes needs of that village to a database for so long, `many` to a commit.

@@ -30,12 +30,15 @@ pub struct Pages {
 
 /// One page as a visitor without a session gets it, unpacked.
 pub fn page(address: SocketAddr, path: &str) -> Result<String> {
-    let request = get(path, &address.to_string());
-    let path = path.to_owned();
+    answer(address, get(path, &address.to_string())).with_context(|| format!("reading {path}"))
+}
+
+/// The body of the answer to one request. An error unless its status is 200.
+pub fn answer(address: SocketAddr, request: Vec<u8>) -> Result<String> {
     on_runtime(async move {
         let mut connection = Connection::open(address).await?;
         let answer = connection.send(&request).await?;
-        ensure!(answer.status == 200, "{path} answers {}", answer.status);
+        ensure!(answer.status == 200, "it answers {}", answer.status);
         Ok(String::from_utf8_lossy(&answer.body()).into_owned())
     })
 }

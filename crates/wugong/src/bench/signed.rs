@@ -1,0 +1,78 @@
+//! Pages behind a sign-in. No cache holds them, so their baseline is a public list that is not cached either.
+
+use super::child::Server;
+use super::curve::{Asked, compare};
+use super::load::keep_busy;
+use super::table::{Table, Turn, middle};
+use super::{READERS, Times, demo, need, start};
+use crate::installation;
+use anyhow::{Context, Result};
+use civic::people::sign_in::Lasting;
+use std::path::Path;
+use store::people::account;
+use store::{Db, Options};
+
+/// Name, role of the demo, and path.
+const PAGES: [(&str, &str, &str); 5] = [
+    ("work list of the county", "demo-county", "/work"),
+    ("work list of a township", "demo-township", "/work"),
+    ("work list of a village", "demo-committee", "/work"),
+    ("home of a resident", "demo-resident", "/"),
+    ("my things", "demo-resident", "/mine"),
+];
+/// The demo generates the first size. Each further matter is a need that nobody has sorted, so it adds a line to the work lists.
+const SIZES: [usize; 3] = [1_000, 20_000, 400_000];
+/// The least part of the public list's rate.
+const GOAL: f64 = 0.5;
+
+/// Signs in for each of [`PAGES`].
+fn pages(database: &str) -> Result<Vec<Asked>> {
+    let db = Db::open(&Options { url: database.to_owned(), threads: 1 })?;
+    let signed = installation::deed(&db, &installation::county(&db, None)?, |deed| {
+        let roles = account::demo_roles(deed.tx, deed.today)?;
+        let sign_in = |(name, role, path): (_, &str, &str)| {
+            let id = roles.iter().find(|one| one.role == role).ok_or(store::Error::Missing)?.account;
+            let resident = account::links(deed.tx, id)?.first().map(|link| link.resident);
+            let token = site::frame::begin_session(deed.tx, id, resident, Lasting::Long, deed.now, deed.chance)?;
+            Ok(Asked { name, paths: vec![path.to_owned()], session: Some(token) })
+        };
+        PAGES.into_iter().map(sign_in).collect()
+    });
+    signed.context("signing in")
+}
+
+/// Compares each page's rate with that of the public list at `path`.
+pub fn against_public(table: &mut Table, server: &Server, database: &str, path: &str, times: Times) -> Result<()> {
+    table.note("behind a sign-in, against a public list that is not cached:");
+    let (address, mut loads) = (server.address, 0);
+    let mut load = |page: Asked| {
+        loads += 1;
+        let next = move |person, turn| Some(page.uncached(address, loads * READERS + person, turn));
+        keep_busy(address, READERS, times.lasts, next, |answer| answer.status == 200)
+    };
+    for page in pages(database)? {
+        let public = Asked { name: "", paths: vec![path.to_owned()], session: None };
+        let mut turns = Vec::new();
+        for _ in 0..times.rounds {
+            turns.push(Turn { ours: load(page.clone())?, baseline: load(public.clone())? });
+        }
+        table.ratio(page.name, &middle(turns).context("no turn was measured")?, GOAL);
+    }
+    Ok(())
+}
+
+/// Measures the cost of each page in counties of [`SIZES`].
+pub fn curve(table: &mut Table, folder: &Path) -> Result<()> {
+    table.part("CPU milliseconds for 10 kB of pages behind a sign-in, by the matters of the county (SQLite)");
+    let (mut counties, [generated, ..]) = (Vec::new(), SIZES);
+    for matters in SIZES {
+        let place = folder.join(matters.to_string());
+        let database = place.join("wugong.db").display().to_string();
+        demo(&[], &["--matters", &generated.to_string()], &place, &database)?.stop()?;
+        need::pile_up(&database, matters - generated)?;
+        let pages = pages(&database)?;
+        // A worker would seal the new entries, and its CPU time would count as that of the pages.
+        counties.push((start(&[], &["serve", "--listen", "127.0.0.1:0", "--no-worker"], &place, &database)?, pages));
+    }
+    compare(table, &SIZES, &counties)
+}
