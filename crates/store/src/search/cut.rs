@@ -17,11 +17,6 @@ pub const WORDS_MAX: usize = 12;
 /// The dictionary, read when first needed: that takes a tenth of a second.
 static DICTIONARY: LazyLock<Jieba> = LazyLock::new(Jieba::new);
 
-/// Reads the dictionary now, so that nobody waits for it later.
-pub fn warm() {
-    LazyLock::force(&DICTIONARY);
-}
-
 /// A text as it is compared: wide letters and digits as narrow ones, capitals as small ones.
 pub fn folded(text: &str) -> String {
     text.nfkc().flat_map(char::to_lowercase).collect()
