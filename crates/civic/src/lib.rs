@@ -12,6 +12,7 @@
 
 pub mod build;
 pub mod decide;
+pub mod effect;
 pub mod evaluate;
 pub mod few;
 pub mod hex;

@@ -12,6 +12,7 @@ pub mod build;
 mod db;
 pub mod decide;
 mod deed;
+pub mod effect;
 mod error;
 pub mod evaluate;
 pub mod files;

@@ -80,6 +80,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     170 "0170_promise"
     175 "0175_listing"
     180 "0180_persons"
+    185 "0185_matter_kind"
 };
 
 /// The text of a migration for one engine, and its digest.

@@ -8,7 +8,7 @@ use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
-use crate::stage::{Stage, StageState, Stages};
+use crate::stage::{MatterKind, Stage, StageState, Stages};
 use crate::text;
 use crate::time::Day;
 use crate::token::{self};
@@ -87,6 +87,7 @@ pub struct Matter {
     pub number: Option<PublicNumber>,
     /// What it is about.
     pub categories: Vec<Category>,
+    pub kind: MatterKind,
     /// How far it is.
     pub plan: PlanState,
     /// How far it is in the stages after the first.
@@ -139,6 +140,7 @@ pub fn raise(id: MatterId, place: PlaceId, today: Day) -> Matter {
         title: None,
         number: None,
         categories: Vec::new(),
+        kind: MatterKind::Works,
         plan: PlanState::Raised,
         stages: Stages::AHEAD,
         merged_into: None,
@@ -179,6 +181,12 @@ impl Matter {
     /// The matter that goes on: itself, or the one that it was merged into. One step is enough, see [`merge`].
     pub fn living(&self) -> MatterId {
         self.merged_into.unwrap_or(self.id)
+    }
+
+    /// Sets the place and the kind that the committee chose while sorting. A sorted matter keeps both.
+    #[must_use]
+    pub fn filed(self, place: PlaceId, kind: MatterKind) -> Self {
+        if self.plan == PlanState::Raised { Self { place, kind, ..self } } else { self }
     }
 
     /// Gives it title, categories and public number: from now on everybody may see it.
@@ -320,6 +328,10 @@ impl Recorded for Matter {
         sheet.text_or_none("title", self.title.as_deref());
         sheet.word_or_none("number", self.number.as_ref().map(ToString::to_string).as_deref());
         sheet.word("categories", &token::join(&self.categories));
+        // Absent for works, so that matters from before there were kinds keep their facts.
+        if self.kind != MatterKind::Works {
+            sheet.token("kind", self.kind);
+        }
         sheet.token("plan", self.plan);
         sheet.id_or_none("merged_into", self.merged_into);
         sheet.day("created", self.created);

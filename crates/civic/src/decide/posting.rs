@@ -244,7 +244,7 @@ pub fn take_down(posting: &Posting, on: Day, today: Day) -> Result<Posting, Post
 }
 
 /// The matter while its resolution hangs out, also again after a correction of substance. A second posting in it changes nothing.
-pub fn hang_out(matter: &Matter) -> Result<Matter, MatterRefusal> {
+pub(crate) fn hang_out(matter: &Matter) -> Result<Matter, MatterRefusal> {
     if matter.plan == PlanState::Posted && matter.merged_into.is_none() {
         return Ok(matter.clone());
     }
@@ -260,11 +260,11 @@ pub fn disclose(
     objections: &[Objection],
     today: Day,
 ) -> Result<Matter, PostingRefusal> {
-    let mut standing = resolutions.iter().filter(|resolution| resolution.state != ResolutionState::Void).peekable();
-    if standing.peek().is_none() {
+    let standing = crate::effect::standing(resolutions, postings, objections);
+    if standing.is_empty() {
         return Err(PostingRefusal::Void);
     }
-    if !standing.all(|resolution| postings.iter().any(|posting| posting.resolution == resolution.id)) {
+    if !standing.iter().all(|resolution| postings.iter().any(|posting| posting.resolution == resolution.id)) {
         return Err(PostingRefusal::NotPosted);
     }
     if let Some(until) = postings.iter().map(|posting| posting.until).max().filter(|until| today <= *until) {

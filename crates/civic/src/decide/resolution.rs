@@ -172,7 +172,7 @@ pub fn follow(resolution: &Resolution, count: &Count) -> Result<Resolution, Reso
 /// The matter after a resolution in it: decided. Whatever of the way there nobody entered (it was heard without having been opened as a
 /// topic first) is gone through now, since a body has met over it. A second resolution in a matter whose first one hangs out already
 /// changes nothing.
-pub fn settled(matter: &Matter) -> Result<Matter, MatterRefusal> {
+pub(crate) fn settled(matter: &Matter) -> Result<Matter, MatterRefusal> {
     const WAY: [PlanState; 3] = [PlanState::Topic, PlanState::Deliberated, PlanState::Decided];
     match matter.plan {
         PlanState::Decided | PlanState::Posted if matter.merged_into.is_none() => Ok(matter.clone()),
@@ -190,7 +190,7 @@ pub fn settled(matter: &Matter) -> Result<Matter, MatterRefusal> {
 }
 
 /// The matter after a decision in it turned out not to hold, or an objection sent it to a meeting again.
-pub fn sent_back(matter: &Matter) -> Result<Matter, MatterRefusal> {
+pub(crate) fn sent_back(matter: &Matter) -> Result<Matter, MatterRefusal> {
     match matter.plan {
         PlanState::Decided | PlanState::Posted => matter.advance(PlanState::Deliberated),
         PlanState::Disclosed => matter.advance(PlanState::Topic),

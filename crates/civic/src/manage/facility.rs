@@ -15,7 +15,7 @@ use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
-use crate::stage::{Stage, StageRefusal};
+use crate::stage::{MatterKind, Stage, StageRefusal};
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
@@ -247,6 +247,8 @@ pub fn read(form: &FacilityForm<'_>) -> Result<Entered, Vec<FacilityRefusal>> {
 pub enum Cause<'a> {
     /// A project of a matter that is kept by now.
     Project(&'a Matter, &'a Project),
+    /// The matter is a service, which needs no project.
+    Service(&'a Matter),
     /// It stood there before; the place, and why it is entered.
     Old(PlaceId, &'a str),
 }
@@ -265,6 +267,13 @@ pub fn enter(
                 return Err(FacilityRefusal::NotBuilt);
             }
             (project.place, Some(matter.id), Some(project.id), None)
+        }
+        Cause::Service(matter) => {
+            matter.is_open(Stage::Manage)?;
+            if matter.kind != MatterKind::Service {
+                return Err(FacilityRefusal::NotBuilt);
+            }
+            (matter.place, Some(matter.id), None, None)
         }
         Cause::Old(place, reason) => {
             let reason = text::block(reason, TEXT_MAX).map_err(TextFault::at("without"))?;
@@ -316,7 +325,7 @@ impl Facility {
     }
 
     /// A defect is settled; so many are left.
-    pub fn settled(&self, left: i64) -> Self {
+    pub(crate) fn settled(&self, left: i64) -> Self {
         let well = self.state == FacilityState::Faulty && left == 0;
         Self { state: if well { FacilityState::InService } else { self.state }, ..self.clone() }
     }

@@ -55,6 +55,8 @@ tokens! {
         PrepareTopic = "prepare_topic",
         /// Open a stage of a matter when its conditions hold, and mark it as done.
         OpenStage = "open_stage",
+        /// Correct the kind of a matter.
+        ChangeKind = "change_kind",
         /// Promise something to a project, for oneself or through a helper.
         Contribute = "contribute",
         /// Write down what was promised on paper and what arrived.
@@ -408,7 +410,7 @@ pub const fn posts(action: Action) -> &'static [Post] {
         Action::ActivateRules | Action::ApproveAward | Action::Operate => &[Post::County],
         Action::KeepOrganisation => &[Post::Committee, Post::Township, Post::County],
         // Whoever is highest there, for each reaches further down than the next.
-        Action::ArrangePlaces => &[Post::County, Post::Township, Post::Committee],
+        Action::ArrangePlaces | Action::ChangeKind => &[Post::County, Post::Township, Post::Committee],
         Action::KeepProgramme => &[Post::County, Post::Township],
         Action::ClearText => &[Post::County, Post::Township, Post::Supervision],
         Action::DecideRemoval => &[Post::County, Post::Township],

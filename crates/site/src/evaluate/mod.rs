@@ -7,8 +7,6 @@ mod survey;
 use crate::frame::{Error, OrRefuse, Result, Route, Visit};
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
-use civic::evaluate::rectification::RectificationState;
-use civic::evaluate::survey::SurveyState;
 use civic::id::{MatterId, PlaceId};
 use civic::people::place::Place;
 use civic::people::standing::{Post, Visibility};
@@ -81,24 +79,4 @@ pub(crate) fn again(deed: &mut Deed<'_, '_>, id: MatterId, stage: Stage) -> Resu
         return Ok(own);
     }
     Ok(deed.change(&own.opened(stage, &[], &[]).refuse()?, Verb::Open)?)
-}
-
-/// Marks a stage as done that is at work and has nothing left.
-pub(crate) fn finish(deed: &mut Deed<'_, '_>, id: MatterId, stage: Stage) -> Result<()> {
-    let own = deed.get(id)?;
-    if own.is_open(stage).is_ok() {
-        deed.change(&own.done(stage).refuse()?, Verb::End)?;
-    }
-    Ok(())
-}
-
-/// Marks the stage as done when a survey was counted, none runs and nothing is left to be put right.
-pub(crate) fn settle(deed: &mut Deed<'_, '_>, id: MatterId) -> Result<()> {
-    let surveys = store::evaluate::survey::of_matter(deed.tx, id)?;
-    let left = store::evaluate::rectification::of_matter(deed.tx, id)?;
-    let judged = !surveys.is_empty() && surveys.iter().all(|one| one.state != SurveyState::Open);
-    if judged && left.iter().all(|one| one.state == RectificationState::Closed) {
-        finish(deed, id, Stage::Evaluate)?;
-    }
-    Ok(())
 }

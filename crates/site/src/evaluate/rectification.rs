@@ -1,6 +1,6 @@
 //! What is to be put right: noted, done, looked at again by somebody else.
 
-use super::{About, about, again, days, settle};
+use super::{About, about, again, days};
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
@@ -9,7 +9,7 @@ use civic::evaluate::rectification::{self as law, Cause, Rectification, Rectific
 use civic::id::{RectificationId, SurveyId};
 use civic::people::standing::{Action, Post, Visibility};
 use civic::record::Verb;
-use civic::stage::Stage;
+use civic::stage::{Condition, MatterKind, Stage};
 use civic::token::Token;
 use store::decide::matter;
 use store::evaluate::survey;
@@ -44,7 +44,11 @@ fn new_page(visit: &Visit, about: &About, f: Fields) -> Page<NewPage> {
     Page(NewPage {
         number: about.number(),
         title: about.title(),
-        causes: Cause::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect(),
+        causes: Cause::ALL
+            .iter()
+            .filter(|one| **one != Cause::Acceptance || about.matter.kind == MatterKind::Works)
+            .map(|one| (one.as_str().to_owned(), w.token(*one)))
+            .collect(),
         f,
         v: View::of(visit, &about.line),
     })
@@ -201,7 +205,7 @@ async fn recheck(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<
             let checked = deed.get(own)?.rechecked(found, account, deed.today).refuse()?;
             deed.change(&checked, Verb::Change)?;
             deed.moved(living)?;
-            settle(deed, living)?;
+            deed.progressed(living, Condition::Rectified)?;
             Ok(format!("/rectifications/{own}"))
         })
         .await;

@@ -1,6 +1,6 @@
 //! Surveys: made by the committee, answered by everybody asked, counted after their last day.
 
-use super::{About, again, days, settle};
+use super::{About, again, days};
 use crate::few::{Circle, asking, too_few};
 use crate::frame::{
     App, Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, W, as_pdf, list_file, once, pdf,
@@ -15,7 +15,7 @@ use civic::id::{Chance, PlaceId, SurveyId};
 use civic::people::place::whole_name;
 use civic::people::standing::{Action, Post, Visibility};
 use civic::record::Verb;
-use civic::stage::Stage;
+use civic::stage::{Condition, Stage};
 use civic::token::Token;
 use paper::chart::{Tone, bar};
 use paper::pdf::{Column, Part, Sheet};
@@ -443,7 +443,7 @@ fn counted(deed: &mut Deed<'_, '_>, own: SurveyId) -> Result<()> {
     survey::forget_few(deed.tx, &closed)?;
     let living = matter::living(deed.tx, closed.matter)?.id;
     deed.moved(living)?;
-    settle(deed, living)?;
+    deed.progressed(living, Condition::Survey)?;
     Ok(())
 }
 

@@ -1,6 +1,6 @@
 //! Cases: written by the committee, published, corrected; a library that everybody searches.
 
-use crate::evaluate::{About, about, finish};
+use crate::evaluate::{About, about};
 use crate::frame::{
     Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, cut, list_file, once, rows_to_read,
 };
@@ -13,7 +13,7 @@ use civic::people::place::{PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
 use civic::record::Verb;
 use civic::share::case::{self as law, Case, CaseForm, CaseState};
-use civic::stage::Stage;
+use civic::stage::Condition;
 use civic::text;
 use civic::token::Token;
 use store::decide::matter::{self, Within};
@@ -143,7 +143,7 @@ async fn publish(visit: Visit, Path(number): Path<String>, f: Fields) -> Result<
         let public = last.published(deed.today).refuse()?;
         deed.change(&public, Verb::Post)?;
         deed.moved(id)?;
-        finish(deed, id, Stage::Share)?;
+        deed.progressed(id, Condition::Case)?;
         Ok(format!("/cases/{}", public.id))
     })
     .await;

@@ -1,21 +1,26 @@
 //! The page of a gate: what must be there before a stage begins.
 
 use super::chain::{drawn, href};
-use super::met;
+use super::kind_options;
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
+use civic::decide::resolution::Resolution;
 use civic::id::PlaceId;
 use civic::people::place::{Place, whole_name};
 use civic::people::standing::{Action, Post, Visibility};
 use civic::record::Verb;
-use civic::stage::{self as law, Condition, Passed, Stage, StageState, Waiver, WaiverForm};
+use civic::stage::{
+    self as law, Condition, KindRefusal, MatterKind, Passed, Progress, Stage, StageState, Waiver, WaiverForm,
+};
 use civic::token::Token;
 use store::Tx;
-use store::decide::matter;
+use store::build::project;
+use store::decide::{matter, resolution};
+use store::effect::progress;
 use store::people::place;
 use store::stage as waivers;
 
@@ -25,13 +30,16 @@ pub fn routes() -> Vec<Route> {
         Route::get("/m/{number}/stages/{stage}", Action::ReadPublic, show),
         Route::post("/m/{number}/stages/{stage}/open", Action::OpenStage, open),
         Route::post("/m/{number}/stages/{stage}/waive", Action::Waive, waive),
+        Route::post("/m/{number}/stages/{stage}/kind", Action::ChangeKind, change_kind),
     ]
 }
 
 struct Loaded {
     matter: Matter,
     line: Vec<Place>,
-    met: Vec<Condition>,
+    progress: Progress,
+    /// Also those that fell.
+    resolutions: Vec<Resolution>,
     waivers: Vec<Waiver>,
 }
 
@@ -41,20 +49,19 @@ impl Loaded {
     }
 }
 
-fn load(tx: &mut Tx<'_>, number: &PublicNumber, today: civic::time::Day) -> Result<Loaded> {
+fn load(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Loaded> {
     let matter = matter::by_number(tx, number)?;
     let line = place::line(tx, matter.place)?;
-    let met = met(tx, &matter, today)?;
+    let (progress, resolutions) = (progress(tx, matter.id)?, resolution::of_matter(tx, matter.id)?);
     let waivers = waivers::of_matter(tx, matter.id)?;
-    Ok(Loaded { matter, line, met, waivers })
+    Ok(Loaded { matter, line, progress, resolutions, waivers })
 }
 
 /// Loads a matter and the stage of the path, and asks whether the visit may do there what its route declared.
 async fn entered(visit: &Visit, number: &str, stage: &str) -> Result<(Loaded, Stage, Option<Post>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::Hidden)?;
     let stage = Stage::parse(stage).filter(|stage| Stage::GATED.contains(stage)).ok_or(Error::Hidden)?;
-    let today = visit.today;
-    let loaded = visit.read(move |tx| load(tx, &number, today)).await?;
+    let loaded = visit.read(move |tx| load(tx, &number)).await?;
     let post = visit.may(&loaded.path(), Visibility::Public)?;
     Ok((loaded, stage, post))
 }
@@ -84,6 +91,13 @@ struct GatePage {
     open: Option<String>,
     /// Whether only something that is missing keeps it from being opened.
     missing: bool,
+    kind: String,
+    /// The conditions that end the stage.
+    ends: Vec<String>,
+    /// The kinds that the reader may choose instead.
+    kinds: Vec<(String, String)>,
+    /// Whether the reader must ask the township for some kind.
+    ask_township: bool,
 }
 
 async fn show(visit: Visit, Path((number, stage)): Path<(String, String)>) -> Result<Response> {
@@ -96,7 +110,8 @@ async fn page(visit: &Visit, number: &str, stage: &str, f: Fields) -> Result<Res
     let (loaded, stage, _) = entered(visit, number, stage).await?;
     let w = visit.w();
     let number = loaded.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
-    let gate = law::gate(stage, &loaded.met, &loaded.waivers);
+    let (kind, met) = (loaded.matter.kind, loaded.progress.met(&loaded.matter, visit.today));
+    let gate = law::gate(kind, stage, &met, &loaded.waivers);
     let state = loaded.matter.stages.get(stage);
     let ahead = state == StageState::Ahead;
     let missing: Vec<Condition> =
@@ -108,7 +123,12 @@ async fn page(visit: &Visit, number: &str, stage: &str, f: Fields) -> Result<Res
             missing: *passed == Passed::Missing,
             note: match passed {
                 Passed::Holds => w.t("condition-holds"),
-                Passed::Missing => w.t("condition-missing"),
+                Passed::Missing => match loaded.progress.tried_from(&loaded.matter) {
+                    Some(from) if *condition == Condition::Tried => {
+                        w.t1("condition-from", "day", w.day(&from, &visit.today))
+                    }
+                    _ => w.t("condition-missing"),
+                },
                 Passed::Waived(waiver) => {
                     let day = w.day(&waiver.waived_on, &visit.today);
                     w.t3("condition-waived", "day", day, "who", &waiver.name, "reason", &waiver.reason)
@@ -119,7 +139,16 @@ async fn page(visit: &Visit, number: &str, stage: &str, f: Fields) -> Result<Res
     let path = loaded.path();
     let here = href(&number, stage);
     let again = !f.errors().is_empty();
+    let by = if visit.could(Action::Waive, &path) { Post::Township } else { Post::Committee };
+    let changes = visit.could(Action::ChangeKind, &path);
+    let changed = |to: MatterKind| loaded.matter.of_kind(to, by, &loaded.resolutions, &loaded.progress.projects);
+    let mut kinds = kind_options(&w);
+    kinds.retain(|(word, _)| changes && MatterKind::parse(word).is_some_and(|to| changed(to).is_ok()));
     let page = GatePage {
+        kind: w.t1("kind-is", "kind", w.token(kind)),
+        ends: kind.ends(stage).unwrap_or_default().iter().map(|one| w.token(*one)).collect(),
+        kinds,
+        ask_township: changes && MatterKind::ALL.iter().any(|to| changed(*to) == Err(KindRefusal::Decided)),
         title: loaded.matter.title.clone().unwrap_or_default(),
         place: whole_name(&loaded.line),
         stage: stage.as_str(),
@@ -146,9 +175,13 @@ async fn open(visit: Visit, Path((number, stage)): Path<(String, String)>, mut f
     let to = format!("/m/{number}#{}", at.as_str());
     let done = once(&visit, post, &fields, move |deed| {
         let own = deed.get(id)?;
-        let met = met(deed.tx, &own, deed.today)?;
+        let met = progress(deed.tx, id)?.met(&own, deed.today);
         let opened = own.opened(at, &met, &waivers::of_matter(deed.tx, id)?).refuse()?;
         deed.change(&opened, Verb::Open)?;
+        // The work of a stage may be finished before it first opens.
+        if let (StageState::Ahead, Some([end, ..])) = (own.stages.get(at), own.kind.ends(at)) {
+            deed.progressed(id, *end)?;
+        }
         Ok(to.clone())
     })
     .await;
@@ -171,7 +204,7 @@ async fn waive(visit: Visit, Path((number, stage)): Path<(String, String)>, mut 
     let typed = fields.clone();
     let done = once(&visit, Some(post), &fields, move |deed| {
         let own = deed.get(id)?;
-        let (met, before) = (met(deed.tx, &own, deed.today)?, waivers::of_matter(deed.tx, id)?);
+        let (met, before) = (progress(deed.tx, id)?.met(&own, deed.today), waivers::of_matter(deed.tx, id)?);
         let form = WaiverForm { stage: at, condition, name: typed.value("name"), reason: typed.value("reason") };
         let with = (deed.id(), post, deed.now, deed.today);
         let waiver = law::waive(&own, &form, &met, &before, with)?;
@@ -184,4 +217,27 @@ async fn waive(visit: Visit, Path((number, stage)): Path<(String, String)>, mut 
         Some(done) => Ok(done),
         None => page(&visit, &number, &stage, fields).await,
     }
+}
+
+/// Corrects the kind of the matter.
+async fn change_kind(
+    visit: Visit,
+    Path((number, stage)): Path<(String, String)>,
+    mut fields: Fields,
+) -> Result<Response> {
+    let (loaded, _, post) = entered(&visit, &number, &stage).await?;
+    if let Some(kind) = fields.token::<MatterKind>("kind", &visit.w()) {
+        let (id, by, to) = (loaded.matter.id, post.ok_or(Error::Hidden)?, href(&number, Stage::Build));
+        let done = once(&visit, post, &fields, move |deed| {
+            let (resolutions, projects) = (resolution::of_matter(deed.tx, id)?, project::of_matter(deed.tx, id)?);
+            let changed = deed.get(id)?.of_kind(kind, by, &resolutions, &projects).refuse()?;
+            deed.change(&changed, Verb::Sort)?;
+            Ok(to.clone())
+        })
+        .await;
+        if let Some(done) = fields.accepted(done, "kind", &visit)? {
+            return Ok(done);
+        }
+    }
+    page(&visit, &number, &stage, fields).await
 }

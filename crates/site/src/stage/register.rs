@@ -90,7 +90,11 @@ async fn register(visit: Visit, mut f: Fields) -> Result<Response> {
         first: before.map(|_| here.clone()),
         // Up to the county and down to the places below.
         places: line.iter().rev().chain(&below).map(|one| (one.code.to_string(), one.name.clone())).collect(),
-        conditions: Condition::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect(),
+        conditions: Condition::ALL
+            .iter()
+            .filter(|one| one.is_gate())
+            .map(|one| (one.as_str().to_owned(), w.token(*one)))
+            .collect(),
         lines: rows.into_iter().map(|line| line_view(line, &visit, &w)).collect(),
         at,
         condition,

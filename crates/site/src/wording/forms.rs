@@ -240,7 +240,7 @@ pub const PRIVATE_ROUTES: &str = "
     /final-accounts/{id}/object-for /gifts/{id}/receive /gifts/{id}/return /gifts/{id}/strike
     /gifts/{id}/unname /helper/leave /helper/{resident} /look-up /m/{number}/dossier
     /m/{number}/honour/{id}/agreed /m/{number}/honour/{id}/remove /m/{number}/option/{id}/withdraw
-    /m/{number}/stages/{stage}/open /meetings/{id}/attend /meetings/{id}/attendance/{attendance}
+    /m/{number}/stages/{stage}/kind /m/{number}/stages/{stage}/open /meetings/{id}/attend /meetings/{id}/attendance/{attendance}
     /meetings/{id}/close /meetings/{id}/freeze /meetings/{id}/motion/{motion}/recuse
     /meetings/{id}/motion/{motion}/withdraw /mine/consent /mine/erase /mine/gifts/{id}/name
     /mine/gifts/{id}/take-back /mine/honours/{id}/agree /mine/honours/{id}/remove /mine/name

@@ -29,6 +29,7 @@ impl FromRow for Matter {
             title,
             number,
             categories,
+            kind: row.token()?,
             plan: row.token()?,
             stages: Stages { build: row.token()?, manage: row.token()?, evaluate: row.token()?, share: row.token()? },
             merged_into: row.get()?,
@@ -42,10 +43,11 @@ impl Kept for Matter {
     type Id = MatterId;
     const FIELDS: &[Field<Self>] = &[
         fixed("id", |one| one.id.into()),
-        fixed("place_id", |one| one.place.into()),
+        open("place_id", |one| one.place.into()),
         open("title", |one| one.title.as_deref().into()),
         open("number", |one| one.number.as_ref().map(ToString::to_string).into()),
         open("categories", |one| token::join(&one.categories).into()),
+        open("kind", |one| one.kind.as_str().into()),
         open("plan", |one| one.plan.as_str().into()),
         open("build", |one| one.stages.build.as_str().into()),
         open("manage", |one| one.stages.manage.as_str().into()),
@@ -69,6 +71,7 @@ impl Kept for Matter {
     }
 
     fn change(&self, tx: &mut Tx<'_>, now: Timestamp) -> Result<()> {
+        // The place changes only during sorting, within one village. So the levels stay, and no count holds the old place.
         let (before, after) = (counted(&tx.get(self.id)?), counted(self));
         kept::update(tx, self)?;
         moved(tx, self.id, now)?;

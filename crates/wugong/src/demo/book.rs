@@ -7,6 +7,7 @@ use civic::decide::conversation::{Conversation, Statement};
 use civic::decide::matter::Matter;
 use civic::decide::meeting::Meeting;
 use civic::decide::roll::Frozen;
+use civic::effect::Effects;
 use civic::id::{CountyId, Id, MatterId, MeetingId, PlaceId};
 use civic::money::Fen;
 use civic::people::consent::{Consent, ConsentKind};
@@ -17,6 +18,7 @@ use site::frame::{Lang, W, Words};
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
+use std::mem::take;
 use store::{Db, Deed, Error, Kept, Quiet, Tx};
 
 type Step = Box<dyn Fn(&mut Tx<'_>) -> store::Result<()> + Send + Sync>;
@@ -128,6 +130,39 @@ impl Book {
         }
     }
 
+    /// Notes the effects of a rule and answers them with their next versions.
+    pub(super) fn apply(&mut self, mut effects: Effects, actor: Actor, at: Timestamp) -> Effects {
+        let (draw, today, written) = (self.draw.aside(), self.zone.day(at), effects.clone());
+        self.step(move |tx| Deed::new(tx, actor, at, today, &mut draw.clone()).apply(&written));
+        let Effects { project, matter, topics, facility } = &mut effects;
+        self.applied(project, actor, at);
+        self.applied(matter.as_mut().map(|(matter, _)| matter), actor, at);
+        self.applied(topics, actor, at);
+        self.applied(facility, actor, at);
+        effects
+    }
+
+    /// Accounts for the entries, the chance and the versions of changes that another step writes.
+    pub(super) fn applied<'n, N: Kept>(
+        &mut self,
+        nouns: impl IntoIterator<Item = &'n mut N>,
+        actor: Actor,
+        at: Timestamp,
+    ) {
+        for noun in nouns {
+            self.change_by(noun, actor, at, |_, _| Ok(()));
+        }
+    }
+
+    /// Tells a story that changes nothing else in the county: it has its own chance, and no later story links to it.
+    pub(super) fn aside(&mut self, tell: impl FnOnce(&mut Self) -> Result<()>) -> Result<()> {
+        let before = (self.draw.clone(), self.messages, take(&mut self.matters), take(&mut self.meetings));
+        self.draw = self.draw.aside();
+        tell(self)?;
+        (self.draw, self.messages, self.matters, self.meetings) = before;
+        Ok(())
+    }
+
     /// Remembers what others may lead to.
     fn note(&mut self, noun: &dyn Any) {
         if let Some(matter) = noun.downcast_ref::<Matter>() {
@@ -209,8 +244,8 @@ impl Book {
             return None;
         }
         self.rows = 0;
-        self.before += std::mem::take(&mut self.entries);
-        Some(Unit(std::mem::take(&mut self.steps)))
+        self.before += take(&mut self.entries);
+        Some(Unit(take(&mut self.steps)))
     }
 }
 

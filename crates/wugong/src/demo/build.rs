@@ -11,12 +11,12 @@ use civic::build::contribution::{
     ThingKind, Written,
 };
 use civic::build::project::{
-    self, Budget, Cover, LineForm, Nature, OrderForm, PlanForm, Project, Purpose, SourceForm, SourceKind, funded,
+    self, Budget, Cover, LineForm, Nature, OrderForm, PlanForm, Project, Purpose, SourceForm, SourceKind,
 };
 use civic::decide::resolution::Resolution;
 use civic::money::Fen;
 use civic::record::Verb;
-use civic::stage::{self, Condition, Stage, WaiverForm};
+use civic::stage::{self, Condition, MatterKind, Progress, Stage, WaiverForm};
 use civic::time::Day;
 
 /// How far a project came.
@@ -179,6 +179,15 @@ pub(super) fn grow(book: &mut Book, course: &mut Course<'_>, resolution: &Resolu
     book.projects += 1;
     if far == Far::None {
         return Ok(());
+    }
+    // A matter that gets a project turns out to be works.
+    if let Ok(works) = course.matter.of_kind(MatterKind::Works, course.village.committee.post, &[], &[]) {
+        course.matter = works;
+        let (actor, at) = (course.committee(), course.latest());
+        book.aside(|book| {
+            book.change(&mut course.matter, Verb::Sort, actor, at);
+            Ok(())
+        })?;
     }
     let sought = matches!(far, Far::Sought | Far::Waived);
     let span = Span::of(course);
@@ -364,17 +373,11 @@ fn begin(
     on: Day,
 ) -> Result<()> {
     let (at, today) = course.tick(on, 8, 30);
-    let mut met = Vec::new();
-    if stage::resolved(std::slice::from_ref(resolution), today) {
-        met.push(Condition::Resolution);
-    }
-    if stage::disclosed(&course.matter) {
-        met.push(Condition::Notice);
-    }
+    let progress =
+        Progress { resolutions: vec![resolution.clone()], projects: vec![project.clone()], ..Progress::default() };
+    let met = progress.met(&course.matter, today);
     let mut waivers = Vec::new();
-    if funded(std::slice::from_ref(project), &[]) {
-        met.push(Condition::Funding);
-    } else {
+    if !met.contains(&Condition::Funding) {
         let officer = &course.township()?.officer;
         let name = format!("{} 副镇长", officer.name);
         let reason = "奖补批文下月到，雨季等不得，先开工，批文到了补上。";

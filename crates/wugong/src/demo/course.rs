@@ -12,7 +12,7 @@ use anyhow::{Context, Result};
 use civic::decide::answer::{self, Answer, AnswerState, ReplyChannel};
 use civic::decide::code::SlipCode;
 use civic::decide::complaint::Desk;
-use civic::decide::matter::{self, Category, Matter, PlanState};
+use civic::decide::matter::{self, Category, Matter};
 use civic::decide::meeting::{self, Meeting, TalkForm};
 use civic::decide::need::{
     self, Adoption, Affected, AnswerForm, Due, Intake, Need, Pressing, RaisedVia, SortForm, Sorting, Who,
@@ -21,10 +21,12 @@ use civic::decide::option::{self, OptionForm, TopicOption};
 use civic::decide::point::{self, Point, PointOutcome};
 use civic::decide::promise::source::Clause;
 use civic::decide::topic::{self, Topic, TopicForm};
+use civic::effect::{self, Effects};
 use civic::id::PlaceId;
 use civic::people::consent::{self, Consent, ConsentKind, ConsentWay, Given};
 use civic::people::roll_import::Listed;
 use civic::record::{Actor, Verb};
+use civic::stage::{Condition, Progress};
 use civic::time::{Day, Timestamp};
 
 /// A matter on its way.
@@ -151,6 +153,23 @@ impl<'w> Course<'w> {
     /// The committee, as who acts.
     pub(super) fn committee(&self) -> Actor {
         self.village.committee.actor()
+    }
+
+    /// Notes the effects of a rule on the matter and its topic.
+    pub(super) fn apply(&mut self, book: &mut Book, effects: Effects, actor: Actor, at: Timestamp) {
+        let mut effects = book.apply(effects, actor, at);
+        if let Some((matter, _)) = effects.matter {
+            self.matter = matter;
+        }
+        if let Some(topic) = effects.topics.pop() {
+            self.topic = Some(topic);
+        }
+    }
+
+    /// Ends the stages that only waited for `condition`.
+    pub(super) fn progressed(&mut self, book: &mut Book, condition: Condition, progress: &Progress, actor: Actor) {
+        let met = progress.met(&self.matter, self.world.when.zone.day(self.last));
+        self.apply(book, effect::progressed(&self.matter, condition, &met), actor, self.last);
     }
 
     /// The township above the village.
@@ -399,6 +418,9 @@ impl<'w> Course<'w> {
         };
         let number = sorting.is_public().then(|| book.number(&self.village.abbreviation, today.year()));
         let (need, _) = self.needs.first_mut().context("a need to sort")?;
+        if sorting.is_public() {
+            self.matter = self.matter.clone().filed(self.matter.place, self.story.kind);
+        }
         let (sorted, matter) = need::sort(need, &self.matter, &form, number, today).allowed("sorting")?;
         *need = sorted;
         self.matter = matter;
@@ -548,10 +570,7 @@ impl<'w> Course<'w> {
             book.put(&point, Verb::Create, actor, at);
             points.push((point, came, due));
         }
-        if self.matter.plan == PlanState::Topic {
-            self.matter = self.matter.advance(PlanState::Deliberated).allowed("people met over it")?;
-            book.change(&mut self.matter, Verb::Change, actor, at);
-        }
+        self.apply(book, effect::people_met(&self.matter).allowed("people met over it")?, actor, at);
         for (point, came, due) in &mut points {
             self.settle(book, point, came, *due, then)?;
         }

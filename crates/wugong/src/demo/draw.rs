@@ -31,6 +31,11 @@ impl Draw {
         Self { reserved_until: Some(self.bytes.get_word_pos()), ..reserved }
     }
 
+    /// A separate stream. Drawing from it does not shift this one.
+    pub(super) fn aside(&self) -> Self {
+        Self { bytes: ChaCha20Rng::from_seed(self.clone().bytes()), serial: self.serial, reserved_until: None }
+    }
+
     /// Thirty-two bytes, for a secret.
     pub(super) fn bytes(&mut self) -> [u8; 32] {
         let mut bytes = [0; 32];

@@ -7,7 +7,6 @@ use super::world::Home;
 use anyhow::{Context, Result};
 use civic::decide::attendance::{self, Attendance, AttendanceState, Comer, Headcount, Presence, Seat};
 use civic::decide::convocation::{self, Call, Channel};
-use civic::decide::matter::PlanState;
 use civic::decide::meeting::{self, Meeting, MeetingState};
 use civic::decide::motion::{self, BallotMode, Count, Counting, Motion, Tally, Wording};
 use civic::decide::objection::{self, Objected, Objection, ObjectionChannel, ObjectionOutcome};
@@ -15,6 +14,7 @@ use civic::decide::posting::{self, Correction, Hung, Posting};
 use civic::decide::prior_step::{self, PriorStep, Taken};
 use civic::decide::resolution::{self, Resolution, ResolutionState, Resolved};
 use civic::decide::roll::{self, Candidate, Roll, RollRow, Weight};
+use civic::effect;
 use civic::id::{HouseholdId, PlaceId, ResidentId};
 use civic::people::roll_import::Listed;
 use civic::record::{Actor, Verb};
@@ -491,18 +491,9 @@ impl Course<'_> {
         let actor = self.committee();
         book.change(&mut gathering.meeting, Verb::Close, actor, at);
         if gathering.meeting.state == MeetingState::Closed {
-            self.deliberated(book, at)?;
+            self.apply(book, effect::people_met(&self.matter).allowed("people met over it")?, self.committee(), at);
         }
         self.moved(book, at);
-        Ok(())
-    }
-
-    fn deliberated(&mut self, book: &mut Book, at: Timestamp) -> Result<()> {
-        if self.matter.plan == PlanState::Topic {
-            self.matter = self.matter.advance(PlanState::Deliberated).allowed("people met over it")?;
-            let actor = self.committee();
-            book.change(&mut self.matter, Verb::Change, actor, at);
-        }
         Ok(())
     }
 
@@ -547,12 +538,8 @@ impl Course<'_> {
         let actor = self.committee();
         book.put(&resolution, Verb::Resolve, actor, at);
         self.came = Some((count.came.units, count.roll.units));
-        self.matter = resolution::settled(&self.matter).allowed("it was decided")?;
-        book.change(&mut self.matter, Verb::Change, actor, at);
-        if let Some(topic) = &mut self.topic {
-            *topic = topic.decided(count.counted_on).allowed("a decided topic")?;
-            book.change(topic, Verb::Change, actor, at);
-        }
+        let effects = effect::resolved(&resolution, &self.matter, self.topic.as_ref()).allowed("it was decided")?;
+        self.apply(book, effects, actor, at);
         Ok(resolution)
     }
 
@@ -581,12 +568,9 @@ impl Course<'_> {
     /// The decision does not hold, or an objection was upheld: the matter goes to a meeting again.
     fn send_back(&mut self, book: &mut Book, at: Timestamp) -> Result<()> {
         let actor = self.committee();
-        self.matter = resolution::sent_back(&self.matter).allowed("a matter that goes to a meeting again")?;
-        book.change(&mut self.matter, Verb::Change, actor, at);
-        if let Some(topic) = &mut self.topic {
-            *topic = topic.reopened().allowed("a topic that is open again")?;
-            book.change(topic, Verb::Change, actor, at);
-        }
+        // A matter of the demo has one resolution, so none is left standing.
+        let effects = effect::resolution_fell(&self.matter, &[], self.topic.as_slice()).allowed("another meeting")?;
+        self.apply(book, effects, actor, at);
         Ok(())
     }
 
@@ -606,8 +590,7 @@ impl Course<'_> {
         let posting = posting::post(resolution, hung, &rules, today, book.id(at), at).allowed("a posting")?;
         let actor = self.committee();
         book.put(&posting, Verb::Post, actor, at);
-        self.matter = posting::hang_out(&self.matter).allowed("it hangs out")?;
-        book.change(&mut self.matter, Verb::Change, actor, at);
+        self.apply(book, effect::posted(&self.matter).allowed("it hangs out")?, actor, at);
         Ok(posting)
     }
 

@@ -5,6 +5,7 @@ use super::book::{Allowed, Book};
 use super::world::{Hamlet, Village, World};
 use anyhow::{Context, Result};
 use civic::decide::code::SlipCode;
+use civic::effect;
 use civic::manage::convention::{self, Convention, ConventionForm};
 use civic::manage::facility::{self, Cause, Facility, FacilityForm, FacilityKind, UpkeepMode};
 use civic::manage::inspection::{self, Finding, Inspection, NoteForm};
@@ -347,10 +348,8 @@ impl Keeping<'_> {
         at: civic::time::Timestamp,
     ) -> Result<()> {
         book.change(fault, verb, self.actor(), at);
-        let after = one.settled(0);
-        if after != *one {
+        if let Some(after) = book.apply(effect::fault_settled(one, 0), self.actor(), at).facility {
             *one = after;
-            book.change(one, Verb::Change, self.actor(), at);
         }
         Ok(())
     }

@@ -9,6 +9,7 @@ use super::corpus::{place::TOWNSHIPS, stories, stories_for};
 use super::course::{After, Course, Reply, Said};
 use super::gathering::{Gathering, Hands, Plan};
 use super::ground::SHOWN as SHOWN_VILLAGE;
+use super::service;
 use super::sheet::Scan;
 use super::size::Size;
 use super::tour::{self, Tour};
@@ -505,6 +506,29 @@ impl Teller {
         }
         self.made += ways.len();
         self.of_village(book, world, village, &ways, scans)
+    }
+
+    /// Gives the shown village a service that reached the last stage.
+    pub(super) fn tell_service(
+        &mut self,
+        book: &mut Book,
+        world: &World,
+        village: &Village,
+        scans: &[Scan],
+    ) -> Result<()> {
+        if !village.main || village.abbreviation.as_str() != SHOWN_VILLAGE {
+            return Ok(());
+        }
+        self.made += 1;
+        let story = stories().find(|story| story.slug == service::STORY).context("the story of a service")?;
+        let hamlet = village.hamlets.get(1).context("a second hamlet")?;
+        book.aside(|book| {
+            let story =
+                &Telling { title: "活动室办课后照看".to_owned(), ..Telling::of(story, &mut book.draw)? };
+            let mut script = Script { book, world, village, hamlet, story, began: 80, scans };
+            let (mut course, resolution) = script.disclosed(GROUP)?;
+            service::run(script.book, &mut course, &resolution)
+        })
     }
 
     /// Makes the matters of one village, the oldest first, so that its public numbers rise with time.

@@ -24,6 +24,7 @@ mod people;
 mod poll;
 mod programme;
 mod promise;
+mod service;
 mod share;
 mod sheet;
 mod size;
@@ -147,6 +148,7 @@ fn compose(
         teller.tell(&mut book, &world, &village, &scans, (size.matters * planned).div_ceil(all.max(1)))?;
         manage::keep(&mut book, &world, &village, turn)?;
         poll::ask(&mut book, &world, &village)?;
+        teller.tell_service(&mut book, &world, &village, &scans)?;
         village.let_go();
         let town = world.townships.get_mut(township).context("the township of a village")?;
         town.villages.push(village);

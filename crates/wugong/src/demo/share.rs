@@ -14,7 +14,7 @@ use civic::record::Verb;
 use civic::share::benefit::{self, BenefitForm};
 use civic::share::case::{self, CaseForm};
 use civic::share::honour::{self, Consent};
-use civic::stage::{self, Condition, Stage, WaiverForm};
+use civic::stage::{self, Condition, Progress, Stage, WaiverForm};
 use civic::time::Day;
 
 /// What is to be put right, what was done about it, and what was seen.
@@ -59,6 +59,11 @@ pub(super) fn begin(
     open(book, course, Stage::Manage, on, &[Condition::Acceptance])?;
     keep(book, course, project, on)?;
     open(book, course, Stage::Evaluate, on, &[Condition::Acceptance])?;
+    ask(book, course, (on, until))
+}
+
+/// Starts a survey of the households.
+pub(super) fn ask(book: &mut Book, course: &mut Course<'_>, (on, until): (Day, Day)) -> Result<Survey> {
     let (at, today) = course.tick(on, 19, 30);
     let form = SurveyForm {
         frame: Frame::Household,
@@ -85,7 +90,8 @@ fn homes<'w>(course: &Course<'w>) -> Vec<&'w Home> {
     }
 }
 
-fn open(book: &mut Book, course: &mut Course<'_>, stage: Stage, on: Day, met: &[Condition]) -> Result<()> {
+/// Opens a stage whose conditions are `met`.
+pub(super) fn open(book: &mut Book, course: &mut Course<'_>, stage: Stage, on: Day, met: &[Condition]) -> Result<()> {
     // Works that were accepted may have opened it.
     if course.matter.is_open(stage).is_ok() {
         return Ok(());
@@ -128,13 +134,8 @@ fn keep(book: &mut Book, course: &mut Course<'_>, project: &Project, on: Day) ->
     Ok(())
 }
 
-/// Counts what was answered and notes what is wrong; in every second matter it is right by now.
-pub(super) fn count(
-    book: &mut Book,
-    course: &mut Course<'_>,
-    made: &mut Survey,
-    (on, right): (Day, bool),
-) -> Result<()> {
+/// Lets most households answer, and counts the survey if its last day is over.
+pub(super) fn close(book: &mut Book, course: &mut Course<'_>, made: &mut Survey, on: Day) -> Result<()> {
     let (_, today) = course.tick(on.max(made.until.plus(1)), 8, 0);
     // Its last day is not over yet: it goes on asking.
     if today <= made.until {
@@ -161,6 +162,18 @@ pub(super) fn count(
     let (at, today) = course.tick(today, 9, 0);
     *made = made.closed(&choices, today).allowed("the count of a survey")?;
     book.change(made, Verb::Close, course.committee(), at);
+    Ok(())
+}
+
+/// Counts what was answered and notes what is wrong; in every second matter it is right by now.
+pub(super) fn count(
+    book: &mut Book,
+    course: &mut Course<'_>,
+    made: &mut Survey,
+    (on, right): (Day, bool),
+) -> Result<()> {
+    close(book, course, made, on)?;
+    let Some(today) = made.outcome.as_ref().map(|outcome| outcome.closed_on) else { return Ok(()) };
     let (at, today) = course.tick(today, 10, 0);
     let (issue, done, seen) = *book.draw.pick(&WRONG)?;
     let owner = format!("{}{}", course.village.place.name, course.village.committee_word());
@@ -178,9 +191,8 @@ pub(super) fn count(
         let again = wrong.rechecked((seen, Some((11, 12)), true), supervision.account, today);
         wrong = again.allowed("a second look")?;
         book.change(&mut wrong, Verb::Change, supervision.actor(), at);
-        course.matter = course.matter.done(Stage::Evaluate).allowed("the end of judging")?;
-        let committee = course.committee();
-        book.change(&mut course.matter, Verb::End, committee, at);
+        let progress = Progress { surveys: vec![made.clone()], rectifications: vec![wrong], ..Progress::default() };
+        course.progressed(book, Condition::Rectified, &progress, course.committee());
     }
     course.moved(book, at);
     Ok(())
@@ -198,22 +210,8 @@ fn pick(book: &mut Book) -> u8 {
     }
 }
 
-/// Who has something of it, the case, thanks. The books hang out still: the township lets that pass, for all to see.
-pub(super) fn share(book: &mut Book, course: &mut Course<'_>, project: &Project, on: Day) -> Result<()> {
-    let (at, today) = course.tick(on, 9, 30);
-    let officer = &course.township()?.officer;
-    let name = format!("{} 副镇长", officer.name);
-    let met = [Condition::Acceptance];
-    let reason = "决算还在墙上公示，先把哪些人家受益写出来，账目有变再更正。";
-    let form = WaiverForm { stage: Stage::Share, condition: Condition::Account, name: &name, reason };
-    let with = (book.id(at), officer.post, at, today);
-    let waiver = stage::waive(&course.matter, &form, &met, &[], with).allowed("a waiver")?;
-    book.put(&waiver, Verb::Waive, officer.actor(), at);
-    let (at, _) = course.tick(on, 9, 40);
-    course.matter = course.matter.opened(Stage::Share, &met, &[waiver]).allowed("the gate before sharing")?;
-    let committee = course.committee();
-    book.change(&mut course.matter, Verb::Open, committee, at);
-
+/// Publishes who benefits, and answers the number of households.
+pub(super) fn benefits(book: &mut Book, course: &mut Course<'_>, on: Day) -> Result<i64> {
     let (at, today) = course.tick(on, 10, 0);
     let all = homes(course);
     let households = i64::from(course.households).min(i64::try_from(all.len()).unwrap_or(i64::MAX)).max(1);
@@ -232,6 +230,26 @@ pub(super) fn share(book: &mut Book, course: &mut Course<'_>, project: &Project,
     let with = (book.id(at), at, today);
     let one = benefit::publish(&course.matter, None, &form, with).allowed("who has something of it")?;
     book.put(&one, Verb::Create, course.committee(), at);
+    Ok(households)
+}
+
+/// Who has something of it, the case, thanks. The books hang out still: the township lets that pass, for all to see.
+pub(super) fn share(book: &mut Book, course: &mut Course<'_>, project: &Project, on: Day) -> Result<()> {
+    let (at, today) = course.tick(on, 9, 30);
+    let officer = &course.township()?.officer;
+    let name = format!("{} 副镇长", officer.name);
+    let met = [Condition::Acceptance];
+    let reason = "决算还在墙上公示，先把哪些人家受益写出来，账目有变再更正。";
+    let form = WaiverForm { stage: Stage::Share, condition: Condition::Account, name: &name, reason };
+    let with = (book.id(at), officer.post, at, today);
+    let waiver = stage::waive(&course.matter, &form, &met, &[], with).allowed("a waiver")?;
+    book.put(&waiver, Verb::Waive, officer.actor(), at);
+    let (at, _) = course.tick(on, 9, 40);
+    course.matter = course.matter.opened(Stage::Share, &met, &[waiver]).allowed("the gate before sharing")?;
+    let committee = course.committee();
+    book.change(&mut course.matter, Verb::Open, committee, at);
+
+    let (households, all) = (benefits(book, course, on)?, homes(course));
 
     let (at, today) = course.tick(on, 15, 0);
     let title = format!("{}：{}", course.village.place.name, project.plan.title);
@@ -253,6 +271,11 @@ pub(super) fn share(book: &mut Book, course: &mut Course<'_>, project: &Project,
     book.put(&written, Verb::Create, course.committee(), at);
     written = written.published(today).allowed("a published case")?;
     book.change(&mut written, Verb::Post, course.committee(), at);
+    book.aside(|book| {
+        let progress = Progress { cases: vec![written], ..Progress::default() };
+        course.progressed(book, Condition::Case, &progress, course.committee());
+        Ok(())
+    })?;
 
     // One thanked person said yes, one organisation is still asked.
     let (at, today) = course.tick(on, 16, 0);

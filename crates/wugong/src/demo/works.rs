@@ -16,13 +16,14 @@ use civic::build::project::{Cover, Project};
 use civic::build::workday::Workdays;
 use civic::build::works::{self, WorksForm};
 use civic::decide::resolution::Resolution;
+use civic::effect;
 use civic::id::AccountId;
 use civic::money::Fen;
 use civic::people::standing::Post;
 use civic::record::Verb;
 use civic::rules::Ruled;
 use civic::rules::award::{AwardScheme, Requirement};
-use civic::stage::{Condition, Stage};
+use civic::stage::{Condition, Progress, Stage};
 use civic::time::Day;
 
 /// How far a project came after its works.
@@ -210,11 +211,13 @@ pub(super) fn accept(
             one = passed;
             book.change(&mut one, Verb::Change, supervision.actor(), at);
         }
-        *project = project.accepted(one.held_on, today).allowed("an accepted project")?;
-        book.change(project, Verb::Change, supervision.actor(), at);
-        course.matter = course.matter.done(Stage::Build).allowed("the end of building")?;
-        book.change(&mut course.matter, Verb::Close, supervision.actor(), at);
-        let met = [Condition::Acceptance];
+        let effects = effect::works_judged(&one, project, today).allowed("an accepted project")?;
+        if let Some(accepted) = book.apply(effects, supervision.actor(), at).project {
+            *project = accepted;
+        }
+        let progress = Progress { projects: vec![project.clone()], defects: mended, ..Progress::default() };
+        course.progressed(book, Condition::Acceptance, &progress, supervision.actor());
+        let met = progress.met(&course.matter, today);
         course.matter = course.matter.opened(Stage::Manage, &met, &[]).allowed("the gate before managing")?;
         book.change(&mut course.matter, Verb::Open, actor, at);
     }

@@ -162,6 +162,7 @@ fn every_state_that_a_person_can_meet_is_there() {
     all::<ProjectState>(town, county, "SELECT DISTINCT state FROM project WHERE county_id = $1");
     // What follows the works, in every state in which a visitor has something to look at or to do.
     let ended = [
+        "SELECT COUNT(*) FROM matter WHERE county_id = $1 AND kind = 'service' AND share = 'open'",
         "SELECT COUNT(*) FROM defect WHERE county_id = $1 AND state = 'open'",
         "SELECT COUNT(*) FROM claim WHERE county_id = $1 AND state = 'claimed'",
         "SELECT COUNT(*) FROM claim WHERE county_id = $1 AND state = 'approved'",

@@ -86,6 +86,7 @@ mod room;
 mod search;
 mod search_public;
 mod stage;
+mod stage_kind;
 mod stage_place;
 mod story;
 mod survey;
@@ -93,6 +94,7 @@ mod topic;
 #[allow(dead_code, reason = "what stories need; each uses a part")]
 mod town;
 mod trouble;
+mod two_resolutions;
 mod typed;
 mod upgrade;
 mod watch;

@@ -138,6 +138,7 @@ const TABLE: &[Row] = &[
     get("/p/{code}/stages/{stage}", Who::Anybody),
     get("/m/{number}/stages/{stage}", Who::Anybody),
     post("/m/{number}/stages/{stage}/open", Who::Here(&[Post::Committee])),
+    post("/m/{number}/stages/{stage}/kind", Who::Here(&[Post::Committee, Post::Township, Post::County])),
     post("/m/{number}/stages/{stage}/waive", Who::Here(&[Post::Township, Post::County])),
     get("/waivers", Who::Anybody),
     // Projects

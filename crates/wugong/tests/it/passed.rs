@@ -17,6 +17,7 @@ use civic::rules::{Body, Item, Mode};
 use civic::time::Day;
 
 /// What a story begins with.
+#[derive(Clone)]
 pub struct Passed {
     /// The public number.
     pub number: String,
@@ -26,6 +27,16 @@ pub struct Passed {
     pub meeting: Meeting,
     pub motion: Motion,
     pub count: Count,
+}
+
+impl Passed {
+    fn put_vote(&self, deed: &mut store::Deed<'_, '_>, frozen: &Frozen) -> store::Result<()> {
+        deed.put(&self.meeting, Verb::Close)?;
+        store::decide::roll::put(deed, frozen)?;
+        // The motion points to its count and the count to its motion: the motion goes in as it was put.
+        deed.put(&self.motion, Verb::Count)?;
+        deed.put(&self.count, Verb::Count)
+    }
 }
 
 /// The words that the committee published of the first slip.
@@ -81,24 +92,25 @@ impl Town {
         let (open, spine) = drafted.open(&spine, today).unwrap();
 
         let (meeting, frozen, motion, count) = self.voted(body, place, spine.id, Some(&open), held_on, in_favour);
-        let made = Passed {
-            number: shown,
-            code: code.digits(),
-            matter: spine.id,
-            meeting: meeting.clone(),
-            motion: motion.clone(),
-            count: count.clone(),
-        };
+        let made = Passed { number: shown, code: code.digits(), matter: spine.id, meeting, motion, count };
+        let written = made.clone();
         self.deed(move |deed| {
             deed.put(&spine, Verb::Create)?;
             deed.put(&sorted, Verb::Create)?;
             deed.put(&open, Verb::Create)?;
-            deed.put(&meeting, Verb::Close)?;
-            store::decide::roll::put(deed, &frozen)?;
-            // The motion points to its count and the count to its motion: the motion goes in as it was put.
-            deed.put(&motion, Verb::Count)?;
-            deed.put(&count, Verb::Count)
+            written.put_vote(deed, &frozen)
         });
+        made
+    }
+
+    /// A second meeting on the same day passes a second motion of the same matter.
+    pub fn passed_too(&self, first: &Passed) -> Passed {
+        let held_on = first.meeting.held_on.unwrap();
+        let (meeting, frozen, motion, count) =
+            self.voted(Body::GroupMeeting, self.hamlet, first.matter, None, held_on, 35);
+        let made = Passed { meeting, motion, count, ..first.clone() };
+        let second = made.clone();
+        self.deed(move |deed| second.put_vote(deed, &frozen));
         made
     }
 

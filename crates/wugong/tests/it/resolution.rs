@@ -47,7 +47,7 @@ pub fn object(who: &Visitor, posting: &str, text: &str) -> Page {
     who.get(&format!("{posting}/object")).ok().form_ending("/object").set("text", text).send()
 }
 
-fn plan(town: &Town, passed: &Passed) -> PlanState {
+pub fn plan(town: &Town, passed: &Passed) -> PlanState {
     let id = passed.matter;
     town.read(move |tx| tx.get(id)).plan
 }

@@ -21,7 +21,7 @@ use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
-use crate::stage::{Condition, Stage, StageRefusal, Waiver};
+use crate::stage::{Condition, MatterKind, Stage, StageRefusal, Waiver};
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
@@ -172,6 +172,8 @@ refusals! {
     pub enum ProjectRefusal {
         /// There is no resolution of this matter that holds, and nobody waived it.
         NoResolution => Conflict("refusal-project-no-resolution").field("resolution"),
+        /// Only works have projects.
+        NotWorks => Conflict("refusal-project-not-works"),
         /// It ends before it begins.
         Ends { from: Day } => Invalid("refusal-project-ends").field("until").values(from),
         /// A day is missing.
@@ -293,6 +295,7 @@ pub fn draft(
     if matter.merged_into.is_some() || !matter.is_public() {
         return Err(StageRefusal::NotHere.into());
     }
+    only_works(matter)?;
     caused(cause, waivers)?;
     fits(&budget)?;
     Ok(Project {
@@ -312,6 +315,11 @@ pub fn draft(
         created_at: now,
         version: 1,
     })
+}
+
+/// Refuses a matter of another kind. Ask again before a draft is published, because the kind can change until then.
+pub fn only_works(matter: &Matter) -> Result<(), ProjectRefusal> {
+    if matter.kind == MatterKind::Works { Ok(()) } else { Err(ProjectRefusal::NotWorks) }
 }
 
 /// Whether there is a cause that holds: a resolution that no recount voided, or the waiver of one.

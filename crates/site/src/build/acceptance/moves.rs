@@ -5,15 +5,13 @@ use crate::build::project::load;
 use crate::frame::{Error, Fields, OrRefuse, Result, Visit, once};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::acceptance::{
-    Acceptance, AcceptanceRefusal, AcceptanceState, Defect, DefectState, Verdict, accepted,
-};
-use civic::build::project::ProjectState;
+use civic::build::acceptance::{Acceptance, AcceptanceRefusal, AcceptanceState, Defect};
+use civic::effect;
 use civic::id::{DefectId, ProjectId};
 use civic::record::Verb;
-use civic::stage::{Stage, StageState};
+use civic::stage::Condition;
 use store::Deed;
-use store::build::{acceptance, project};
+use store::build::acceptance;
 use store::decide::matter;
 
 /// Moves the project on after its acceptance changed, and ends the stage *build* of its matter once everything was accepted and nothing
@@ -21,28 +19,9 @@ use store::decide::matter;
 fn follow(deed: &mut Deed<'_, '_>, one: &Acceptance) -> Result<()> {
     let built = deed.get(one.project)?;
     let living = matter::living(deed.tx, one.matter)?;
-    let moved = match (one.state, one.verdict, one.passed_on, built.state) {
-        (AcceptanceState::Confirmed, _, Some(_), ProjectState::Built) => {
-            Some(built.accepted(one.held_on, deed.today).refuse()?)
-        }
-        (AcceptanceState::Confirmed, Verdict::Fail, None, ProjectState::Built) => Some(built.taken_up().refuse()?),
-        _ => None,
-    };
-    if let Some(moved) = moved {
-        deed.change(&moved, Verb::Change)?;
-    }
-    let projects = project::of_matter(deed.tx, living.id)?;
-    let mut left = !accepted(&projects);
-    for built in &projects {
-        left |= acceptance::defects(deed.tx, built.id)?.iter().any(|defect| defect.state != DefectState::Rechecked);
-    }
-    if !left && living.stages.get(Stage::Build) == StageState::Open {
-        let done = living.done(Stage::Build).refuse()?;
-        deed.change(&done, Verb::Close)?;
-    } else {
-        deed.moved(living.id)?;
-    }
-    Ok(())
+    deed.apply(&effect::works_judged(one, &built, deed.today).refuse()?)?;
+    deed.progressed(living.id, Condition::Acceptance)?;
+    Ok(deed.moved(living.id)?)
 }
 
 async fn judged<F>(visit: &Visit, id: &str, mut f: Fields, verb: Verb, step: F) -> Result<Response>

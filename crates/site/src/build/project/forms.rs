@@ -9,7 +9,7 @@ use axum::response::Response;
 use civic::build::project::{self as law, Nature, OrderForm, Plan, PlanForm, ProjectState, Purpose};
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::Matter;
-use civic::decide::resolution::{Resolution, ResolutionState};
+use civic::decide::resolution::Resolution;
 use civic::id::{PlaceId, ResolutionId};
 use civic::people::place::Place;
 use civic::people::standing::{Post, Visibility};
@@ -18,7 +18,8 @@ use civic::stage::{Condition, Stage, Waiver};
 use civic::time::Day;
 use civic::token::Token;
 use store::build::project;
-use store::decide::{matter, resolution};
+use store::decide::matter;
+use store::effect::standing;
 use store::people::place;
 
 #[derive(Template)]
@@ -70,7 +71,7 @@ async fn about(visit: &Visit, number: &str) -> Result<(About, Option<Post>)> {
         .read(move |tx| {
             let matter = matter::by_number(tx, &number)?;
             let line = place::line(tx, matter.place)?;
-            let resolutions = resolution::of_matter(tx, matter.id)?;
+            let resolutions = standing(tx, matter.id)?;
             let waivers = store::stage::of_matter(tx, matter.id)?;
             Ok(About { matter, line, resolutions, waivers })
         })
@@ -89,7 +90,6 @@ fn form_page(visit: &Visit, about: &About, f: Fields, draft: Option<&law::Projec
     let mut causes: Vec<(String, String)> = about
         .resolutions
         .iter()
-        .filter(|one| one.state != ResolutionState::Void)
         .map(|one| {
             let day = w.day(&one.resolved_on, &visit.today);
             (one.id.to_string(), w.t2("project-cause", "day", day, "text", &one.text))
@@ -179,7 +179,7 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
         let id = about.matter.id;
         let written = once(&visit, post, &f, move |deed| {
             let own = deed.get(id)?;
-            let made = resolution::of_matter(deed.tx, id)?;
+            let made = standing(deed.tx, id)?;
             // A resolution of another matter is none.
             let cause = made.iter().find(|one| Some(one.id) == cause);
             let waivers = store::stage::of_matter(deed.tx, id)?;
@@ -226,7 +226,7 @@ pub(super) async fn edit_form(visit: Visit, Path(id): Path<String>) -> Result<Re
 async fn edit_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Result<Page<FormPage>> {
     let matter = loaded.matter.id;
     let (resolutions, waivers) =
-        visit.read(move |tx| Ok((resolution::of_matter(tx, matter)?, store::stage::of_matter(tx, matter)?))).await?;
+        visit.read(move |tx| Ok((standing(tx, matter)?, store::stage::of_matter(tx, matter)?))).await?;
     let about = About { matter: loaded.matter.clone(), line: loaded.line.clone(), resolutions, waivers };
     Ok(form_page(visit, &about, f, Some(&loaded.project)))
 }
@@ -246,7 +246,7 @@ pub(super) async fn edit(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
         let living = loaded.matter.id;
         let written = once(&visit, post, &f, move |deed| {
             let kept = deed.get(id)?;
-            let made = resolution::of_matter(deed.tx, living)?;
+            let made = standing(deed.tx, living)?;
             let cause = made.iter().find(|one| Some(one.id) == cause);
             let waivers = store::stage::of_matter(deed.tx, living)?;
             let edited = kept.edited(cause, &waivers, plan.clone(), budget.clone()).refuse()?;

@@ -81,7 +81,8 @@ where
 pub(super) async fn publish(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Response> {
     let today = visit.today;
     moved(&visit, &id, f, Verb::Post, move |tx, before, own| {
-        let cause = before.resolution.map(|id| tx.get(id)).transpose()?;
+        civic::build::project::only_works(own).refuse()?;
+        let cause = store::effect::standing(tx, own.id)?.into_iter().find(|one| Some(one.id) == before.resolution);
         let waivers = store::stage::of_matter(tx, own.id)?;
         Ok(before.published(cause.as_ref(), &waivers, today)?)
     })

@@ -6,4 +6,4 @@ mod progress;
 
 pub use pages::{LineView, line_views, matter_file, routes};
 pub(crate) use pages::{SETTLED, Told, told, told_in};
-pub(crate) use progress::{deliberated, move_on};
+pub(crate) use progress::{deliberated, resolution_fell};

@@ -1,25 +1,22 @@
 //! Writes that move a matter on because something happened to another noun.
 
 use crate::frame::{OrRefuse, Result};
-use civic::decide::matter::{Matter, PlanState};
+use civic::effect;
 use civic::id::MatterId;
-use civic::record::Verb;
 use store::Deed;
+use store::decide::{matter, topic};
 
-/// Writes a matter if a rule changed it. Either way it moves to the top of the lists.
-pub(crate) fn move_on(deed: &mut Deed<'_, '_>, before: &Matter, after: &Matter) -> Result<()> {
-    if after == before {
-        deed.moved(before.id)?;
-    } else {
-        deed.change(after, Verb::Change)?;
-    }
-    Ok(())
-}
-
-/// People met over a matter. A topic counts as deliberated now; any other matter keeps its state.
+/// People met over a matter.
 pub(crate) fn deliberated(deed: &mut Deed<'_, '_>, id: MatterId) -> Result<()> {
     let before = deed.get(id)?;
-    let after =
-        if before.plan == PlanState::Topic { before.advance(PlanState::Deliberated).refuse()? } else { before.clone() };
-    move_on(deed, &before, &after)
+    deed.apply(&effect::people_met(&before).refuse()?)?;
+    Ok(deed.moved(id)?)
+}
+
+/// A resolution of a matter fell to a recount or an objection that is already written.
+pub(crate) fn resolution_fell(deed: &mut Deed<'_, '_>, id: MatterId) -> Result<()> {
+    let living = matter::living(deed.tx, id)?;
+    let standing = store::effect::standing(deed.tx, living.id)?;
+    let topics = topic::of_matter(deed.tx, living.id)?;
+    Ok(deed.apply(&effect::resolution_fell(&living, &standing, &topics).refuse()?)?)
 }

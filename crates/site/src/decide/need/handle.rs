@@ -1,11 +1,13 @@
 //! One need before those who handle it: its raiser's own words, and what the committee makes of it - sort, merge, answer.
 
 use super::alike::{Alike, living_by_number, look_alikes};
+use super::filing;
 use super::slip::{AnswerView, ClockView, answer_view, clock_view, rule_view};
 use super::voice;
 use crate::decide::complaint::hand_over;
 use crate::decide::complaint::pass::{self, DeskView};
 use crate::frame::{Answer as Refused, Error, Fields, Lang, OrRefuse, Page, Result, View, Visit, W, address, once};
+use crate::stage::kind_options;
 use askama::Template;
 use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode};
@@ -22,6 +24,7 @@ use civic::people::place::{Place, village_of, whole_name};
 use civic::people::standing::{Action, Post, Visibility};
 use civic::record::Verb;
 use civic::refusal::{Kind, Refuse};
+use civic::stage::MatterKind;
 use civic::time::Day;
 use civic::token::Token;
 use store::Deed;
@@ -39,6 +42,8 @@ struct Loaded {
     own: Matter,
     living: Matter,
     line: Vec<Place>,
+    /// The places that its matter can get while it is sorted.
+    places: Vec<Place>,
     answer: Option<Answer>,
     media_type: Option<String>,
     helper: Option<String>,
@@ -97,6 +102,7 @@ async fn load(visit: &Visit, id: NeedId) -> Result<Loaded> {
                 helper: called(tx, need.helper)?,
                 owner: called(tx, need.owner)?,
                 together: targets(tx, &need, &living)?.len(),
+                places: filing::places(tx, &line, today)?,
                 media_type,
                 same,
                 alikes,
@@ -175,6 +181,8 @@ struct NeedPage {
     handed: Option<String>,
     prints: bool,
     ways: Vec<(String, String)>,
+    places: Vec<(String, String)>,
+    kinds: Vec<(String, String)>,
     sortings: Vec<(String, String)>,
     categories: Vec<(&'static str, String)>,
     pressings: Vec<(&'static str, String)>,
@@ -234,12 +242,11 @@ fn page(visit: &Visit, loaded: &Loaded, shown: Option<(Part, Fields)>, note: Opt
     let Loaded { need, own, living, line, .. } = loaded;
     let path = loaded.path();
     let handles = visit.could(Action::HandleNeeds, &path);
+    let fresh = || Fields::empty(&visit.app).with("day", today.to_string()).with("kind", MatterKind::Works.as_str());
     let part = |part: Part, there: bool| {
         (handles && there).then(|| match &shown {
             Some((one, f)) if *one == part => f.clone(),
-            _ => own.categories.iter().fold(Fields::empty(&visit.app).with("day", today.to_string()), |f, category| {
-                f.with("category", category.as_str())
-            }),
+            _ => own.categories.iter().fold(fresh(), |f, category| f.with("category", category.as_str())),
         })
     };
     let private = need.is_private();
@@ -293,6 +300,8 @@ fn page(visit: &Visit, loaded: &Loaded, shown: Option<(Part, Fields)>, note: Opt
         handed: hand_over::said(need, &w, today),
         prints: need.handed.is_some(),
         ways: hand_over::ways(&w),
+        places: filing::options(visit, &loaded.places, line),
+        kinds: kind_options(&w),
         sortings: options::<Sorting>(&w),
         categories: boxes::<Category>(&w),
         pressings: boxes::<Pressing>(&w),
@@ -384,7 +393,8 @@ pub(super) async fn sort(visit: Visit, Path(id): Path<String>, fields: Fields) -
     let post = guard(&visit, &loaded)?;
     let w = visit.w();
     let mut f = fields.clone();
-    let Some(sorting) = f.token::<Sorting>("sorting", &w) else {
+    let chosen = filing::chosen(&visit, &mut f, &loaded.places, &loaded.line);
+    let (Some(sorting), Some((at, kind))) = (f.token::<Sorting>("sorting", &w), chosen) else {
         return match loaded.need.state {
             NeedState::Raised => {
                 whole(&visit, &loaded, Some((Part::Sort, f)), None, StatusCode::UNPROCESSABLE_ENTITY).await
@@ -397,7 +407,8 @@ pub(super) async fn sort(visit: Visit, Path(id): Path<String>, fields: Fields) -
     let done = once(&visit, post, &fields, move |deed| {
         let need = need::at_village(deed.tx, id)?;
         let own = deed.get(need.matter)?;
-        let line = place::line(deed.tx, need.place)?;
+        let own = if sorting.is_public() { own.filed(at, kind) } else { own };
+        let line = place::line(deed.tx, own.place)?;
         let number = if sorting.is_public() { fresh_number(deed.tx, &line, deed.today)? } else { None };
         let (categories, pressing) = (ticked::<Category>(&typed, "category"), ticked::<Pressing>(&typed, "pressing"));
         let form = SortForm {

@@ -3,6 +3,7 @@
 mod alike;
 mod arrive;
 mod choose;
+mod filing;
 mod form;
 mod ground;
 mod handle;

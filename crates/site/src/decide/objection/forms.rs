@@ -2,6 +2,7 @@
 //! later is refused with both days, and what was typed stays (docs/decisions/0020-who-may-object.md).
 
 use super::hung::{Hangs, Hung, found, load};
+use crate::decide::matter::resolution_fell;
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once, once_told};
 use askama::Template;
 use axum::extract::Path;
@@ -10,14 +11,13 @@ use civic::build::final_account::FinalAccountState;
 use civic::decide::objection::{
     self as law, Against, OBJECTION_MAX, Objected, Objection, ObjectionChannel, ObjectionOutcome, ObjectionState,
 };
-use civic::decide::resolution::sent_back;
 use civic::id::{FinalAccountId, ObjectionId, ResidentId};
 use civic::people::standing::Post;
 use civic::record::{Actor, Verb};
 use civic::rules::Rules;
 use civic::token::Token;
 use store::Deed;
-use store::decide::{matter, topic};
+use store::decide::matter;
 use store::limit;
 use store::people::resident;
 
@@ -323,18 +323,10 @@ pub(super) async fn answer(visit: Visit, Path(id): Path<String>, mut f: Fields) 
                 disputed(deed, account)?;
             }
             let living = matter::living(deed.tx, answered.matter)?;
-            let back =
-                if outcome == ObjectionOutcome::ToMeeting { sent_back(&living).refuse()? } else { living.clone() };
-            if back == living {
-                deed.moved(living.id)?;
-            } else {
-                deed.change(&back, Verb::Change)?;
-                for decided in topic::of_matter(deed.tx, living.id)? {
-                    if let Ok(reopened) = decided.reopened() {
-                        deed.change(&reopened, Verb::Change)?;
-                    }
-                }
+            if outcome == ObjectionOutcome::ToMeeting {
+                resolution_fell(deed, living.id)?;
             }
+            deed.moved(living.id)?;
             let to = match (outcome, project) {
                 (ObjectionOutcome::Changed, Some(project)) => format!("/projects/{project}/account/new"),
                 (ObjectionOutcome::Changed, None) => format!("{base}/correct"),

@@ -1,13 +1,13 @@
 //! Hanging a resolution out, correcting its sheet, noting that the sheet came down after its days.
 
 use super::pages::{id_of, load_posting};
-use crate::decide::matter::move_on;
 use crate::decide::resolution::{Loaded, load};
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::posting::{self as law, Hung, POSTING_MAX, Posting, PostingState, WHERE_MAX};
+use civic::effect;
 use civic::id::ResolutionId;
 use civic::people::standing::Post;
 use civic::record::Verb;
@@ -91,7 +91,8 @@ pub(super) async fn post(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
 /// Brings the matter of a posting to *posted*, or notes that something happened to it.
 fn hang_out(deed: &mut Deed<'_, '_>, hung: &Posting) -> Result<()> {
     let living = matter::living(deed.tx, hung.matter)?;
-    move_on(deed, &living, &law::hang_out(&living).refuse()?)
+    deed.apply(&effect::posted(&living).refuse()?)?;
+    Ok(deed.moved(living.id)?)
 }
 
 async fn load_hung(visit: &Visit, id: &str) -> Result<(Posting, Loaded, Option<Post>)> {

@@ -1,7 +1,6 @@
 //! Making a resolution of a motion that passed, and attaching the signed paper.
 
 use super::pages::{id_of, load};
-use crate::decide::matter::move_on;
 use crate::decide::topic::gap_words;
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once, photos};
 use crate::record::rule_href;
@@ -14,7 +13,7 @@ use civic::decide::meeting::Meeting;
 use civic::decide::motion::{Motion, Outcome};
 use civic::decide::prior_step::{self as prior_step_law, Gap};
 use civic::decide::resolution::{self as law, Resolved, TEXT_MAX, WHO_MAX};
-use civic::decide::topic::TopicState;
+use civic::effect;
 use civic::id::{FileId, MotionId, PlaceId, ResolutionId};
 use civic::people::place::Place;
 use civic::people::standing::Visibility;
@@ -173,14 +172,9 @@ pub(super) async fn resolve(visit: Visit, Path(number): Path<String>, mut f: Fie
             let id = deed.id();
             let made = law::resolve(&held, &put, &last, &gaps, resolved.clone(), id, deed.now).refuse()?;
             deed.put(&made, Verb::Resolve)?;
-            move_on(deed, &matter, &law::settled(&matter).refuse()?)?;
-            if let Some(id) = put.topic {
-                let open = deed.get(id)?;
-                if open.state == TopicState::Open {
-                    let decided = open.decided(last.counted_on).refuse()?;
-                    deed.change(&decided, Verb::Change)?;
-                }
-            }
+            let topic = put.topic.map(|id| deed.get(id)).transpose()?;
+            deed.apply(&effect::resolved(&made, &matter, topic.as_ref()).refuse()?)?;
+            deed.moved(living)?;
             Ok(format!("/r/{id}?made=1"))
         })
         .await;

@@ -1,11 +1,12 @@
 //! What a recount does to the resolution that came from the first count.
 
+use crate::decide::matter::resolution_fell;
 use crate::frame::{OrRefuse, Result};
 use civic::decide::motion::Count;
 use civic::decide::resolution::{self as law, ResolutionState};
 use civic::record::Verb;
 use store::Deed;
-use store::decide::{matter, resolution, topic};
+use store::decide::resolution;
 
 /// Lets the resolution of a motion follow its recount. Without a resolution nothing changes.
 /// A resolution that is void now sends its matter to another meeting, unless another resolution of that matter stands.
@@ -16,24 +17,5 @@ pub fn follow(deed: &mut Deed<'_, '_>, count: &Count) -> Result<()> {
     }
     let next = law::follow(&made, count).refuse()?;
     deed.change(&next, Verb::Recount)?;
-    if next.state != ResolutionState::Void {
-        return Ok(());
-    }
-    let living = matter::living(deed.tx, next.matter)?;
-    let stands = resolution::of_matter(deed.tx, living.id)?
-        .iter()
-        .any(|other| other.id != next.id && other.state != ResolutionState::Void);
-    if stands {
-        return Ok(());
-    }
-    let back = law::sent_back(&living).refuse()?;
-    if back != living {
-        deed.change(&back, Verb::Change)?;
-    }
-    for open in topic::of_matter(deed.tx, living.id)? {
-        if let Ok(reopened) = open.reopened() {
-            deed.change(&reopened, Verb::Change)?;
-        }
-    }
-    Ok(())
+    if next.state == ResolutionState::Void { resolution_fell(deed, next.matter) } else { Ok(()) }
 }

@@ -19,7 +19,7 @@ use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::{Post, Visibility};
 use civic::point::{Datum, Point};
 use civic::record::Verb;
-use civic::stage::{Stage, StageState};
+use civic::stage::{MatterKind, Stage, StageState};
 use civic::time::Day;
 use civic::token::Token;
 use store::Deed;
@@ -41,6 +41,8 @@ struct FormPage {
     projects: Vec<(String, String)>,
     /// Whether the reason without a project is asked for.
     old: bool,
+    /// A service has no project and no warranty.
+    service: bool,
     kinds: Vec<(String, String)>,
     modes: Vec<(String, String)>,
     /// Where the numbers of a position may have been copied from.
@@ -86,6 +88,9 @@ struct Ground {
 impl Ground {
     fn path(&self) -> Vec<PlaceId> {
         self.line.iter().map(|place| place.id).collect()
+    }
+    fn is_service(&self) -> bool {
+        self.matter.as_ref().is_some_and(|one| one.kind == MatterKind::Service)
     }
     fn number(&self) -> String {
         self.matter.as_ref().and_then(|one| one.number.as_ref()).map(ToString::to_string).unwrap_or_default()
@@ -144,6 +149,7 @@ fn form_page(visit: &Visit, ground: &Ground, f: Fields) -> Page<FormPage> {
             .map(|one| (one.id.to_string(), w.list(&[&one.plan.title, &w.token(one.state)])))
             .collect(),
         old: ground.matter.is_none(),
+        service: ground.is_service(),
         kinds: options::<FacilityKind>(&w),
         modes: options::<UpkeepMode>(&w),
         datums: datums(&w),
@@ -219,7 +225,7 @@ async fn enter(visit: &Visit, ground: &Ground, post: Option<Post>, mut f: Fields
     let (w, today) = (visit.w(), visit.today);
     let sheet = read_sheet(&mut f, &w, &today);
     let chosen = ProjectId::parse(f.value("project"));
-    if ground.matter.is_some() && chosen.is_none() {
+    if ground.matter.is_some() && !ground.is_service() && chosen.is_none() {
         f.wrong("project", w.t("field-choose"));
     }
     if let (Some(sheet), true) = (sheet, f.ok()) {
@@ -234,6 +240,7 @@ async fn enter(visit: &Visit, ground: &Ground, post: Option<Post>, mut f: Fields
             let at = line.first().map(|place| place.id).ok_or(Error::Hidden)?;
             let cause = match (&living, project) {
                 (Some(matter), Some(project)) => Cause::Project(matter, project),
+                (Some(matter), None) if chosen.is_none() => Cause::Service(matter),
                 (Some(_), None) => return Err(Error::Malformed),
                 (None, _) => Cause::Old(at, &reason),
             };
@@ -266,6 +273,7 @@ fn edit_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<FormPage> {
         action: at("edit"),
         projects: Vec::new(),
         old: false,
+        service: loaded.facility.matter.is_some() && loaded.facility.project.is_none(),
         kinds: options::<FacilityKind>(&w),
         modes: options::<UpkeepMode>(&w),
         datums: datums(&w),

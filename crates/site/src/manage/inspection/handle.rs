@@ -5,6 +5,7 @@ use crate::manage::facility::{Loaded, load};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::effect;
 use civic::id::InspectionId;
 use civic::manage::inspection::{Inspection, TEXT_MAX};
 use civic::people::standing::{Post, Visibility};
@@ -110,10 +111,8 @@ where
         let after = step(&deed.get(id)?, &answer, deed.today)?;
         deed.change(&after, verb)?;
         let facility = deed.get(after.facility)?;
-        let settled = facility.settled(inspection::waiting(deed.tx, facility.id)?);
-        if !after.waits() && settled != facility {
-            deed.change(&settled, Verb::Change)?;
-        }
+        let left = inspection::waiting(deed.tx, facility.id)?;
+        deed.apply(&effect::fault_settled(&facility, left))?;
         if let Some(id) = after.matter {
             deed.moved(id)?;
         }

@@ -150,6 +150,7 @@ fn matter_of(told: Told, hanging: Hanging) -> Matter {
         categories: categories(&own),
         place: told.line.first().map(|place| place.code.to_string()).unwrap_or_default(),
         decide: own.plan.as_str().to_owned(),
+        kind: own.kind.as_str().to_owned(),
         build: stage_of(&own, Stage::Build),
         manage: stage_of(&own, Stage::Manage),
         evaluate: stage_of(&own, Stage::Evaluate),

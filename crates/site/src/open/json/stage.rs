@@ -4,7 +4,6 @@ use super::{ITEMS_MAX, href, listed, own, page, read, token, whole};
 use crate::frame::{Error, Fields, Result, Route, Visit};
 use crate::open::shape::stage::{Condition, Gate, Waiver};
 use crate::open::shape::{List, Problem};
-use crate::stage::met;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::code::PublicNumber;
@@ -14,6 +13,7 @@ use civic::stage::{Condition as Law, Passed, Stage, gate};
 use civic::time::Day;
 use civic::token::Token;
 use store::decide::matter;
+use store::effect::progress;
 use store::people::place;
 use store::stage::{self, Asked, ListedStage};
 
@@ -35,7 +35,7 @@ async fn gates(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let (own, path, met, waivers) = visit
         .read(move |tx| {
             let own = matter::by_number(tx, &number)?;
-            let (path, met) = (place::path(tx, own.place)?, met(tx, &own, today)?);
+            let (path, met) = (place::path(tx, own.place)?, progress(tx, own.id)?.met(&own, today));
             let waivers = stage::of_matter(tx, own.id)?;
             Ok((own, path, met, waivers))
         })
@@ -52,7 +52,7 @@ async fn gates(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let gates = Stage::GATED.iter().map(|stage| Gate {
         stage: stage.as_str().to_owned(),
         state: own.stages.get(*stage).as_str().to_owned(),
-        conditions: gate(*stage, &met, &waivers).into_iter().map(condition).collect(),
+        conditions: gate(own.kind, *stage, &met, &waivers).into_iter().map(condition).collect(),
     });
     whole(gates.collect())
 }

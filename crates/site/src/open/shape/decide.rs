@@ -70,6 +70,8 @@ pub struct Matter {
     pub title: String,
     /// What it is about.
     pub categories: Vec<String>,
+    /// Its kind: `works`, `service`, `rule` or `allocation`.
+    pub kind: String,
     /// The code of its place.
     pub place: String,
     /// Where it stands in the first stage.

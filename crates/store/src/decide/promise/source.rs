@@ -8,12 +8,13 @@ use civic::build::project::{Project, ProjectState};
 use civic::decide::meeting::{Meeting, MeetingState};
 use civic::decide::objection::{Against, Objection, ObjectionOutcome};
 use civic::decide::point::Point;
-use civic::decide::promise::Promise;
 use civic::decide::promise::source::{self as law, Clause, Source};
-use civic::decide::resolution::{Resolution, ResolutionState};
+use civic::decide::promise::{Promise, PromiseState};
+use civic::decide::resolution::Resolution;
 use civic::id::{MatterId, PointId, ResolutionId, TaskId};
 use civic::programme::work_plan::Task;
 use civic::record::Verb;
+use civic::stage::Condition;
 use uuid::Uuid;
 
 /// The kind of job that calls [`fill`]. The migration writes one for each county.
@@ -49,14 +50,7 @@ pub(crate) fn follow_resolution(
     if !matter::living(deed.tx, one.matter)?.is_public() {
         return Ok(());
     }
-    let sent_back = deed.tx.number(
-        sql!(
-            "SELECT COUNT(*) FROM posting p JOIN objection o ON o.county_id = p.county_id AND o.posting_id = p.id
-             WHERE p.county_id = $1 AND p.resolution_id = $2 AND o.outcome = 'to_meeting'"
-        ),
-        args![one.id],
-    )?;
-    let holds = one.state != ResolutionState::Void && sent_back == 0;
+    let holds = crate::effect::standing(deed.tx, one.matter)?.iter().any(|standing| standing.id == one.id);
     follow(deed, &Clause::of_resolution(one, holds, projects), verb)
 }
 
@@ -107,6 +101,10 @@ pub(super) fn follow_promise(deed: &mut Deed<'_, '_>, one: &Promise) -> Result<(
         }
         Source::Task(id) => {
             law::task_after(&deed.get(id)?, one).map(|after| deed.change(&after, Verb::Change).map(drop))
+        }
+        // A raiser's verdict must not move the matter: feeds would publish its moment.
+        Source::Resolution(_) if !matches!(one.state, PromiseState::Open | PromiseState::Confirmed) => {
+            one.matter.map(|id| deed.progressed(id, Condition::Promises))
         }
         Source::Resolution(_) | Source::Answer => None,
     };

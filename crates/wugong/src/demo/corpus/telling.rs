@@ -9,6 +9,7 @@ use super::thing::{THINGS, Thing, Trouble};
 use crate::demo::draw::Draw;
 use anyhow::Result;
 use civic::decide::matter::Category;
+use civic::stage::MatterKind;
 use std::ops::RangeInclusive;
 
 /// All words of a matter, from the first one to the resolution.
@@ -18,6 +19,7 @@ pub struct Telling {
     pub slug: &'static str,
     /// What it is about.
     pub category: Category,
+    pub kind: MatterKind,
     /// How many households it touches.
     pub households: RangeInclusive<u16>,
     /// The same thing as different people say it.
@@ -51,6 +53,18 @@ pub struct Cause {
 pub fn causes(ground: Ground) -> Vec<Cause> {
     let here = THINGS.iter().filter(|thing| thing.grounds.contains(&ground));
     here.flat_map(|thing| thing.troubles.iter().map(move |trouble| Cause { thing, trouble })).collect()
+}
+
+fn kind_of(slug: &str) -> MatterKind {
+    match slug {
+        "after-school" | "meal-hall" | "phone-help" | "delivery-relay" | "visit-alone" | "clinic-days"
+        | "library-open" | "summer-film" => MatterKind::Service,
+        "dance-sound" | "dog-loose" | "lost-cattle" | "burn-straw" | "home-return" | "village-rules-short" => {
+            MatterKind::Rule
+        }
+        "fishing-day" | "irrigation-turn" => MatterKind::Allocation,
+        _ => MatterKind::Works,
+    }
 }
 
 fn owned(texts: &[&str]) -> Vec<String> {
@@ -94,6 +108,7 @@ impl Telling {
         Ok(Self {
             slug: story.slug,
             category: story.category,
+            kind: kind_of(story.slug),
             households: story.households.clone(),
             says: owned(story.says),
             spot: (*draw.pick(story.wheres)?).to_owned(),
@@ -186,6 +201,7 @@ impl Telling {
         Ok(Self {
             slug: name,
             category: thing.category,
+            kind: MatterKind::Works,
             households: touched..=touched,
             says,
             spot: spot.to_owned(),

@@ -3,8 +3,13 @@
 //!
 //! States and what is left out: `docs/states/stage.md`.
 
-use crate::decide::matter::{Matter, PlanState};
-use crate::decide::resolution::{Resolution, ResolutionState};
+mod kind;
+mod progress;
+
+pub use kind::{KindRefusal, MatterKind};
+pub use progress::Progress;
+
+use crate::decide::matter::Matter;
 use crate::id::{MatterId, WaiverId};
 use crate::people::standing::Post;
 use crate::persons::{Mention, Persons};
@@ -46,9 +51,9 @@ tokens! {
         /// It is done.
         Done = "done",
     }
-    /// What must hold before a stage opens.
+    /// A fact that opens or ends a stage. `rules/stages.toml` says which stage needs which.
     pub enum Condition = "condition" {
-        /// There is a resolution in force that no recount has voided.
+        /// A resolution stands and is in force.
         Resolution = "resolution",
         /// It hung out for its days and stands disclosed.
         Notice = "notice",
@@ -58,23 +63,30 @@ tokens! {
         Acceptance = "acceptance",
         /// The final account hangs out or hung out.
         Account = "account",
+        /// Every defect of the works was mended and rechecked.
+        Mended = "mended",
+        /// The stage *build* was opened.
+        Begun = "begun",
+        /// The promises of its resolutions are kept.
+        Promises = "promises",
+        /// The register says who runs the service and whom to call.
+        Keeper = "keeper",
+        /// The latest resolution has been in force for the days of trial.
+        Tried = "tried",
+        /// Every need and objection has its answer.
+        Answered = "answered",
+        /// A survey was counted, and none is running.
+        Survey = "survey",
+        /// No rectification is open.
+        Rectified = "rectified",
+        /// The case is published.
+        Case = "case",
     }
 }
 
 impl Stage {
     /// The stages that open by a gate, in their order.
     pub const GATED: [Self; 4] = [Self::Build, Self::Manage, Self::Evaluate, Self::Share];
-
-    /// What must hold before it opens.
-    pub const fn conditions(self) -> &'static [Condition] {
-        match self {
-            // The first stage opens with the first need, and nobody closes the door before that.
-            Self::Decide => &[],
-            Self::Build => &[Condition::Resolution, Condition::Notice, Condition::Funding],
-            Self::Manage | Self::Evaluate => &[Condition::Acceptance],
-            Self::Share => &[Condition::Acceptance, Condition::Account],
-        }
-    }
 }
 
 /// How far a matter is in the stages after the first.
@@ -171,19 +183,13 @@ refusals! {
     }
 }
 
-/// Whether a resolution of the matter is in force on `today`.
-pub fn resolved(resolutions: &[Resolution], today: Day) -> bool {
-    resolutions.iter().any(|one| one.state != ResolutionState::Void && one.effective_on <= today)
-}
-
-/// Whether what was decided hung out for its days: a matter comes to *disclosed* only after the last of them and with every
-/// objection answered, and an upheld objection or a correction of substance takes it back.
-pub const fn disclosed(matter: &Matter) -> bool {
-    matches!(matter.plan, PlanState::Disclosed)
-}
-
 /// What stands at the gate of a stage: each condition, and whether it holds or who waived it.
-pub fn gate<'w>(stage: Stage, met: &[Condition], waivers: &'w [Waiver]) -> Vec<(Condition, Passed<'w>)> {
+pub fn gate<'w>(
+    kind: MatterKind,
+    stage: Stage,
+    met: &[Condition],
+    waivers: &'w [Waiver],
+) -> Vec<(Condition, Passed<'w>)> {
     let passed = |condition: Condition| {
         if met.contains(&condition) {
             return Passed::Holds;
@@ -193,7 +199,7 @@ pub fn gate<'w>(stage: Stage, met: &[Condition], waivers: &'w [Waiver]) -> Vec<(
             None => Passed::Missing,
         }
     };
-    stage.conditions().iter().map(|condition| (*condition, passed(*condition))).collect()
+    kind.opens(stage).iter().map(|condition| (*condition, passed(*condition))).collect()
 }
 
 /// How a condition stands.
@@ -233,7 +239,7 @@ pub fn waive(
     if matter.stages.get(form.stage) != StageState::Ahead {
         faults.add(StageRefusal::IsOpen);
     }
-    match gate(form.stage, met, before).into_iter().find(|(condition, _)| *condition == form.condition) {
+    match gate(matter.kind, form.stage, met, before).into_iter().find(|(condition, _)| *condition == form.condition) {
         None => faults.add(StageRefusal::NotAsked),
         Some((_, Passed::Holds)) => faults.add(StageRefusal::Holds),
         Some((_, Passed::Waived(waiver))) => faults.add(StageRefusal::Waived { on: waiver.waived_on }),
@@ -269,7 +275,7 @@ impl Matter {
             StageState::Done => return Ok(self.at(stage, StageState::Open)),
             StageState::Ahead => {}
         }
-        let missing = gate(stage, met, waivers).into_iter().filter(|(_, passed)| *passed == Passed::Missing);
+        let missing = gate(self.kind, stage, met, waivers).into_iter().filter(|(_, passed)| *passed == Passed::Missing);
         let conditions: Vec<Condition> = missing.map(|(condition, _)| condition).collect();
         if conditions.is_empty() {
             Ok(self.at(stage, StageState::Open))
@@ -395,7 +401,7 @@ mod tests {
                 })
                 .collect();
             let opens = public(1).opened(stage, &met, &waivers).is_ok();
-            let all = stage.conditions().iter().all(|one| met.contains(one) || waived.contains(one));
+            let all = MatterKind::Works.opens(stage).iter().all(|one| met.contains(one) || waived.contains(one));
             prop_assert_eq!(opens, all);
         }
     }
@@ -409,7 +415,9 @@ mod tests {
                 at(from).done(Stage::Build).map(|matter| matter.stages.build)
             }],
         );
-        let page = include_str!("../../../docs/states/stage.md");
+        let restart = |from| (from, at(from).of_kind(MatterKind::Rule, Post::Township, &[], &[]).unwrap().stages.build);
+        let steps = steps.into_iter().chain([StageState::Open, StageState::Done].map(restart));
+        let page = include_str!("../../../../docs/states/stage.md");
         states::same(page, 0, StageState::ALL, &[StageState::Ahead], steps);
     }
 }

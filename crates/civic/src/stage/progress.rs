@@ -1,0 +1,78 @@
+//! The test of each condition.
+
+use super::{Condition, StageState};
+use crate::build::acceptance::{Defect, DefectState, accepted};
+use crate::build::final_account::{FinalAccount, accounted};
+use crate::build::project::{Project, funded};
+use crate::decide::matter::{Matter, PlanState};
+use crate::decide::need::Need;
+use crate::decide::objection::{Objection, ObjectionState};
+use crate::decide::promise::Promise;
+use crate::decide::promise::source::SourceKind;
+use crate::decide::resolution::Resolution;
+use crate::evaluate::rectification::{Rectification, RectificationState};
+use crate::evaluate::survey::{Survey, SurveyState};
+use crate::id::ProjectId;
+use crate::manage::facility::{Facility, FacilityState};
+use crate::money::Fen;
+use crate::share::case::Case;
+use crate::time::Day;
+use crate::token::Token;
+
+/// The nouns of one matter that its conditions depend on.
+#[derive(Clone, Debug, Default)]
+pub struct Progress {
+    pub needs: Vec<Need>,
+    /// Only those that stand: see [`crate::effect::standing`].
+    pub resolutions: Vec<Resolution>,
+    pub objections: Vec<Objection>,
+    pub promises: Vec<Promise>,
+    pub projects: Vec<Project>,
+    /// The awards paid to each project.
+    pub paid: Vec<(ProjectId, Fen)>,
+    pub defects: Vec<Defect>,
+    pub accounts: Vec<FinalAccount>,
+    pub facilities: Vec<Facility>,
+    pub surveys: Vec<Survey>,
+    pub rectifications: Vec<Rectification>,
+    pub cases: Vec<Case>,
+}
+
+impl Progress {
+    /// The conditions that hold on `today`.
+    pub fn met(&self, matter: &Matter, today: Day) -> Vec<Condition> {
+        Condition::ALL.iter().copied().filter(|condition| self.holds(*condition, matter, today)).collect()
+    }
+
+    /// The first day after the trial of the latest resolution; `None` without a resolution.
+    pub fn tried_from(&self, matter: &Matter) -> Option<Day> {
+        self.resolutions.iter().map(|one| one.effective_on.period_end(matter.kind.trial_days()).plus(1)).max()
+    }
+
+    fn holds(&self, condition: Condition, matter: &Matter, today: Day) -> bool {
+        match condition {
+            Condition::Resolution => self.resolutions.iter().any(|one| one.effective_on <= today),
+            Condition::Notice => matter.plan == PlanState::Disclosed,
+            Condition::Funding => funded(&self.projects, &self.paid),
+            Condition::Acceptance => accepted(&self.projects),
+            Condition::Account => accounted(&self.projects, &self.accounts, &self.objections),
+            Condition::Mended => self.defects.iter().all(|one| one.state == DefectState::Rechecked),
+            Condition::Begun => matter.stages.build != StageState::Ahead,
+            Condition::Promises => {
+                let resolved = || self.promises.iter().filter(|one| one.source.kind() == SourceKind::Resolution);
+                resolved().any(Promise::is_kept) && !resolved().any(Promise::is_open)
+            }
+            Condition::Keeper => self.facilities.iter().any(|one| one.state != FacilityState::Removed),
+            Condition::Tried => self.tried_from(matter).is_some_and(|from| from <= today),
+            Condition::Answered => {
+                !self.needs.iter().any(Need::waits)
+                    && self.objections.iter().all(|one| one.state != ObjectionState::Waiting)
+            }
+            Condition::Survey => {
+                !self.surveys.is_empty() && self.surveys.iter().all(|one| one.state != SurveyState::Open)
+            }
+            Condition::Rectified => self.rectifications.iter().all(|one| one.state == RectificationState::Closed),
+            Condition::Case => self.cases.iter().any(|one| one.published_on.is_some()),
+        }
+    }
+}

@@ -1,0 +1,239 @@
+//! Each kind of matter passes the five stages on its own conditions. The committee chooses kind and place while it sorts.
+
+use crate::need::{code_of, filled, row};
+use crate::need_work::{answer, page_of};
+use crate::page::{Page, Visitor};
+use crate::passed::Passed;
+use crate::resolution::{committee, post, resolve, resolved_and_posted, sweep};
+use crate::stage::by_hand;
+use crate::survey;
+use crate::town::{Town, on_both};
+use civic::decide::matter::Matter;
+use civic::people::standing::Post;
+use civic::rules::Body;
+use civic::stage::{MatterKind, StageState, Stages};
+use store::decide::matter::{self, Far, Within};
+
+fn change_kind(town: &Town, who: &Visitor, number: &str, kind: &str) -> Page {
+    by_hand(town, who, &format!("/m/{number}/stages/build/kind"), &[("kind", kind)])
+}
+
+/// A matter that builds nothing, on its way through the stages.
+struct Walk<'t> {
+    town: &'t Town,
+    passed: Passed,
+}
+
+impl<'t> Walk<'t> {
+    /// Resolved on 12 April and disclosed on 29 April.
+    fn disclosed(town: &'t Town, kind: &str) -> Self {
+        town.at("2026-04-12 21:00");
+        survey::settle(town, 12);
+        let walk = Self { town, passed: town.passed(Body::GroupMeeting, "2026-04-12", 35) };
+        walk.page("/stages/build").form_ending("/kind").set("kind", kind).send().is(303);
+        let who = committee(town);
+        post(&who, &resolve(&who, &walk.passed), "2026-04-12");
+        walk.shut("build", "决议公示期满");
+        town.at("2026-04-29 9:00");
+        assert_eq!(sweep(town), 1);
+        walk
+    }
+
+    fn managed(town: &'t Town, kind: &str) -> Self {
+        let walk = Self::disclosed(town, kind);
+        walk.open("build");
+        walk.shut("manage", "决议里答应的事都办到了");
+        walk.keep_promise();
+        assert_eq!(walk.matter().stages.build, StageState::Done);
+        walk.open("manage");
+        walk
+    }
+
+    fn matter(&self) -> Matter {
+        let id = self.passed.matter;
+        self.town.read(move |tx| tx.get(id))
+    }
+
+    fn page(&self, tail: &str) -> Page {
+        committee(self.town).get(&format!("/m/{}{tail}", self.passed.number)).ok()
+    }
+
+    fn keep_promise(&self) {
+        let id = self.passed.matter;
+        let promise = self.town.read(move |tx| store::decide::promise::of_matter(tx, id))[0].id;
+        committee(self.town)
+            .get(&format!("/promises/{promise}/done"))
+            .ok()
+            .form_ending("/done")
+            .set("note", "照决议办了")
+            .send()
+            .is(303);
+    }
+
+    fn shut(&self, stage: &str, missing: &str) {
+        let path = format!("/m/{}/stages/{stage}/open", self.passed.number);
+        by_hand(self.town, &committee(self.town), &path, &[]).is(422).says(&format!("头一个是：{missing}"));
+    }
+
+    fn open(&self, stage: &str) {
+        self.says_nothing_of_works();
+        self.page(&format!("/stages/{stage}")).form_ending("/open").send().is(303);
+        self.says_nothing_of_works();
+    }
+
+    fn says_nothing_of_works(&self) {
+        let tails = [
+            "",
+            "/stages/build",
+            "/stages/manage",
+            "/stages/evaluate",
+            "/stages/share",
+            "/survey",
+            "/rectify",
+            "/benefit",
+            "/case",
+        ];
+        for page in tails.map(|tail| self.page(tail)) {
+            ["验收", "决算", "建好", "正在建", "开工", "项目"].into_iter().fold(page, Page::hides);
+        }
+    }
+
+    fn surveyed(&self) {
+        self.open("evaluate");
+        let path = survey::begun(&committee(self.town), &self.passed.number);
+        self.shut("share", "问过大家");
+        self.town.at("2026-06-01 9:00");
+        committee(self.town).get(&format!("{path}/keep")).ok().form_ending("/close").send().is(303);
+    }
+
+    fn shared(&self, manage: StageState) {
+        self.open("share");
+        survey::published(&committee(self.town), &self.passed.number);
+        self.says_nothing_of_works();
+        let done = StageState::Done;
+        assert_eq!(self.matter().stages, Stages { build: done, manage, evaluate: done, share: done });
+        self.town.visitor().get("/waivers").ok().says("没有放行过");
+        assert_eq!(self.town.verify().problems, []);
+    }
+}
+
+#[test]
+fn a_service_gets_a_keeper_and_is_shared_without_a_waiver() {
+    on_both(|town| {
+        let walk = Walk::managed(town, "service");
+        walk.shut("evaluate", "登记了谁来管");
+        let form = walk.page("/facility").hides("项目").hides("保修").form_ending("/facility");
+        let form = form
+            .set("name", "课后照看")
+            .set("kind", "venue")
+            .set("spot", "活动室")
+            .set("owner", "村集体")
+            .set("user", "有娃的各户");
+        let form = form.set("manager", "理事会").set("contact", "村部").set("standard", "开到天黑");
+        form.send().is(303).follow().ok().says("课后照看");
+        walk.surveyed();
+        walk.shared(StageState::Open);
+    });
+}
+
+#[test]
+fn a_rule_is_tried_for_thirty_days_and_shared_without_a_waiver() {
+    on_both(|town| {
+        let walk = Walk::managed(town, "rule");
+        town.at("2026-05-12 23:00");
+        walk.shut("evaluate", "试行期满了");
+        walk.page("/stages/evaluate").says("要等到5月13日");
+        town.at("2026-05-13 0:10");
+        walk.surveyed();
+        walk.shared(StageState::Open);
+    });
+}
+
+#[test]
+fn an_allocation_answers_everybody_and_is_shared_without_a_waiver() {
+    on_both(|town| {
+        let walk = Walk::managed(town, "allocation");
+        walk.shut("evaluate", "大家提的事和异议都答复了");
+        let id = walk.passed.matter;
+        let needs = town.read(move |tx| store::decide::need::of_matter(tx, id));
+        answer(&committee(town), &needs[0], "照决议分下去了").is(303);
+        walk.surveyed();
+        walk.shared(StageState::Done);
+    });
+}
+
+#[test]
+fn a_promise_kept_early_skips_no_gate() {
+    on_both(|town| {
+        let walk = Walk::disclosed(town, "service");
+        walk.keep_promise();
+        walk.shut("manage", "“共建”已经开始");
+        walk.open("build");
+        assert_eq!(walk.matter().stages.build, StageState::Done);
+    });
+}
+
+#[test]
+fn works_with_a_project_stay_works_whoever_asks() {
+    on_both(|town| {
+        let (who, passed, _) = crate::project::building(town);
+        for who in [who, town.staff(Post::Township, town.township)] {
+            who.get(&format!("/m/{}/stages/manage", passed.number)).ok().hides("类别不对");
+            change_kind(town, &who, &passed.number, "service").is(422).says("只能按工程办");
+        }
+    });
+}
+
+#[test]
+fn after_a_resolution_only_the_township_drops_the_conditions_of_works_and_no_project_follows() {
+    on_both(|town| {
+        let (who, passed, ..) = resolved_and_posted(town);
+        let draft = crate::project::draft(&who, &passed.number, "青农财〔2026〕15号");
+        let another = who.get(&format!("/m/{}/project", passed.number)).ok().form_ending("/project");
+        change_kind(town, &who, &passed.number, "service").is(422).says("请乡镇或者县里");
+        change_kind(town, &town.staff(Post::Township, town.township), &passed.number, "service").is(303);
+        town.visitor().get(&format!("/m/{}", passed.number)).ok().says("按“服务”来办");
+        who.get(&draft).ok().form_ending("/publish").send().says("只有工程才立项目");
+        crate::project::road(crate::project::said(another), "").send().is(422).says("只有工程才立项目");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_service_that_turns_out_to_be_works_passes_the_gates_of_works() {
+    on_both(|town| {
+        let walk = Walk::managed(town, "service");
+        change_kind(town, &committee(town), &walk.passed.number, "works").is(303);
+        assert_eq!(walk.matter().stages, Stages::AHEAD);
+        walk.shut("build", "每一项花费都有钱的来处");
+        walk.shut("manage", "工程验收合格");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn sorting_chooses_place_and_kind_and_lists_counts_and_search_follow() {
+    on_both(|town| {
+        let (who, anybody) = (committee(town), town.visitor());
+        let need = row(town, code_of(&filled(&anybody, "娃放学没人管", "活动室").send().is(303)));
+        let form = page_of(&who, &need).ok().says("整个竹溪村").form_ending("/sort").set("sorting", "project");
+        let form = form.set("title", "课后照看").set("public_text", "想让活动室开到天黑").set("kind", "service");
+        for (name, wrong) in [("place", "429990101202"), ("kind", "other")] {
+            let again = form.clone().forge(name, wrong).send().is(422).says("请选一个");
+            assert_eq!(again.form_ending("/sort").value("title"), Some("课后照看"));
+        }
+        form.set("place", "429990101201-H02").send().is(303);
+        let (id, village) = (need.matter, town.village);
+        let sorted = town.read(move |tx| tx.get(id));
+        assert_eq!((need.place, sorted.place, sorted.kind), (town.hamlet, town.hamlet_2, MatterKind::Service));
+        let places =
+            [Within::Near(town.hamlet, village), Within::Near(town.hamlet_2, village), Within::Village(village)];
+        assert_eq!(places.map(|within| town.read(move |tx| matter::counts(tx, within)).of(Far::Anywhere)), [0, 1, 1]);
+        anybody.get("/p/429990101201-H01/matters").ok().hides("课后照看");
+        anybody.get("/p/429990101201-H02/matters").ok().says("课后照看");
+        anybody.get("/search?q=照看&at=429990101201-H02").ok().says("天黑");
+        anybody.get("/search?q=照看&at=429990101201-H01").ok().hides("天黑");
+        who.get("/work").ok().says("课后照看");
+        assert_eq!(town.verify().problems, []);
+    });
+}

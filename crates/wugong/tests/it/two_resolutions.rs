@@ -1,0 +1,66 @@
+//! A matter with two resolutions goes back to a meeting only when neither stands. A recount and an objection have the same effect.
+
+use crate::page::Visitor;
+use crate::passed::Passed;
+use crate::resolution::{object, plan, post, resolve, resolved_and_posted, sweep};
+use crate::town::{Town, on_both};
+use civic::decide::matter::PlanState;
+use civic::decide::topic::TopicState;
+
+struct Posted {
+    passed: Passed,
+    resolution: String,
+    posting: String,
+}
+
+fn two(town: &Town) -> (Visitor, Posted, Posted) {
+    let (who, passed, resolution, posting) = resolved_and_posted(town);
+    let first = Posted { passed, resolution, posting };
+    let passed = town.passed_too(&first.passed);
+    let resolution = resolve(&who, &passed);
+    let posting = post(&who, &resolution, "2026-04-13");
+    (who, first, Posted { passed, resolution, posting })
+}
+
+fn uphold(town: &Town, who: &Visitor, one: &Posted) {
+    object(&town.visitor(), &one.posting, "没有通知东头的人").is(303);
+    let page = who.get(&one.posting).ok().click("去答复").ok();
+    let form = page.forms().into_iter().find(|form| form.action.starts_with("/objections/")).unwrap();
+    form.set("outcome", "to_meeting").set("answer", "通知确实漏了，再开一次会。").send().is(303);
+}
+
+fn recount(town: &Town, _: &Visitor, one: &Posted) {
+    town.recounted(&one.passed, 10, "数错了");
+}
+
+#[test]
+fn the_matter_goes_back_when_the_second_resolution_falls_and_not_before() {
+    let ways: [fn(&Town, &Visitor, &Posted); 2] = [uphold, recount];
+    for (first_falls, second_falls) in ways.into_iter().flat_map(|first| ways.map(|second| (first, second))) {
+        on_both(|town| {
+            let (who, first, second) = two(town);
+            let id = first.passed.matter;
+            let states =
+                || (plan(town, &first.passed), town.read(move |tx| store::decide::topic::of_matter(tx, id))[0].state);
+            first_falls(town, &who, &first);
+            assert_eq!(states(), (PlanState::Posted, TopicState::Decided));
+            second_falls(town, &who, &second);
+            assert_eq!(states(), (PlanState::Deliberated, TopicState::Open));
+            assert_eq!(town.verify().problems, []);
+        });
+    }
+}
+
+#[test]
+fn the_standing_resolution_is_disclosed_and_no_project_rests_on_the_fallen_one() {
+    on_both(|town| {
+        let (who, first, second) = two(town);
+        uphold(town, &who, &first);
+        town.at("2026-04-29 9:00");
+        assert_eq!(sweep(town), 1);
+        let page = who.get(&format!("/m/{}/project", first.passed.number)).ok();
+        let form = crate::project::road(crate::project::said(page.form_ending("/project")), "青农财〔2026〕15号");
+        form.clone().forge("resolution", first.resolution.trim_start_matches("/r/")).send().is(422);
+        form.set("resolution", second.resolution.trim_start_matches("/r/")).send().is(303);
+    });
+}
