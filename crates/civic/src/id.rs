@@ -189,6 +189,7 @@ ids! {
     PaymentTag PaymentId "an entry about an award that was paid";
     FinalAccountTag FinalAccountId "a final account";
     WorksTag WorksId "a note of the works diary";
+    RevisionTag RevisionId "a correction of a public text or photo";
     FacilityTag FacilityId "a facility";
     ConventionTag ConventionId "an upkeep convention";
     RosterTag RosterId "a roster";

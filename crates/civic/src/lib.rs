@@ -28,6 +28,7 @@ pub mod public;
 pub mod record;
 pub mod refusal;
 pub mod retirement;
+pub mod revision;
 pub mod rules;
 pub mod share;
 pub mod stage;

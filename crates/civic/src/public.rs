@@ -191,6 +191,7 @@ unlisted! {
     people::standing::Standing,
     share::honour::Honour,
     wording::clearance::Clearance,
+    crate::revision::Revision,
     wording::removal::Removal,
     // These are found through their meeting, announcement and matter.
     decide::motion::Count,

@@ -22,6 +22,7 @@ pub mod people;
 pub mod programme;
 pub mod record;
 pub mod retirement;
+pub mod revision;
 pub mod search;
 pub mod share;
 pub mod stage;
@@ -41,6 +42,7 @@ pub fn routes() -> Vec<Route> {
     routes.extend(stage::routes());
     routes.extend(programme::routes());
     routes.extend(wording::routes());
+    routes.extend(revision::routes());
     routes.extend(record::routes());
     routes.extend(open::routes());
     routes.extend(search::routes());

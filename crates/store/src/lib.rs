@@ -29,6 +29,7 @@ pub mod persons;
 pub mod programme;
 pub mod record;
 pub mod retirement;
+pub mod revision;
 mod row;
 pub mod rules;
 pub mod search;

@@ -81,6 +81,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     175 "0175_listing"
     180 "0180_persons"
     185 "0185_matter_kind"
+    190 "0190_revision"
 };
 
 /// The text of a migration for one engine, and its digest.

@@ -4,7 +4,7 @@
 use crate::Failure;
 use crate::installation::{self};
 use anyhow::{Context, anyhow};
-use civic::id::{AccountId, CountyId, NeedId, PlaceId, QuestionId, RemovalId, ResidentId};
+use civic::id::{AccountId, CountyId, FileId, NeedId, PlaceId, QuestionId, RemovalId, ResidentId};
 use std::path::Path;
 use store::people::{county::County, erasure};
 use store::{Db, Deed, Error};
@@ -28,6 +28,7 @@ enum Whom {
     Account(AccountId),
     Need(NeedId),
     Question(QuestionId),
+    Photo(FileId),
     /// Sentences that were taken down at a place, by their marks.
     Sentences(PlaceId, RemovalId, Vec<String>),
 }
@@ -58,7 +59,7 @@ pub fn run(db: &Db, path: &Path) -> Result<Done, Failure> {
 }
 
 /// `COUNTY {"accounts":[id..],"at":milliseconds,"need":id,"question":id,"resident":id or null}`. A removal has `place`, `removal`
-/// and `sentences`.
+/// and `sentences`. A withdrawn photo has `photo`.
 fn parse(line: &str) -> Option<(CountyId, Vec<Whom>)> {
     let (county, payload) = line.split_once(' ')?;
     let payload: serde_json::Value = serde_json::from_str(payload).ok()?;
@@ -71,6 +72,7 @@ fn parse(line: &str) -> Option<(CountyId, Vec<Whom>)> {
     }
     named.extend(id("need").and_then(NeedId::parse).map(Whom::Need));
     named.extend(id("question").and_then(QuestionId::parse).map(Whom::Question));
+    named.extend(id("photo").and_then(FileId::parse).map(Whom::Photo));
     if let Some(removal) = id("removal").and_then(RemovalId::parse) {
         let marks = serde_json::from_value(payload.get("sentences")?.clone()).ok()?;
         named.push(Whom::Sentences(PlaceId::parse(id("place")?)?, removal, marks));
@@ -94,6 +96,7 @@ fn again(deed: &mut Deed<'_, '_>, whom: Whom) -> store::Result<()> {
     match whom {
         Whom::Resident(id) => erasure::resident(deed, id),
         Whom::Account(id) => erasure::account(deed, id),
+        Whom::Photo(id) => store::revision::withdraw_again(deed, id),
         Whom::Sentences(place, id, marks) => site::wording::remove(deed, place, id, &marks),
         Whom::Question(id) => {
             let question = deed.get(id)?;

@@ -7,6 +7,7 @@
 //!
 //! States and what is left out: `docs/states/contribution.md`.
 
+use super::closing::{ClosingRefusal, in_time};
 use super::project::{Cover, Project, ProjectState};
 use super::workday::Workdays;
 use crate::id::{AccountId, ContributionId, HouseholdId, MatterId, ProjectId, ResidentId};
@@ -288,6 +289,8 @@ refusals! {
     } wraps {
         /// A text is not taken.
         Text(TextFault),
+        /// It happened after the project ended.
+        Closing(ClosingRefusal),
     }
 }
 
@@ -490,10 +493,11 @@ pub fn enter(
     arrival: &ArrivalForm<'_>,
     with: &Written,
 ) -> Result<Contribution, Vec<ContributionRefusal>> {
-    use ProjectState::{Building, Built, Planned};
+    use ProjectState::{Accepted, Building, Built, Planned, Stopped};
     let mut faults = Faults::<ContributionRefusal>::default();
-    // Slips come in late: what was given while it was built is written down after the last day of works too.
-    faults.take(open(project, &[Planned, Building, Built]));
+    // Slips come in late, so the day of the gift decides.
+    faults.take(open(project, &[Planned, Building, Built, Accepted, Stopped]));
+    faults.take(in_time(project, arrival.day));
     let contributed = faults.merge(read(form));
     let made = begun(project, contributed, giver, form, with, &mut faults);
     let made = made.and_then(|made| faults.merge(made.received(arrival, with.by, with.today)));

@@ -3,6 +3,7 @@
 pub mod acceptance;
 pub mod award;
 pub mod claim;
+pub mod closing;
 pub mod contribution;
 pub mod final_account;
 pub mod project;

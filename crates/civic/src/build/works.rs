@@ -1,8 +1,9 @@
 //! The works diary: what was done on a day, what went wrong, what came in, with photos of the work and never of people.
 //!
-//! A note is written once and not changed; what was wrong in it is said in a later one. Changes of the budget are change orders
+//! Texts and photos are corrected with history ([`crate::revision`]). Changes of the budget are change orders
 //! ([`super::project::ChangeOrder`]) and stand elsewhere.
 
+use super::closing::{ClosingRefusal, in_time};
 use super::project::{Project, ProjectState};
 use crate::id::{FileId, MatterId, ProjectId, WorksId};
 use crate::persons::{Mention, Persons};
@@ -71,6 +72,8 @@ refusals! {
     } wraps {
         /// A text is not taken.
         Text(TextFault),
+        /// It happened after the project ended.
+        Closing(ClosingRefusal),
     }
 }
 
@@ -92,6 +95,15 @@ pub struct WorksForm<'a> {
     pub photos: usize,
 }
 
+/// Whether the project has days of works to write down. After its end, earlier days can still be added.
+pub const fn is_kept(project: &Project) -> bool {
+    match project.state {
+        ProjectState::Draft | ProjectState::Planned => false,
+        ProjectState::Building | ProjectState::Built | ProjectState::Accepted => true,
+        ProjectState::Stopped => project.begun_on.is_some(),
+    }
+}
+
 /// Writes a note. Its photos are in `photos`; a form is checked before they are drawn anew with none in it.
 pub fn note(
     project: &Project,
@@ -100,8 +112,8 @@ pub fn note(
     (id, now, today): (WorksId, Timestamp, Day),
 ) -> Result<Works, Vec<WorksRefusal>> {
     let mut faults = Faults::<WorksRefusal>::default();
-    // What is mended after the end belongs into the diary as well.
-    if !matches!(project.state, ProjectState::Building | ProjectState::Built) {
+    faults.take(in_time(project, form.on));
+    if !is_kept(project) {
         faults.add(WorksRefusal::State { state: project.state });
     }
     let on = faults.take(form.on.ok_or(WorksRefusal::DayMissing));
@@ -208,9 +220,9 @@ mod tests {
     }
 
     #[test]
-    fn the_diary_is_kept_while_something_is_built_or_mended_and_at_no_other_time() {
+    fn the_diary_is_kept_once_the_works_have_begun() {
         for state in ProjectState::ALL {
-            let taken = matches!(state, ProjectState::Building | ProjectState::Built);
+            let taken = !matches!(state, ProjectState::Draft | ProjectState::Planned);
             assert_eq!(try_at(&at(*state), &form()).is_ok(), taken, "{state:?}");
         }
     }

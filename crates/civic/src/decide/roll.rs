@@ -130,6 +130,8 @@ refusals! {
         NotConvened => Conflict("refusal-roll-not-convened"),
         /// Nobody would stand on it.
         Empty => Invalid("refusal-roll-empty"),
+        /// Everybody came onto the roll after the day of the meeting.
+        Later { day: Day } => Invalid("refusal-roll-later").values(day),
         /// More units than [`ROLL_MAX`].
         TooLarge => Invalid("refusal-roll-too-large").values(max = ROLL_MAX),
         /// Owners whose area nobody entered; without it their share cannot be told.
@@ -196,7 +198,8 @@ pub fn freeze(
         return Err(RollRefusal::AreaMissing { owners: i64::try_from(without_area.len()).unwrap_or(i64::MAX) });
     }
     if found.is_empty() {
-        return Err(RollRefusal::Empty);
+        let first = candidates.iter().map(|one| one.from).min().filter(|first| *first > day);
+        return Err(first.map_or(RollRefusal::Empty, |day| RollRefusal::Later { day }));
     }
     if found.len() > ROLL_MAX {
         return Err(RollRefusal::TooLarge);

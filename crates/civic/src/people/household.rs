@@ -77,6 +77,11 @@ impl Household {
         self.from <= day && self.until.is_none_or(|until| day <= until)
     }
 
+    /// The same from an earlier day on; `None` if it existed on that day already.
+    pub fn backdated(&self, from: Day) -> Option<Self> {
+        (from < self.from).then(|| Self { from, ..self.clone() })
+    }
+
     /// Calls it something else. `others` as in [`note`].
     pub fn relabelled(&self, label: &str, others: &[Household]) -> Result<Self, HouseholdRefusal> {
         if let Some(until) = self.until {

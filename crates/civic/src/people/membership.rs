@@ -98,6 +98,8 @@ refusals! {
         NotOfPlace => Invalid("refusal-membership-not-of-place").field("people"),
         /// The same person is there as the same thing already.
         Already { from: Day } => Conflict("refusal-membership-already").values(from),
+        /// The first day lies in the future, or after the last day.
+        SinceTooLate { latest: Day } => Invalid("refusal-membership-since").field("since").values(latest),
         /// It has ended.
         Ended { until: Day } => Conflict("refusal-membership-ended").values(until),
         /// It would end before it began.
@@ -172,6 +174,13 @@ pub fn begin(membership: Membership, others: &[Membership]) -> Result<Membership
     }
 }
 
+/// The membership with which a person first came onto the roll, among all of that person.
+pub fn first_on_roll(all: &[Membership]) -> Option<&Membership> {
+    all.iter()
+        .filter(|one| matches!(one.kind, MembershipKind::Villager | MembershipKind::Resident))
+        .min_by_key(|one| (one.from, one.id))
+}
+
 impl Membership {
     /// Whether it counts on that day.
     pub fn holds_on(&self, day: Day) -> bool {
@@ -186,6 +195,12 @@ impl Membership {
     pub fn represents_word(&self) -> String {
         let ids: Vec<String> = self.represents.iter().map(ToString::to_string).collect();
         ids.join(",")
+    }
+
+    /// Corrects the first day of a person's [`first_on_roll`]. Frozen rolls keep their rows.
+    pub fn since(&self, from: Day, today: Day) -> Result<Self, MembershipRefusal> {
+        let latest = self.until.map_or(today, |until| until.min(today));
+        if from > latest { Err(MembershipRefusal::SinceTooLate { latest }) } else { Ok(Self { from, ..self.clone() }) }
     }
 
     /// Ends it with the day `until`. What was voted before stays valid.

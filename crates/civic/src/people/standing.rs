@@ -147,6 +147,8 @@ tokens! {
         KeepProgramme = "keep_programme",
         /// Announce something to a place, correct it, answer questions about it.
         Announce = "announce",
+        /// Correct a public text or photo. The action that wrote it is needed too.
+        Revise = "revise",
         /// Settle an alarm about a public text as the second person.
         ClearText = "clear_text",
         /// Decide a request to take published words down.
@@ -414,6 +416,7 @@ pub const fn posts(action: Action) -> &'static [Post] {
         Action::KeepProgramme => &[Post::County, Post::Township],
         Action::ClearText => &[Post::County, Post::Township, Post::Supervision],
         Action::DecideRemoval => &[Post::County, Post::Township],
+        Action::Revise => &[Post::Committee, Post::Township, Post::County, Post::Facilitator],
         Action::Announce => &[Post::Committee, Post::Township, Post::County],
         Action::RecordQuestion => {
             &[Post::Facilitator, Post::Committee, Post::Supervision, Post::Township, Post::County]

@@ -40,6 +40,7 @@ nobody! {
     crate::programme::work_plan::Task,
     crate::record::dossier::Dossier,
     crate::retirement::Retirement,
+    crate::revision::Revision,
     crate::rules::Activated,
     crate::share::benefit::Benefit,
     crate::share::case::Case,

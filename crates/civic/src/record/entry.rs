@@ -139,6 +139,8 @@ tokens! {
         Clearance = "clearance",
         /// A request to take published words down.
         Removal = "removal",
+        /// A correction of a public text or photo.
+        Revision = "revision",
         /// The entry that vouches for the seals of the old kind.
         Anchor = "anchor",
         /// A file.

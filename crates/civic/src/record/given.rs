@@ -60,6 +60,7 @@ const PUBLIC: &[Noun] = &[
     Noun::Rectification,
     Noun::Resolution,
     Noun::Retirement,
+    Noun::Revision,
     Noun::Roll,
     Noun::RollImport,
     Noun::Roster,
@@ -84,6 +85,10 @@ pub fn given(entry: &Entry) -> Given {
         Noun::Facility if entry.verb == Verb::Change && entry.post.is_none() => Given::Apart,
         // The moment of a verdict would point at the raiser.
         Noun::Promise if matches!(entry.verb, Verb::Confirm | Verb::Object) && entry.post.is_none() => Given::Apart,
+        // This one is written with the erasure of a need's author.
+        Noun::Revision if entry.verb == Verb::Erase && facts(entry).get("before").is_none_or(Json::is_null) => {
+            Given::Apart
+        }
         Noun::Count => Given::Whole,
         _ if entry.facts == CLEARED || holds_few(entry) || holds_bare_digest(entry) => Given::Digest,
         _ => Given::Whole,

@@ -66,6 +66,7 @@ pub const PUBLIC: &[Form] = &[
         public: "title plain document original reason",
         ..FORM
     },
+    Form { routes: "/history/{kind}/{key}/correct", pages: "revision/", public: "text reason", ..FORM },
     Form { routes: "/questions/{id}", pages: "programme/announcement/answer", public: "public_text answer", ..FORM },
     Form {
         routes: "/programmes/new /programmes/{id}/join /programmes/{id}/close /programmes/{id}/task /tasks/{id}/drop",
@@ -259,6 +260,7 @@ pub const PRIVATE_ROUTES: &str = "
     /roll/import /roll/import/take /roll/members /roll/members/{membership}/end
     /roll/person/{resident}/card /roll/person/{resident}/correct /roll/person/{resident}/erase
     /roll/person/{resident}/leave /roll/person/{resident}/move /roll/person/{resident}/phone
+    /roll/person/{resident}/since
     /roll/waiting/account /roll/waiting/name /rosters/{id}/close /rosters/{id}/slots/{slot}/leave
     /rosters/{id}/slots/{slot}/off /rosters/{id}/slots/{slot}/offer /rosters/{id}/slots/{slot}/over
     /rosters/{id}/slots/{slot}/take /rules/{pack} /s/{code}/same /s/{code}/withdraw /sign-in

@@ -88,6 +88,7 @@ noun-case = Case
 noun-honour = Thanks
 noun-change_order = Change order
 noun-contribution = Contribution
+noun-revision = revision
 noun-works = works diary
 noun-acceptance = acceptance
 noun-claim = claim of an award

@@ -73,6 +73,7 @@ noun-case = 案例
 noun-honour = 感谢
 noun-change_order = 变更单
 noun-contribution = 出钱、出工、捐物
+noun-revision = 文字或照片的改正
 noun-works = 施工日志
 noun-acceptance = 验收
 noun-claim = 奖补申报

@@ -5,7 +5,9 @@ use crate::decide::convocation::rule_or_none;
 use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{Beside, Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::build::claim::paid;
-use civic::build::final_account::{Books, FinalAccount, Income, Spent, THINGS_MAX};
+use civic::build::closing::{self, ClosingRefusal};
+use civic::build::final_account::{Books, FinalAccount, FinalAccountState, Income, Spent, THINGS_MAX};
+use civic::build::project::Project;
 use civic::build::workday::Workdays;
 use civic::id::{AccountId, FinalAccountId, MatterId, ProjectId};
 use civic::money::Fen;
@@ -231,4 +233,23 @@ pub fn books(tx: &mut Tx<'_>, project: ProjectId) -> Result<Books> {
         days: Workdays::quarters(quarters),
         things: things.into_iter().map(|(item, quantity)| format!("{item}{quantity}")).collect(),
     })
+}
+
+/// How many gifts and award payments of a project wait for their second person.
+pub fn unconfirmed(tx: &mut Tx<'_>, project: ProjectId) -> Result<i64> {
+    tx.number(
+        sql!(
+            "SELECT (SELECT COUNT(*) FROM contribution WHERE county_id = $1 AND project_id = $2 AND state = 'entered')
+                 + (SELECT COUNT(*) FROM payment WHERE county_id = $1 AND project_id = $2 AND state = 'entered')"
+        ),
+        args![project],
+    )
+}
+
+/// [`closing::gaps`] with the books of today. An account that no longer holds has none.
+pub fn gaps(tx: &mut Tx<'_>, one: &FinalAccount, project: &Project) -> Result<Vec<ClosingRefusal>> {
+    if !matches!(one.state, FinalAccountState::Entered | FinalAccountState::Checked) {
+        return Ok(Vec::new());
+    }
+    Ok(closing::gaps(one, project, &books(tx, project.id)?, unconfirmed(tx, project.id)?))
 }

@@ -1,6 +1,6 @@
-//! The works diary: notes, which are never changed, and their photos.
+//! The works diary: notes and their photos.
 
-use crate::kept::{self, Field, Kept, fixed};
+use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::build::works::Works;
 use civic::id::{FileId, MatterId, ProjectId, WorksId};
@@ -35,24 +35,24 @@ impl Kept for Works {
         fixed("matter_id", |one| one.matter.into()),
         fixed("worked_on", |one| one.on.into()),
         fixed("line", |one| one.line.into()),
-        fixed("progress", |one| one.progress.as_str().into()),
-        fixed("quality", |one| one.quality.as_deref().into()),
-        fixed("safety", |one| one.safety.as_deref().into()),
-        fixed("material", |one| one.material.as_deref().into()),
-        fixed("seen", |one| one.seen.as_deref().into()),
+        open("progress", |one| one.progress.as_str().into()),
+        open("quality", |one| one.quality.as_deref().into()),
+        open("safety", |one| one.safety.as_deref().into()),
+        open("material", |one| one.material.as_deref().into()),
+        open("seen", |one| one.seen.as_deref().into()),
         fixed("recorded_at", |one| one.recorded_at.into()),
     ];
 
     /// The rows of its photos are written already ([`crate::files::put`]).
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
         kept::insert(tx, self, &[])?;
-        for (position, file) in (1_i64..).zip(&self.photos) {
-            tx.run(
-                sql!("INSERT INTO works_photo (county_id, works_id, position, file_id) VALUES ($1, $2, $3, $4)"),
-                args![self.id, position, *file],
-            )?;
-        }
-        Ok(())
+        put_photos(tx, self)
+    }
+
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        kept::update(tx, self)?;
+        tx.run(sql!("DELETE FROM works_photo WHERE county_id = $1 AND works_id = $2"), args![self.id])?;
+        put_photos(tx, self)
     }
 
     fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
@@ -62,6 +62,16 @@ impl Kept for Works {
         )?;
         Ok(Works { photos: rows.into_iter().map(|(file,)| file).collect(), ..self })
     }
+}
+
+fn put_photos(tx: &mut Tx<'_>, note: &Works) -> Result<()> {
+    for (position, file) in (1_i64..).zip(&note.photos) {
+        tx.run(
+            sql!("INSERT INTO works_photo (county_id, works_id, position, file_id) VALUES ($1, $2, $3, $4)"),
+            args![note.id, position, *file],
+        )?;
+    }
+    Ok(())
 }
 
 /// The latest `rows_max` notes of a project before (day, note), latest first, with their photos.

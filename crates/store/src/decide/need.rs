@@ -339,6 +339,7 @@ pub fn waiting_in_public(tx: &mut Tx<'_>, village: PlaceId, rows_max: u32) -> Re
 pub fn erase(deed: &mut Deed<'_, '_>, need: &Need) -> Result<()> {
     let gone = need.erased();
     deed.erase(&gone)?;
+    crate::revision::erase(deed, need.id.uuid())?;
     if let Some(audio) = need.audio {
         files::remove(deed.tx, audio)?;
     }

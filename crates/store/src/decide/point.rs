@@ -30,7 +30,7 @@ impl Kept for Point {
         fixed("id", |one| one.id.into()),
         fixed("meeting_id", |one| one.meeting.into()),
         fixed("matter_id", |one| one.matter.into()),
-        fixed("text", |one| one.text.as_str().into()),
+        open("text", |one| one.text.as_str().into()),
         open("taken_by", |one| one.taken_by.as_deref().into()),
         open("due_on", |one| one.due_on.into()),
         open("outcome", |one| one.outcome.map(Token::as_str).into()),

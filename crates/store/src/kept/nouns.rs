@@ -75,6 +75,7 @@ nouns! {
     civic::programme::work_plan::Task,
     civic::record::dossier::Dossier,
     civic::retirement::Retirement,
+    civic::revision::Revision,
     civic::rules::Activated,
     civic::share::benefit::Benefit,
     civic::share::case::Case,

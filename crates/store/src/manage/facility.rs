@@ -85,12 +85,13 @@ impl Kept for Facility {
     }
 }
 
-/// Writes the photos of a facility from the one after `before` on. The caller has changed the facility, so that nobody else does.
-pub fn put_photos(tx: &mut Tx<'_>, facility: &Facility, before: usize) -> Result<()> {
-    for (position, file) in (1_i64..).zip(&facility.photos).skip(before) {
+/// Writes the photos of a facility anew. The caller changes the facility in the same deed.
+pub fn set_photos(tx: &mut Tx<'_>, id: FacilityId, photos: &[FileId]) -> Result<()> {
+    tx.run(sql!("DELETE FROM facility_photo WHERE county_id = $1 AND facility_id = $2"), args![id])?;
+    for (position, file) in (1_i64..).zip(photos) {
         tx.run(
             sql!("INSERT INTO facility_photo (county_id, facility_id, position, file_id) VALUES ($1, $2, $3, $4)"),
-            args![facility.id, position, *file],
+            args![id, position, *file],
         )?;
     }
     Ok(())

@@ -37,7 +37,7 @@ impl Kept for Household {
         fixed("id", |one| one.id.into()),
         fixed("place_id", |one| one.place.into()),
         open("label", |one| one.label.as_str().into()),
-        fixed("from_day", |one| one.from.into()),
+        open("from_day", |one| one.from.into()),
         open("until_day", |one| one.until.into()),
         fixed("version", |one| one.version.into()),
     ];

@@ -39,7 +39,7 @@ impl Kept for Membership {
         fixed("place_id", |one| one.place.into()),
         fixed("household_id", |one| one.household.into()),
         open("area_cm2", |one| one.area_cm2.into()),
-        fixed("from_day", |one| one.from.into()),
+        open("from_day", |one| one.from.into()),
         open("until_day", |one| one.until.into()),
         fixed("basis", |one| one.basis.as_str().into()),
         fixed("represents", |one| represents(one).into()),

@@ -7,12 +7,13 @@ use crate::{Db, Deed, Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{CountyId, HouseholdId, MembershipId, PlaceId, ResidentId, RollImportId};
 use civic::people::household::Household;
 use civic::people::place::Place;
-use civic::people::roll_import::{self, Changes, Listed, Roll, RollImport};
+use civic::people::roll_import::{self, Changes, Listed, Roll, RollImport, Since};
 use civic::people::table::ROWS_MAX;
 use civic::record::Noun;
 use civic::record::Verb;
 use civic::time::Day;
 use civic::token::Token;
+use std::collections::BTreeSet;
 use uuid::Uuid;
 
 /// Rows read in one statement.
@@ -61,9 +62,15 @@ pub struct Held {
     hamlets: Vec<Place>,
     households: Vec<Household>,
     people: Vec<Listed>,
+    moved: BTreeSet<ResidentId>,
 }
 
 impl Held {
+    /// The facts for dating people back to `day`, or to the days in their rows.
+    pub fn since(&self, day: Option<Day>) -> Since {
+        Since { day, moved: self.moved.clone() }
+    }
+
     /// As `civic` takes it.
     pub fn roll(&self) -> Roll<'_> {
         Roll { village: &self.village, hamlets: &self.hamlets, households: &self.households, people: &self.people }
@@ -95,7 +102,15 @@ pub fn load(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> Result<Held> {
             break;
         }
     }
-    Ok(Held { village, hamlets, households, people })
+    let moved: Vec<(ResidentId,)> = tx.all(
+        sql!(
+            "SELECT m.resident_id FROM place p JOIN membership m ON m.county_id = p.county_id AND m.place_id = p.id
+                 JOIN membership o ON o.county_id = m.county_id AND o.resident_id = m.resident_id AND o.kind = m.kind AND o.id <> m.id
+             WHERE p.county_id = $1 AND p.village_id = $2 AND m.kind = $3 AND o.until_day <= m.from_day LIMIT 100000"
+        ),
+        args![village.id, kind.as_str()],
+    )?;
+    Ok(Held { village, hamlets, households, people, moved: moved.into_iter().map(|(id,)| id).collect() })
 }
 
 /// Writes everything that an import changes. One entry covers all new rows by their digests. Each changed row gets an entry of its own.
@@ -111,6 +126,12 @@ pub fn put(deed: &mut Deed<'_, '_>, changes: &Changes) -> Result<()> {
     }
     for right in &changes.residents_changed {
         deed.change(right, Verb::Correct)?;
+    }
+    for earlier in &changes.households_backdated {
+        deed.change(earlier, Verb::Correct)?;
+    }
+    for earlier in &changes.memberships_backdated {
+        deed.change(earlier, Verb::Correct)?;
     }
     for new in &changes.households_new {
         kept::insert(deed.tx, new, args![import.place])?;

@@ -35,10 +35,10 @@ impl Kept for Announcement {
     const FIELDS: &[Field<Self>] = &[
         fixed("id", |one| one.id.into()),
         fixed("place_id", |one| one.place.into()),
-        fixed("title", |one| one.title.as_str().into()),
+        open("title", |one| one.title.as_str().into()),
         open("plain", |one| one.plain.as_str().into()),
         fixed("original", |one| one.original.as_deref().into()),
-        fixed("document", |one| one.document.as_deref().into()),
+        open("document", |one| one.document.as_deref().into()),
         fixed("published_on", |one| one.published.into()),
         open("until_on", |one| one.until.into()),
         open("state", |one| one.state.as_str().into()),

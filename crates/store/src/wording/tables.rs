@@ -67,6 +67,7 @@ pub(super) static TABLES: &[Table] = tables! {
     people::practice_base::PracticeBase, "practice_base" "id" versioned []: "name" "services" "results";
     rules::Activated, "rule_activation" "id" fixed []: "reason";
     retirement::Retirement, "retirement" "id" versioned []: "reason" "alternative";
+    civic::revision::Revision, "revision" "id" fixed []: "before_text" "after_text" "reason";
     decide::matter::Matter, "matter" "id" versioned []: "title";
     decide::need::Need, "need" "id" versioned []: "public_text" "referred_to" "reply" "reason";
     decide::topic::Topic, "topic" "id" versioned []: "title" "background" "affected" "reason";

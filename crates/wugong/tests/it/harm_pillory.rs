@@ -65,11 +65,11 @@ fn pillory(town: &Town, page: &str) {
 }
 
 /// Asks from a page for words to come down; the slip.
-fn request(who: &Visitor, from: &str, words: &str) -> Page {
+pub fn request(who: &Visitor, from: &str, words: &str) -> Page {
     who.get(from).ok().click("请撤下").ok().form("/removal").set("words", words).send().follow().ok()
 }
 
-fn grant(who: &Visitor) {
+pub fn grant(who: &Visitor) {
     let page = work(who, REQUESTS).remove(0);
     let form = who.get(&page).ok().forms().into_iter().find(Form::writes).unwrap();
     form.clone().press("outcome", "granted").is(422);

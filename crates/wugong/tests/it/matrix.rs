@@ -214,6 +214,10 @@ const TABLE: &[Row] = &[
     get("/projects/{id}/works/new", Who::Here(&[Post::Facilitator, Post::Committee])),
     post("/projects/{id}/works/new", Who::Here(&[Post::Facilitator, Post::Committee])),
     get("/works/{id}/photo/{n}", Who::Anybody),
+    // The sample is an announcement; revision.rs tries the other pages.
+    get("/history/{kind}/{key}", Who::Anybody),
+    get("/history/{kind}/{key}/correct", Who::Here(&OFFICES)),
+    post("/history/{kind}/{key}/correct", Who::Here(&OFFICES)),
     // Facilities and what is kept of them
     get("/facilities", Who::Anybody),
     get("/m/{number}/facility", Who::Here(&[Post::Committee])),
@@ -484,6 +488,7 @@ const TABLE: &[Row] = &[
     private(post("/roll/household/{household}/person", Who::Here(&[Post::Committee]))),
     private(get("/roll/person/{resident}", Who::Here(&[Post::Committee, Post::Supervision]))),
     private(post("/roll/person/{resident}/correct", Who::Here(&[Post::Committee]))),
+    private(post("/roll/person/{resident}/since", Who::Here(&[Post::Committee]))),
     private(post("/roll/person/{resident}/leave", Who::Here(&[Post::Committee]))),
     private(post("/roll/person/{resident}/move", Who::Here(&[Post::Committee]))),
     private(post("/roll/person/{resident}/phone", Who::Here(&[Post::Committee]))),
@@ -1014,6 +1019,9 @@ impl Scene {
                 path.replace("/final-accounts/{id}", &self.account)
             }
             (path, false) if path.starts_with("/defects/{id}") => path.replace("/defects/{id}", &self.defect),
+            (path, false) if path.starts_with("/history/") => {
+                path.replace("/{kind}/{key}", &self.announcement.replace("announcements", "announcement"))
+            }
             ("/works/{id}/photo/{n}", false) => format!("{}/photo/1", self.works),
             (path, false) if path.starts_with("/projects/{id}") => path.replace("/projects/{id}", &self.project),
             (path, true) if path.starts_with("/projects/{id}") => path.replace("/projects/{id}", &self.project_draft),

@@ -204,7 +204,14 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     let (id, before): (FinalAccountId, FinalAccountId) = (town.id(), id_in(&crate::account::laid(town, &planned)));
     town.deed(move |deed| {
         let before = deed.get(before)?;
-        let one = FinalAccount { id, state: FinalAccountState::Entered, posted_on: None, posted_until: None, ..before };
+        let one = FinalAccount {
+            id,
+            state: FinalAccountState::Entered,
+            posted_on: None,
+            posted_until: None,
+            income: Vec::new(),
+            ..before
+        };
         deed.put(&one, Verb::Create)
     });
     pages.extend(["acceptance", "account"].map(|part| supervision.get(&format!("{planned}/{part}")).ok()));

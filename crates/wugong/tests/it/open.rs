@@ -114,6 +114,7 @@ const ALONE: &[(&str, &[&str])] = &[
         "a conversation, whose result is a file for programs",
         &["/conversations/{id}", "/conversations/{id}/result.json", "/conversations/{id}/map.svg"],
     ),
+    ("earlier wordings of something that has its answer; dossiers hold those of matters", &["/history/{kind}/{key}"]),
     ("says how programs read", &["/open"]),
     ("notices about the site itself", &["/retirements"]),
     ("looks through what the lists have", &["/search"]),

@@ -153,11 +153,12 @@ fn a_note_that_cannot_be_is_refused_and_nothing_typed_is_lost() {
         town.staff(Post::Committee, town.village_2).get(&format!("{project}/works/new")).is(403);
         town.visitor().get(&format!("{project}/works")).ok().says("拌浆").hides("记一天的施工");
 
-        // Nothing is noted of a project that was given up.
+        // Nothing is noted of the days after a project was given up.
         let stop = who.get(&format!("{project}/state")).ok().form_ending("/stop");
         stop.set("reason", "地基挖出老井").send().is(303);
+        town.at("2026-05-09 9:00");
         let late = form_of(&who, &project).set("progress", "晚了").send();
-        late.is(422).says("现在不记施工日志");
+        late.is(422).says("5月8日已经结束");
         assert!(town.verify().problems.is_empty());
     });
 }

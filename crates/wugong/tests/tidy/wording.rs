@@ -82,7 +82,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       poll.chosen poll.lot practice_base.theme practice_base.links prior_step.body project.nature project.purpose
       promise.source promise.shelf
       project_source.things final_account_income.things rectification.cause schema_version statement.fault survey.steps
-      survey.root task.evidence waiver.condition"),
+      revision.noun revision.field survey.root task.evidence waiver.condition"),
     ("it is never public",
      "account caster clearance consent contribution.paper contribution.conditions contribution.receipt contribution.account_name
       contribution.reason conversation_answer form_key held_text household inspection.words job membership name_request need.what

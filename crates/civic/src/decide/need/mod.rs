@@ -20,7 +20,6 @@ use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::TextFault;
 use crate::refusals;
-use crate::text;
 use crate::time::Day;
 use crate::token::{self};
 use crate::tokens;
@@ -326,15 +325,6 @@ impl Need {
             NeedState::Raised => Ok(self.erased()),
             at => Err(NeedRefusal::State { at }),
         }
-    }
-
-    /// Puts the public text right. The old one stays in the history.
-    pub fn reworded(&self, public_text: &str) -> Result<Self, NeedRefusal> {
-        if !self.is_public() {
-            return Err(NeedRefusal::Matter(MatterRefusal::NotPublic));
-        }
-        let public_text = text::block(public_text, PUBLIC_TEXT_MAX).map_err(TextFault::at("public_text"))?;
-        Ok(Self { public_text: Some(public_text), ..self.clone() })
     }
 
     /// Drops the phone number once the answer has arrived; it was given for that alone.

@@ -234,7 +234,6 @@ fn a_dispute_and_a_complaint_never_become_public() {
         let seen = need.by_slip(&matter, today());
         assert_eq!((seen.matter, seen.adoption), (None, None));
         assert!(seen.reply.is_some(), "the answer reaches who holds the slip");
-        assert!(need.reworded("x").is_err());
         assert!(matter::merge(&raised_matter(2), &matter, &[]).is_err());
     }
 }
@@ -338,7 +337,7 @@ proptest! {
             match step {
                 0 => if let Ok(both) = answer(&need, &matter, &answer_form(), today()) { (need, matter) = both },
                 1 => if let Ok(next) = need.merged() { need = next },
-                2 => if let Ok(next) = need.reworded("x") { need = next },
+                2 => need = need.without_phone(),
                 3 => if let Ok(next) = matter.advance(PlanState::Topic) { matter = next },
                 _ => if let Ok(next) = matter.close(usize::from(need.waits())) { matter = next },
             }

@@ -101,12 +101,14 @@ pub struct Changes {
     /// Memberships that end.
     pub memberships_ended: Vec<Membership>,
     pub memberships_new: Vec<Membership>,
+    pub memberships_backdated: Vec<Membership>,
+    pub households_backdated: Vec<Household>,
     /// The new rows again, by their digests.
     pub rows: Vec<ImportRow>,
 }
 
-/// Turns a plan into rows. New things count from `today` on; what ends, ends with the day before, so that nobody counts twice on a
-/// day.
+/// Turns a plan into rows. New people count from their own first day, or from `today`.
+/// Memberships end with the day before `today`, so that nobody counts twice on a day.
 pub fn carry_out(
     plan: &Plan,
     roll: &Roll<'_>,
@@ -129,14 +131,33 @@ pub fn carry_out(
         digest: hex(&plan.digest()),
         rows_digest: String::new(),
     };
+    let memberships_backdated: Vec<Membership> = roll
+        .people
+        .iter()
+        .filter_map(|listed| {
+            Some(Membership { from: *plan.backdated.get(&listed.membership.id)?, ..listed.membership.clone() })
+        })
+        .collect();
+    // A household is at least as old as its first member.
+    let mut first_days: BTreeMap<HouseholdRef, Day> = BTreeMap::new();
+    let known = memberships_backdated.iter().filter_map(|one| Some((HouseholdRef::Known(one.household?), one.from)));
+    for (household, day) in plan.people.iter().filter_map(|new| Some((new.household, new.since?))).chain(known) {
+        first_days.entry(household).and_modify(|first| *first = day.min(*first)).or_insert(day);
+    }
+    let households_backdated = roll
+        .households
+        .iter()
+        .filter_map(|one| one.backdated(*first_days.get(&HouseholdRef::Known(one.id))?))
+        .collect();
     let households_new: Vec<Household> = plan
         .households
         .iter()
-        .map(|new| Household {
+        .enumerate()
+        .map(|(index, new)| Household {
             id: HouseholdId::fresh(now, chance),
             place: new.place,
             label: new.label.clone(),
-            from: today,
+            from: first_days.get(&HouseholdRef::New(index)).copied().unwrap_or(today),
             until: None,
             version: 1,
         })
@@ -161,7 +182,7 @@ pub fn carry_out(
         .collect();
     let mut residents_new = Vec::new();
     let mut memberships_new = Vec::new();
-    let mut begin = |resident, place, household, chance: &mut dyn Chance| {
+    let mut begin = |resident, place, household, from, chance: &mut dyn Chance| {
         memberships_new.push(Membership {
             id: MembershipId::fresh(now, chance),
             resident,
@@ -169,7 +190,7 @@ pub fn carry_out(
             place,
             household: household_id(household),
             area_cm2: None,
-            from: today,
+            from,
             until: None,
             basis: Basis::Register,
             represents: Vec::new(),
@@ -179,10 +200,10 @@ pub fn carry_out(
     for new in &plan.people {
         let id = ResidentId::fresh(now, chance);
         residents_new.push(Resident { id, name: new.name.clone(), adult_from: new.adult_from, version: 1 });
-        begin(id, new.place, new.household, chance);
+        begin(id, new.place, new.household, new.since.unwrap_or(today), chance);
     }
     for moved in &plan.moves {
-        begin(moved.resident, moved.place, moved.household, chance);
+        begin(moved.resident, moved.place, moved.household, today, chance);
     }
     let right: BTreeMap<ResidentId, Day> = plan.corrections.iter().copied().collect();
     let residents_changed = roll
@@ -217,6 +238,8 @@ pub fn carry_out(
         residents_changed,
         memberships_ended,
         memberships_new,
+        memberships_backdated,
+        households_backdated,
         rows,
     }
 }

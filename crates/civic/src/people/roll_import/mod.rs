@@ -1,15 +1,16 @@
 //! The roll of a village as a table: typed, pasted from a spreadsheet or read from a file. It is read whole, compared with who is on
 //! the roll already, and shown as a plan before anything is taken in; with one fault in it nothing is.
 //!
-//! Columns: household, name, whether of age (or the day of coming of age, or the year of birth), hamlet. Of a year or day of birth
-//! only the day of coming of age is kept, and nobody below 14 is taken in at all (Personal Information Protection Law art. 28, 31).
+//! Columns: household, name, whether of age (or the day of coming of age, or the year of birth), hamlet, on the roll since.
+//! Of a year or day of birth only the day of coming of age is kept, and nobody below 14 is taken in at all
+//! (Personal Information Protection Law art. 28, 31).
 
 mod applying;
 mod planning;
 mod reading;
 
 pub use applying::{Changes, ImportRow, RollImport, carry_out, row_digest, rows_digest};
-pub use planning::{HouseholdRef, Move, NewHousehold, NewPerson, Plan, plan};
+pub use planning::{HouseholdRef, Move, NewHousehold, NewPerson, Plan, Since, plan, plan_since};
 pub use reading::{RollLine, lines};
 
 use crate::people::household::Household;

@@ -41,6 +41,8 @@ pub struct NewPerson {
     pub name: String,
     /// The day of coming of age.
     pub adult_from: Day,
+    /// The first day on the roll; the day of the import if `None`.
+    pub since: Option<Day>,
 }
 
 /// Somebody who went to another household.
@@ -64,6 +66,8 @@ pub struct Plan {
     pub moves: Vec<Move>,
     /// People whose day of coming of age is put right.
     pub corrections: Vec<(ResidentId, Day)>,
+    /// Memberships that began earlier than the roll says, with their first day.
+    pub backdated: BTreeMap<MembershipId, Day>,
     /// People who are not on it any more.
     pub ended: Vec<(ResidentId, MembershipId)>,
     /// Households to which nobody belongs any more.
@@ -76,12 +80,32 @@ pub struct Plan {
     pub notes: Vec<RowError>,
 }
 
+/// The facts by which an import dates its people back.
+#[derive(Clone, Debug, Default)]
+pub struct Since {
+    /// The first day on the roll, for rows that name none.
+    pub day: Option<Day>,
+    /// People who had another membership before their present one. Dating that back would count them twice.
+    pub moved: BTreeSet<ResidentId>,
+}
+
 /// Reads a table and says what taking it in on `today` would do. Errors name row and column.
 pub fn plan(source: &str, roll: &Roll<'_>, extent: Extent, today: Day) -> Result<Plan, Vec<RowError>> {
+    plan_since(source, roll, extent, &Since::default(), today)
+}
+
+/// As [`plan`], for a roll with a past. A table can make a first day earlier, never later.
+pub fn plan_since(
+    source: &str,
+    roll: &Roll<'_>,
+    extent: Extent,
+    since: &Since,
+    today: Day,
+) -> Result<Plan, Vec<RowError>> {
     let table = Table::read(source, COLUMNS)?;
     match read(&table, roll, today) {
         Ok(rows) => {
-            let mut plan = compare(rows, roll, extent, today);
+            let mut plan = compare(rows, roll, extent, since, today);
             plan.notes.splice(..0, table.unread().iter().cloned());
             Ok(plan)
         }
@@ -90,7 +114,7 @@ pub fn plan(source: &str, roll: &Roll<'_>, extent: Extent, today: Day) -> Result
     }
 }
 
-fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, today: Day) -> Plan {
+fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, since: &Since, today: Day) -> Plan {
     let mut plan = Plan::default();
     let labels: BTreeMap<(PlaceId, &str), HouseholdId> = roll
         .households
@@ -127,8 +151,15 @@ fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, today: Day) -> Plan 
         match listed {
             Some(listed) => {
                 found.insert(listed.membership.id);
+                let earlier = row.since.or(since.day).filter(|day| *day < listed.membership.from);
+                if earlier.is_some() && since.moved.contains(&listed.resident.id) {
+                    plan.notes.push(RowError::new(row.row, 0, "row-note-since-moved", &row.name));
+                } else if let Some(day) = earlier {
+                    plan.backdated.insert(listed.membership.id, day);
+                }
                 match corrected(&row, &listed.resident, today, &mut plan.notes) {
                     Some(adult_from) => plan.corrections.push((listed.resident.id, adult_from)),
+                    None if plan.backdated.contains_key(&listed.membership.id) => {}
                     None => plan.unchanged += 1,
                 }
             }
@@ -148,6 +179,9 @@ fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, today: Day) -> Plan 
                 found.insert(listed.membership.id);
                 if let Some(adult_from) = corrected(&row, &listed.resident, today, &mut plan.notes) {
                     plan.corrections.push((listed.resident.id, adult_from));
+                }
+                if row.since.or(since.day).is_some() {
+                    plan.notes.push(RowError::new(row.row, 0, "row-note-since-moved", &row.name));
                 }
                 plan.moves.push(Move {
                     row: row.row,
@@ -171,6 +205,7 @@ fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, today: Day) -> Plan 
                     household,
                     name: row.name,
                     adult_from: rounded(adult_from, today),
+                    since: row.since.or(since.day),
                 });
             }
             _ => plan.children += 1,
@@ -290,6 +325,7 @@ impl Plan {
             && self.people.is_empty()
             && self.moves.is_empty()
             && self.corrections.is_empty()
+            && self.backdated.is_empty()
             && self.ended.is_empty()
     }
 
@@ -307,6 +343,12 @@ impl Plan {
         for new in &self.people {
             let _ =
                 writeln!(text, "person\t{}\t{}\t{}\t{}", new.place, household(new.household), new.name, new.adult_from);
+            if let Some(day) = new.since {
+                let _ = writeln!(text, "since\t{day}");
+            }
+        }
+        for (membership, day) in &self.backdated {
+            let _ = writeln!(text, "backdate\t{membership}\t{day}");
         }
         for moved in &self.moves {
             let _ = writeln!(text, "move\t{}\t{}\t{}", moved.membership, moved.place, household(moved.household));

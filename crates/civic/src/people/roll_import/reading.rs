@@ -62,6 +62,10 @@ pub(super) const COLUMNS: &[Column] = &[
         ],
         needed: false,
     },
+    Column {
+        names: &["在册日期", "入册日期", "在册起始日", "从哪天起在册", "迁入日期", "since", "onrollsince"],
+        needed: false,
+    },
 ];
 
 /// What a row says of somebody's age.
@@ -83,6 +87,7 @@ pub(super) struct Row {
     pub label: String,
     pub name: String,
     pub age: Age,
+    pub since: Option<Day>,
 }
 
 /// One person of a roll that is written out as a table.
@@ -142,6 +147,13 @@ pub(super) fn read(table: &Table, roll: &Roll<'_>, today: Day) -> Result<Vec<Row
         let mut cell = || cells.next().flatten();
         let (Some(household), Some(name)) = (cell(), cell()) else { continue };
         let (adult, birth, hamlet) = (cell(), cell(), cell());
+        let since = cell().filter(|cell| !cell.text.is_empty()).and_then(|cell| {
+            let day = Day::parse(&cell.text).filter(|day| *day <= today);
+            if day.is_none() {
+                errors.push(cell.fault("row-error-since"));
+            }
+            day
+        });
 
         let place = match hamlet.filter(|cell| !cell.text.is_empty()) {
             // A cell that spreads over several rows stands in the first of them alone.
@@ -191,7 +203,7 @@ pub(super) fn read(table: &Table, roll: &Roll<'_>, today: Day) -> Result<Vec<Row
         let (true, Some(age)) = (named, age) else { continue };
         match people.insert((place, label.clone(), name.text.clone()), number) {
             Some(first) => errors.push(name.fault("row-error-person-twice").see(first)),
-            None => rows.push(Row { row: number, place, label, name: name.text, age }),
+            None => rows.push(Row { row: number, place, label, name: name.text, age, since }),
         }
     }
     if rows.is_empty() && errors.is_empty() {

@@ -10,6 +10,7 @@ use crate::people::notification::tell;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::build::closing;
 use civic::build::contribution::{
     self as law, ArrivalForm, Contributed, Contribution, ContributionChannel, ContributionKind, ContributionRefusal,
     ContributionState, FundAccount, Giver, GiverKind, Second, ThingKind, Written,
@@ -23,6 +24,7 @@ use civic::text;
 use civic::time::Day;
 use civic::token::Token;
 use store::build::contribution::{self, Shown};
+use store::build::final_account;
 use store::decide::matter;
 use store::people::{account, household, membership, resident};
 use store::{Deed, Tx};
@@ -163,7 +165,8 @@ pub(super) async fn enter_form(visit: Visit, Path(id): Path<String>, asked: Fiel
 }
 
 /// Finds who gave by what was typed: somebody on the roll of that village by the whole name, a household by its label.
-fn giver(tx: &mut Tx<'_>, line: &[Place], kind: GiverKind, typed: &str, today: Day) -> Result<Giver> {
+/// It asks the roll of each of the `days` in turn: the giver may have left since, or the roll may have been typed later.
+fn giver(tx: &mut Tx<'_>, line: &[Place], kind: GiverKind, typed: &str, days: [Day; 2]) -> Result<Giver> {
     let refused = |refusal: ContributionRefusal| Error::faults(&[refusal]);
     if kind == GiverKind::Unnamed {
         return Ok(Giver::Unnamed);
@@ -175,16 +178,19 @@ fn giver(tx: &mut Tx<'_>, line: &[Place], kind: GiverKind, typed: &str, today: D
         return Ok(Giver::Organisation(name));
     }
     let village = village_of(line).map(|place| place.id).ok_or_else(|| refused(ContributionRefusal::NoGiver))?;
-    let found: Vec<Giver> = if kind == GiverKind::Resident {
-        resident::of_name(tx, village, today, &name)?.into_iter().map(Giver::Resident).collect()
-    } else {
-        household::labelled(tx, village, today, &name)?.into_iter().map(Giver::Household).collect()
-    };
-    match found.as_slice() {
-        [one] => Ok(one.clone()),
-        [] => Err(refused(ContributionRefusal::NoGiver)),
-        _ => Err(refused(ContributionRefusal::Several)),
+    for day in days {
+        let found: Vec<Giver> = if kind == GiverKind::Resident {
+            resident::of_name(tx, village, day, &name)?.into_iter().map(Giver::Resident).collect()
+        } else {
+            household::labelled(tx, village, day, &name)?.into_iter().map(Giver::Household).collect()
+        };
+        match found.as_slice() {
+            [one] => return Ok(one.clone()),
+            [] => {}
+            _ => return Err(refused(ContributionRefusal::Several)),
+        }
     }
+    Err(refused(ContributionRefusal::NoGiver))
 }
 
 /// What was typed of an arrival.
@@ -218,13 +224,16 @@ pub(super) async fn enter(visit: Visit, Path(id): Path<String>, mut f: Fields) -
         let line = loaded.line.clone();
         let written = once(&visit, post, &f, move |deed| {
             let planned = deed.get(id)?;
-            let giver = giver(deed.tx, &line, who, sent.value("giver"), deed.today)?;
+            closing::still_open(&final_account::of_project(deed.tx, id)?).map_err(|late| vec![late])?;
+            let day = on.unwrap_or(deed.today).min(deed.today);
+            let giver = giver(deed.tx, &line, who, sent.value("giver"), [day, deed.today])?;
             let named = sent.is("named", "1");
             let with = Written {
                 id: deed.id(),
                 by: deed.actor.account,
                 channel: ContributionChannel::Paper,
-                today: deed.today,
+                // A promise on paper counts from its own day.
+                today: if arrived { deed.today } else { day },
                 now: deed.now,
             };
             let form = typed(&sent, kind);

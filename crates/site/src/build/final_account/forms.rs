@@ -49,6 +49,7 @@ struct NewPage {
     title: String,
     back: String,
     action: String,
+    unconfirmed: Option<String>,
     income: Vec<IncomeRow>,
     lines: Vec<LineRow>,
     resolutions: Vec<(String, String)>,
@@ -58,6 +59,7 @@ struct NewPage {
 struct Known {
     loaded: Loaded,
     books: Books,
+    unconfirmed: i64,
     passed: Option<Acceptance>,
     resolutions: Vec<Resolution>,
 }
@@ -76,7 +78,7 @@ async fn known(visit: &Visit, id: &str) -> Result<(Known, Option<Post>)> {
                 .into_iter()
                 .filter(|one| one.state != ResolutionState::Void)
                 .collect();
-            Ok(Known { loaded, books, passed, resolutions })
+            Ok(Known { loaded, books, unconfirmed: final_account::unconfirmed(tx, id)?, passed, resolutions })
         })
         .await?;
     let post = visit.may(&known.loaded.path(), known.loaded.visibility())?;
@@ -121,6 +123,7 @@ fn new_page(visit: &Visit, known: &Known, f: Fields) -> Page<NewPage> {
         back: format!("/projects/{}/account", loaded.project.id),
         action: format!("/projects/{}/account/new", loaded.project.id),
         income: rows,
+        unconfirmed: (known.unconfirmed > 0).then(|| w.t1("final-account-confirm-first", "n", known.unconfirmed)),
         lines,
         resolutions,
         f,
@@ -187,6 +190,11 @@ pub(super) async fn check(visit: Visit, Path(id): Path<String>, mut f: Fields) -
     let written = once(&visit, post, &f, move |deed| {
         let force = rules.on(&path, deed.today);
         let after = deed.get(id)?.checked(by, &opinion, &force, deed.today).refuse()?;
+        let built = deed.get(of)?;
+        let gaps = final_account::gaps(deed.tx, &after, &built)?;
+        if !gaps.is_empty() {
+            return Err(Error::faults(&gaps));
+        }
         let standing =
             |one: &FinalAccount| matches!(one.state, FinalAccountState::Checked | FinalAccountState::Disputed);
         for before in final_account::of_project(deed.tx, of)?.into_iter().filter(standing) {

@@ -8,6 +8,7 @@ use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::build::closing::ClosingRefusal;
 use civic::build::final_account::{FinalAccount, FinalAccountState, Income};
 use civic::build::project::{Cover, ProjectState};
 use civic::decide::objection::{Against, Objection, ObjectionState};
@@ -32,6 +33,7 @@ struct AccountView {
     id: String,
     state: String,
     when: Option<String>,
+    gaps: Vec<String>,
     tables: Vec<BesideView>,
     rest: String,
     rest_use: Option<String>,
@@ -135,7 +137,7 @@ fn shown(visit: &Visit, one: &FinalAccount, loaded: &Loaded) -> bool {
 }
 
 pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields, asked: &Fields) -> Result<Response> {
-    let (loaded, list, objections) = visit
+    let (loaded, list, objections, gaps) = visit
         .read(move |tx| {
             let (loaded, list) = (load(tx, id)?, final_account::of_project(tx, id)?);
             let all = objection::against_accounts(tx, id)?;
@@ -143,7 +145,11 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields, asked: &F
                 all.iter().filter(|o| o.against == Against::FinalAccount(one.id)).cloned().collect::<Vec<Objection>>()
             };
             let objections: Vec<Vec<Objection>> = list.iter().map(own).collect();
-            Ok((loaded, list, objections))
+            let gaps = list
+                .iter()
+                .map(|one| final_account::gaps(tx, one, &loaded.project))
+                .collect::<store::Result<Vec<_>>>()?;
+            Ok((loaded, list, objections, gaps))
         })
         .await?;
     let (w, today, path) = (visit.w(), visit.today, loaded.path());
@@ -155,7 +161,8 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields, asked: &F
     }
     let checks = visit.could(Action::CheckAccount, &path);
     let (records, handles) = (visit.could(Action::RecordObjection, &path), visit.could(Action::AnswerObjection, &path));
-    let view = |(one, objections): (&FinalAccount, &Vec<Objection>)| AccountView {
+    let view = |(one, (objections, gaps)): (&FinalAccount, (&Vec<Objection>, &Vec<ClosingRefusal>))| AccountView {
+        gaps: gaps.iter().map(|gap| w.refusal(gap, &today)).collect(),
         id: format!("a-{}", one.id),
         state: w.token(one.state),
         when: posted_words(one, &w, today),
@@ -189,7 +196,13 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields, asked: &F
         project: format!("/projects/{id}"),
         here: format!("/projects/{id}/account"),
         note: objections.iter().find_map(|own| arrived(asked, own, &w, today)),
-        list: list.iter().zip(&objections).rev().filter(|(one, _)| shown(visit, one, &loaded)).map(view).collect(),
+        list: list
+            .iter()
+            .zip(objections.iter().zip(&gaps))
+            .rev()
+            .filter(|(one, _)| shown(visit, one, &loaded))
+            .map(view)
+            .collect(),
         enter: (ready && visit.could(Action::KeepAccount, &path)).then(|| format!("/projects/{id}/account/new")),
         open: f.err("opinion").is_some(),
         f,
@@ -229,6 +242,7 @@ struct PrintPage {
     number: String,
     state: String,
     when: Option<String>,
+    gaps: Vec<String>,
     tables: Vec<BesideView>,
     rest: String,
     rest_use: Option<String>,
@@ -243,6 +257,7 @@ impl PrintPage {
         let t = |key: &str| self.v.t(key);
         let head = [self.number.as_str(), &self.state, self.when.as_deref().unwrap_or_default()];
         let mut parts = vec![Part::strong(self.v.w.list(&head))];
+        parts.extend(self.gaps.iter().map(Part::strong));
         parts.extend(self.tables.iter().map(|one| one.part(&self.v.w)));
         parts.push(Part::text(t("project-three-apart")));
         parts.push(Part::strong(&self.rest));
@@ -275,8 +290,11 @@ pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -
     if !shown(&visit, &one, &loaded) {
         return Err(Error::Hidden);
     }
+    let (account, project) = (one.clone(), loaded.project.clone());
+    let gaps = visit.read(move |tx| Ok(final_account::gaps(tx, &account, &project)?)).await?;
     let w = visit.w();
     let page = PrintPage {
+        gaps: gaps.iter().map(|gap| w.refusal(gap, &visit.today)).collect(),
         back: format!("/projects/{}/account", one.project),
         organ: organ(&loaded.line),
         title: loaded.project.plan.title.clone(),

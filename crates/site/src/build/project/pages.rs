@@ -2,6 +2,7 @@
 
 use super::load::{Loaded, id_of, load};
 use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, list_file, see_other};
+use crate::revision::{self, HistoryLink};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -10,6 +11,7 @@ use civic::build::project::{Budget, ChangeOrder, Cover, Funding, ProjectState, S
 use civic::build::workday::Workdays;
 use civic::money::Fen;
 use civic::people::standing::{Action, Visibility};
+use civic::revision::PageKind;
 use civic::time::Day;
 use paper::chart::{self, Bars, Fill, Row};
 use store::build::{change_order, claim};
@@ -183,6 +185,7 @@ struct OrderView {
 #[derive(Template)]
 #[template(path = "build/project/project.html")]
 struct ProjectPage {
+    history: HistoryLink,
     v: View,
     number: String,
     title: String,
@@ -301,10 +304,15 @@ fn cells(budget: &Budget, w: &W) -> Vec<[String; 4]> {
 /// The page.
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
-    let (loaded, orders, paid) = visit
+    let (loaded, orders, paid, revised) = visit
         .read(move |tx| {
             let paid = paid(&claim::payments_of_project(tx, id)?);
-            Ok((load(tx, id)?, change_order::of_project(tx, id)?, paid))
+            Ok((
+                load(tx, id)?,
+                change_order::of_project(tx, id)?,
+                paid,
+                store::revision::any(tx, PageKind::Project, id.uuid())?,
+            ))
         })
         .await?;
     let path = loaded.path();
@@ -323,6 +331,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     }
     let funding = one.budget.funding().with_award(&one.budget, paid);
     let page = ProjectPage {
+        history: revision::link(&visit, PageKind::Project, id, &path, revised),
         number: loaded.number(),
         title: one.plan.title.clone(),
         state: w.token(one.state),

@@ -4,22 +4,25 @@ use crate::build::project::{Loaded, entered, id_of, load};
 use crate::frame::{
     Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, once, photo_file, photos, rows_to_read,
 };
+use crate::revision::{self, HistoryLink};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::project::ProjectState;
+use civic::build::closing;
 use civic::build::works::{self as law, PHOTOS_MAX, Works, WorksForm};
 use civic::id::WorksId;
 use civic::people::standing::Action;
 use civic::record::Verb;
+use civic::revision::PageKind;
 use civic::time::Day;
-use store::build::works;
+use store::build::{final_account, works};
 use store::files::{self, FileKind};
 
 /// Notes on one page.
 const NOTES_MAX: u32 = 20;
 
 struct NoteView {
+    history: HistoryLink,
     id: String,
     day: Day,
     when: String,
@@ -49,7 +52,7 @@ fn line_of(note: &Works, loaded: &Loaded) -> Option<String> {
     loaded.project.budget.lines.get(at).map(|line| line.name.clone())
 }
 
-fn note_view(note: &Works, loaded: &Loaded, w: &W, today: Day) -> NoteView {
+fn note_view(note: &Works, loaded: &Loaded, w: &W, today: Day, history: HistoryLink) -> NoteView {
     let when = w.day(&note.on, &today);
     let more = [
         ("works-quality", &note.quality),
@@ -58,6 +61,7 @@ fn note_view(note: &Works, loaded: &Loaded, w: &W, today: Day) -> NoteView {
         ("works-seen", &note.seen),
     ];
     NoteView {
+        history,
         id: format!("note-{}", note.id),
         day: note.on,
         line: line_of(note, loaded),
@@ -74,8 +78,13 @@ fn note_view(note: &Works, loaded: &Loaded, w: &W, today: Day) -> NoteView {
 pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
     let (before, file) = (WorksId::parse(asked.value("before")), ListFile::asked(&asked));
-    let (loaded, mut notes) = visit
-        .read(move |tx| Ok((load(tx, id)?, works::of_project(tx, id, before, rows_to_read(file, NOTES_MAX))?)))
+    let (loaded, mut notes, revised, open) = visit
+        .read(move |tx| {
+            let loaded = load(tx, id)?;
+            let revised = store::revision::pages(tx, loaded.project.matter)?;
+            let open = closing::still_open(&final_account::of_project(tx, id)?).is_ok();
+            Ok((loaded, works::of_project(tx, id, before, rows_to_read(file, NOTES_MAX))?, revised, open))
+        })
         .await?;
     visit.may(&loaded.path(), loaded.visibility())?;
     let w = visit.w();
@@ -99,7 +108,9 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     }
     let more = cut(&mut notes, NOTES_MAX);
     let here = format!("/projects/{id}/works");
-    let builds = matches!(loaded.project.state, ProjectState::Building | ProjectState::Built);
+    let builds = open && law::is_kept(&loaded.project);
+    let history =
+        |id: WorksId| revision::link(&visit, PageKind::Works, id, &loaded.path(), revised.contains(&id.uuid()));
     let page = ListPage {
         number: loaded.number(),
         title: loaded.project.plan.title.clone(),
@@ -108,7 +119,7 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         after: notes.last().filter(|_| more).map(|last| format!("{here}?before={}", last.id)),
         first: before.map(|_| here.clone()),
         here,
-        notes: notes.iter().map(|note| note_view(note, &loaded, &w, visit.today)).collect(),
+        notes: notes.iter().map(|note| note_view(note, &loaded, &w, visit.today, history(note.id))).collect(),
         v: View::of(&visit, &loaded.line),
     };
     Page(page).ok()
@@ -184,6 +195,7 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
         let typed = f.clone();
         let written = once(&visit, post, &f, move |deed| {
             let built = deed.get(id)?;
+            closing::still_open(&final_account::of_project(deed.tx, id)?).map_err(|late| vec![late])?;
             let mut files = Vec::new();
             for photo in &photos {
                 files.push(photo.put(deed.tx, FileKind::Photo, deed.now, deed.chance)?);

@@ -10,6 +10,7 @@ use crate::frame::{
 };
 use crate::manage::chain as managed;
 use crate::people::place::brand;
+use crate::revision::{self, HistoryLink};
 use crate::share::chain as shared;
 use crate::stage::chain as stages;
 use askama::Template;
@@ -31,6 +32,7 @@ use civic::decide::topic::{Topic, TopicState};
 use civic::id::{CountyId, MatterId};
 use civic::people::place::{Place, PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
+use civic::revision::PageKind;
 use civic::stage::{Stage, StageState, Waiver};
 use civic::time::Timestamp;
 use civic::token::Token;
@@ -187,6 +189,7 @@ async fn list(visit: Visit, Path(code): Path<String>, fields: Fields) -> Result<
 
 /// Everything that the page of a matter shows.
 struct Loaded {
+    revised: bool,
     matter: Matter,
     line: Vec<Place>,
     under: Vec<Matter>,
@@ -223,6 +226,7 @@ struct StageView {
 #[derive(Template)]
 #[template(path = "decide/matter/matter.html")]
 struct MatterPage {
+    history: HistoryLink,
     v: View,
     number: String,
     title: String,
@@ -271,6 +275,7 @@ async fn load(app: &App, county: CountyId, number: &str) -> Result<std::result::
             let judged = judged::load(tx, matter.id)?;
             let shared = shared::load(tx, matter.id)?;
             Ok::<_, Error>(Ok(Loaded {
+                revised: store::revision::any(tx, PageKind::Matter, matter.id.uuid())?,
                 matter,
                 line,
                 under,
@@ -368,6 +373,7 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
         .filter(|from| loaded.under.iter().any(|merged| merged.number.as_ref() == Some(from)))
         .map(|from| w.t1("matter-merged-note", "number", from.to_string()));
     let page = MatterPage {
+        history: revision::link(&visit, PageKind::Matter, &number, &path, loaded.revised),
         title: loaded.matter.title.clone().unwrap_or_default(),
         place: whole_name(&loaded.line),
         stages,

@@ -1,9 +1,10 @@
 //! The page of one promise, and its photo.
 
 use super::verdict::judge_of;
-use super::view::PromiseView;
+use super::view::{PromiseView, owing_post};
 use crate::frame::{Error, Fields, Page, Result, View, Visit, photo_file};
 use crate::people::place::Placed;
+use crate::revision::{self, HistoryLink};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -12,6 +13,7 @@ use civic::decide::promise::source::Source;
 use civic::id::{PlaceId, PromiseId};
 use civic::people::place::village_of;
 use civic::people::standing::Visibility;
+use civic::revision::PageKind;
 use store::decide::{matter, promise};
 use store::files;
 
@@ -50,6 +52,7 @@ pub(super) fn origin(one: &Promise, visit: &Visit) -> String {
 struct PromisePage {
     v: View,
     saved: bool,
+    history: HistoryLink,
     origin: String,
     promise: PromiseView,
     /// All its words, where the heading cuts them short.
@@ -61,7 +64,7 @@ struct PromisePage {
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, query: Fields) -> Result<Response> {
     let placed = entered(&visit, &id).await?;
     let (one, reader) = (placed.noun.clone(), visit.clone());
-    let (source, about, reminders, judges) = visit
+    let (source, about, reminders, judges, revised) = visit
         .read(move |tx| {
             let source = match one.source {
                 Source::Resolution(id) => Some(format!("/r/{id}")),
@@ -73,7 +76,13 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, query: Fields) ->
                 Source::Task(id) => Some(format!("/programmes/{}", tx.get(id)?.programme)),
             };
             let about = one.matter.map(|id| matter::living(tx, id)).transpose()?;
-            Ok((source, about, promise::reminders(tx, one.id)?, judge_of(tx, &one, &reader)?.is_some()))
+            Ok((
+                source,
+                about,
+                promise::reminders(tx, one.id)?,
+                judge_of(tx, &one, &reader)?.is_some(),
+                store::revision::any(tx, PageKind::Promise, one.id.uuid())?,
+            ))
         })
         .await?;
     let (one, w) = (&placed.noun, visit.w());
@@ -83,7 +92,10 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, query: Fields) ->
         about.and_then(|about| Some((format!("/m/{}", about.number?), about.title?))),
         Some((format!("/promises?at={}", placed.code()), w.t1("promises-of", "name", placed.place()))),
     ];
+    let corrects = (one.note.is_some() || one.photo.is_some()) && owing_post(one, &visit, &placed.path()).is_some();
     let page = PromisePage {
+        history: revision::link(&visit, PageKind::Promise, one.id, &placed.path(), revised)
+            .filter(|_| revised || corrects),
         saved: query.is("saved", "1"),
         origin: origin(one, &visit),
         whole: (view.what != one.what).then(|| one.what.clone()),

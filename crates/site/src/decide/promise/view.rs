@@ -40,7 +40,7 @@ pub(crate) fn standing(one: &Promise, w: &W, day: impl Fn(&Day) -> String) -> St
 }
 
 /// The post in which the reader owes it. `path` holds the places whose standings reach it.
-pub(super) fn owing_post(one: &Promise, visit: &Visit, path: &[PlaceId]) -> Option<Post> {
+pub(crate) fn owing_post(one: &Promise, visit: &Visit, path: &[PlaceId]) -> Option<Post> {
     let standings = &visit.signed.as_ref()?.standings;
     standings.iter().find(|held| path.contains(&held.place) && one.owed_by(held.post)).map(|held| held.post)
 }

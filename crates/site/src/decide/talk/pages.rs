@@ -5,6 +5,7 @@ use crate::decide::matter::deliberated;
 use crate::decide::meeting::when;
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, W, once, once_told};
 use crate::people::place::brand;
+use crate::revision::{self, HistoryLink};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -16,6 +17,7 @@ use civic::id::{MatterId, MeetingId, PlaceId, PointId};
 use civic::people::place::{Place, PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
 use civic::record::Verb;
+use civic::revision::PageKind;
 use civic::time::Day;
 use civic::token::Token;
 use store::Deed;
@@ -198,6 +200,7 @@ struct PointView {
 #[derive(Template)]
 #[template(path = "decide/talk/talk.html")]
 struct TalkPage {
+    history: HistoryLink,
     v: View,
     title: String,
     meta: String,
@@ -213,6 +216,7 @@ struct TalkPage {
 }
 
 struct Loaded {
+    revised: bool,
     meeting: Meeting,
     line: Vec<Place>,
     matters: Vec<Matter>,
@@ -227,7 +231,8 @@ async fn loaded(visit: &Visit, id: &str) -> Result<(Loaded, Vec<PlaceId>)> {
             let line = place::line(tx, meeting.place)?;
             let points = point::of_meeting(tx, id)?;
             let matters = meeting::matters_of(tx, id)?;
-            Ok(Loaded { meeting, line, matters, points })
+            let revised = store::revision::any(tx, PageKind::Talk, id.uuid())?;
+            Ok(Loaded { revised, meeting, line, matters, points })
         })
         .await?;
     if !matches!(loaded.meeting.sort, Sort::Talk(_)) {
@@ -262,6 +267,7 @@ fn talk_page(
     let day = loaded.meeting.held_on.map(|d| w.full_day(&d)).unwrap_or_default();
     let again = !f.ok() || settle_fault.is_some();
     let page = TalkPage {
+        history: revision::link(visit, PageKind::Talk, id, path, loaded.revised).filter(|_| !loaded.points.is_empty()),
         title: w.t2("talk-title", "day", &day, "form", w.token(form)),
         meta: w.list(&[
             &when(&w, &loaded.meeting, &visit.today).filter(|_| loaded.meeting.minute.is_some()).unwrap_or_default(),

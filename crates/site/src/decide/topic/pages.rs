@@ -14,12 +14,14 @@ use civic::id::{OptionId, PlaceId};
 use civic::people::place::Place;
 use civic::people::standing::{Action, Post, Visibility};
 use civic::record::Verb;
+use civic::revision::RevisionRefusal;
 use civic::rules::{Body, Ruled, Step, StepBody};
 use civic::text;
 use civic::token::Token;
 use store::Tx;
 use store::decide::{matter, need, option, prior_step, topic};
 use store::people::place;
+use store::revision::{self, Origin};
 
 /// The most people that a body of a step has.
 const MEMBERS_MAX: u32 = 100_000;
@@ -234,7 +236,14 @@ async fn put_topic(visit: Visit, Path(number): Path<String>, mut fields: Fields)
             .rfind(|t| matches!(t.state, TopicState::Draft | TopicState::Open));
         if let Some(standing) = standing {
             let rewritten = standing.rewritten(&form)?;
+            if revision::topic_fixed(deed.tx, id, &standing)? {
+                return Err(Error::faults(&[RevisionRefusal::Voted]));
+            }
             deed.change(&rewritten, Verb::Change)?;
+            if standing.is_public() {
+                let origin = Origin { page: id.uuid(), place: own.place, matter: Some(id) };
+                revision::note(deed, origin, &standing, &rewritten, None)?;
+            }
             return Ok(to.clone());
         }
         // The topic points at the first need behind the matter, so that one walks back from it to the first slip.

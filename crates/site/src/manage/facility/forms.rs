@@ -28,6 +28,7 @@ use store::decide::matter;
 use store::files::FileKind;
 use store::manage::{facility, inspection};
 use store::people::place;
+use store::revision::{self, Origin};
 
 #[derive(Template)]
 #[template(path = "manage/facility/form.html")]
@@ -325,8 +326,15 @@ where
     let written = once(visit, post, &f, move |deed| {
         let before = deed.get(id)?;
         let after = step(deed, &before)?;
-        facility::put_photos(deed.tx, &after, before.photos.len())?;
+        facility::set_photos(deed.tx, id, &after.photos)?;
         deed.change(&after, verb)?;
+        revision::note(
+            deed,
+            Origin { page: id.uuid(), place: after.place, matter: after.matter },
+            &before,
+            &after,
+            None,
+        )?;
         if let Some(matter) = after.matter {
             deed.moved(matter)?;
         }

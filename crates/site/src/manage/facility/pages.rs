@@ -3,6 +3,7 @@
 use super::load::{Loaded, by_number, number_of};
 use crate::frame::{Error, Fields, Page, Result, View, Visit, W, address, as_pdf, pdf, photo_file};
 use crate::people::place::organ;
+use crate::revision::{self, HistoryLink};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -13,6 +14,7 @@ use civic::manage::facility::FacilityState;
 use civic::manage::inspection::{Finding, Inspection, InspectionState};
 use civic::manage::roster::{Roster, RosterState};
 use civic::people::standing::{Action, Visibility};
+use civic::revision::PageKind;
 use civic::time::Day;
 use paper::pdf::{Part, Sheet};
 use store::decide::need;
@@ -24,6 +26,7 @@ const NOTES_MAX: u32 = 30;
 
 /// Everything that the page shows.
 struct Around {
+    revised: bool,
     loaded: Loaded,
     conventions: Vec<Convention>,
     rosters: Vec<(Roster, i64)>,
@@ -51,6 +54,7 @@ struct LinkView {
 #[derive(Template)]
 #[template(path = "manage/facility/facility.html")]
 struct FacilityPage {
+    history: HistoryLink,
     v: View,
     note: Option<String>,
     number: String,
@@ -180,6 +184,7 @@ pub(super) async fn show(visit: Visit, Path(number): Path<String>, fields: Field
                 None => Vec::new(),
             };
             Ok(Around {
+                revised: store::revision::any(tx, PageKind::Facility, id.uuid())?,
                 conventions: convention::of_facility(tx, id)?,
                 notes: inspection::of_facility(tx, id, NOTES_MAX)?,
                 rosters,
@@ -214,6 +219,7 @@ pub(super) async fn show(visit: Visit, Path(number): Path<String>, fields: Field
     };
     let well = around.notes.iter().find(|note| note.finding == Finding::Well);
     let page = FacilityPage {
+        history: revision::link(&visit, PageKind::Facility, &one.number, &path, around.revised),
         note: fields.is("entered", "1").then(|| w.t("facility-entered-note")),
         number: one.number.to_string(),
         name: one.sheet.name.clone(),

@@ -5,10 +5,12 @@ use crate::frame::{Answer, Error, Fields, Page, Result, View, Visit, once, table
 use askama::Template;
 use axum::response::Response;
 use civic::hex::hex;
-use civic::people::roll_import::{Extent, Plan, carry_out, plan};
+use civic::people::membership::MembershipRefusal;
+use civic::people::roll_import::{Extent, Plan, carry_out, plan_since};
 use civic::people::standing::Post;
 use civic::people::table::RowError;
 use civic::refusal::Kind;
+use civic::time::Day;
 use civic::token::Token;
 use std::collections::BTreeMap;
 use store::people::roll_import::{self as rows, Held};
@@ -93,6 +95,15 @@ async fn table(visit: &Visit, fields: &mut Fields) -> Result<Option<String>> {
     Ok(Some(text))
 }
 
+/// The form's first day on the roll, if it names one.
+fn first_day(visit: &Visit, fields: &mut Fields) -> Option<Day> {
+    let day = fields.day_or_none("since", &visit.w()).flatten();
+    if day > Some(visit.today) {
+        fields.refuse(&MembershipRefusal::SinceTooLate { latest: visit.today }, "since", &visit.w(), &visit.today);
+    }
+    day
+}
+
 async fn load(visit: &Visit, village: &Village) -> Result<Held> {
     let (id, today) = (village.own.id, visit.today);
     visit.read(move |tx| Ok(rows::load(tx, id, today)?)).await
@@ -102,13 +113,14 @@ pub(super) async fn preview(visit: Visit, mut fields: Fields) -> Result<Response
     visit.may_anywhere()?;
     let (village, _) = village(&visit, fields.value("village")).await?;
     let extent = fields.token::<Extent>("extent", &visit.w());
+    let since = first_day(&visit, &mut fields);
     let Some(source) = table(&visit, &mut fields).await? else {
         return Page(import_page(&visit, &village, fields, &[])).again();
     };
     let f = fields.with_text("table", source.clone());
-    let Some(extent) = extent else { return Page(import_page(&visit, &village, f, &[])).again() };
+    let Some(extent) = extent.filter(|_| f.ok()) else { return Page(import_page(&visit, &village, f, &[])).again() };
     let held = load(&visit, &village).await?;
-    match plan(&source, &held.roll(), extent, visit.today) {
+    match plan_since(&source, &held.roll(), extent, &held.since(since), visit.today) {
         Err(faults) => Page(import_page(&visit, &village, f, &faults)).again(),
         Ok(plan) => Page(preview_page(&visit, &village, &held, f, &plan)).ok(),
     }
@@ -142,6 +154,8 @@ fn preview_page(visit: &Visit, village: &Village, held: &Held, f: Fields, plan: 
         ("import-people", plan.people.len()),
         ("import-moves", plan.moves.len()),
         ("import-corrections", plan.corrections.len()),
+        ("import-since-new", plan.people.iter().filter(|new| new.since.is_some()).count()),
+        ("import-backdated", plan.backdated.len()),
         ("import-ended", plan.ended.len()),
         ("import-emptied", plan.emptied.len()),
         ("import-unchanged", plan.unchanged),
@@ -168,14 +182,18 @@ pub(super) async fn take(visit: Visit, mut fields: Fields) -> Result<Response> {
     visit.may_anywhere()?;
     let (village, post) = village(&visit, fields.value("village")).await?;
     let extent = fields.token::<Extent>("extent", &visit.w()).ok_or(Error::Malformed)?;
+    let since = first_day(&visit, &mut fields);
     let Some(source) = table(&visit, &mut fields).await? else {
         return Page(import_page(&visit, &village, fields, &[])).again();
     };
-    let done = take_in(&visit, &village, post, &fields, source.clone(), extent).await;
+    if !fields.ok() {
+        return Page(import_page(&visit, &village, fields, &[])).again();
+    }
+    let done = take_in(&visit, &village, post, &fields, source.clone(), extent, since).await;
     match done {
         Err(Error::Refused(answer)) if answer.key == CHANGED => {
             let held = load(&visit, &village).await?;
-            match plan(&source, &held.roll(), extent, visit.today) {
+            match plan_since(&source, &held.roll(), extent, &held.since(since), visit.today) {
                 Err(faults) => Page(import_page(&visit, &village, fields, &faults)).again(),
                 Ok(plan) => {
                     fields.wrong("table", visit.w().t(CHANGED));
@@ -197,6 +215,7 @@ async fn take_in(
     fields: &Fields,
     source: String,
     extent: Extent,
+    since: Option<Day>,
 ) -> Result<Response> {
     let (id, shown) = (village.own.id, fields.value("digest").to_owned());
     let to = format!("/roll?village={}", village.own.code);
@@ -206,7 +225,7 @@ async fn take_in(
             let (kind, key) = (Kind::Conflict, CHANGED);
             Error::Refused(Box::new(Answer { kind, key, values: Vec::new(), field: None, rule: None }))
         };
-        let plan = plan(&source, &held.roll(), extent, deed.today).map_err(|_| changed())?;
+        let plan = plan_since(&source, &held.roll(), extent, &held.since(since), deed.today).map_err(|_| changed())?;
         if hex(&plan.digest()) != shown || plan.is_empty() {
             return Err(changed());
         }

@@ -412,6 +412,9 @@ fn take(
             deed.put(&new, Verb::Create)?;
             (new.id, village, None)
         }
+        None if terms.from < deed.today && who(deed.tx, village, deed.today, row, line)?.is_some() => {
+            return Err(wrong("members-not-yet", row, &line.name));
+        }
         None => return Err(wrong("members-nobody", row, &line.name)),
     };
     let own = rows::of_resident(deed.tx, id)?;

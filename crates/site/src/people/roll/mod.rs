@@ -34,6 +34,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/roll/household/{household}/person", Action::KeepRoll, household::add_person),
         Route::get("/roll/person/{resident}", Action::ReadRoll, person::show),
         Route::post("/roll/person/{resident}/correct", Action::KeepRoll, person::correct),
+        Route::post("/roll/person/{resident}/since", Action::KeepRoll, person::since),
         Route::post("/roll/person/{resident}/leave", Action::KeepRoll, person::leave),
         Route::post("/roll/person/{resident}/move", Action::KeepRoll, person::move_home),
         Route::post("/roll/person/{resident}/phone", Action::KeepRoll, person::phone),

@@ -10,7 +10,7 @@ use civic::id::{PlaceId, ResidentId};
 use civic::people::account::{Account, AccountKind, AccountState, with_phone};
 use civic::people::card::{Card, CardState};
 use civic::people::household::LABEL_MAX;
-use civic::people::membership::{Membership, MembershipKind, begin};
+use civic::people::membership::{Membership, MembershipKind, begin, first_on_roll};
 use civic::people::notification;
 use civic::people::place::{Place, village_of, whole_name};
 use civic::people::resident::{Resident, long_adult, old_enough};
@@ -107,6 +107,8 @@ struct PersonPage {
     card_open: bool,
     keeps: bool,
     current: bool,
+    /// Whether the person is or was a villager or resident, and not only an owner.
+    listed: bool,
     places: Vec<(String, String)>,
     done: Option<String>,
 }
@@ -148,6 +150,7 @@ fn page(visit: &Visit, person: &Person, f: Fields, done: Option<String>) -> Pers
         card,
         card_open: person.cards.iter().any(|c| c.state == CardState::Issued && visit.today <= c.until),
         keeps: visit.could(Action::KeepRoll, &person.path()) && !person.resident.name.is_empty(),
+        listed: first_on_roll(&person.memberships).is_some(),
         current: person.current(visit.today).is_some(),
         places,
         done,
@@ -160,6 +163,7 @@ fn fresh(visit: &Visit, person: &Person) -> Fields {
     let f = Fields::empty(&visit.app)
         .with("name", person.resident.name.clone())
         .with("adult", if long { "yes" } else { "from" })
+        .with("since", first_on_roll(&person.memberships).map(|first| first.from.to_string()).unwrap_or_default())
         .with("until", visit.today.to_string())
         .with("day", visit.today.to_string());
     if long { f } else { f.with("adult_from", person.resident.adult_from.to_string()) }
@@ -219,6 +223,30 @@ pub(super) async fn correct(visit: Visit, Path(id): Path<String>, mut fields: Fi
         let right = before.corrected(&name, day, deed.today);
         let right = right.map_err(|refusals| refusals.first().map_or(Error::Malformed, |r| Error::refused(r)))?;
         deed.change(&right, Verb::Correct)?;
+        Ok(back(id, "correct"))
+    })
+    .await
+}
+
+/// Corrects the day since which the person is on the roll.
+pub(super) async fn since(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> Result<Response> {
+    let (person, post) = person(&visit, &id).await?;
+    let Some(day) = fields.day("since", &visit.w()) else {
+        return Page(page(&visit, &person, fields, None)).again();
+    };
+    let id = person.resident.id;
+    change(&visit, post, &person, fields, "since", move |deed| {
+        if deed.get(id)?.name.is_empty() {
+            return Err(Error::Hidden);
+        }
+        let all = membership::of_resident(deed.tx, id)?;
+        let first = first_on_roll(&all).ok_or(Error::Hidden)?.since(day, deed.today).refuse()?;
+        deed.change(&first, Verb::Correct)?;
+        if let Some(home) = first.household
+            && let Some(older) = deed.get(home)?.backdated(day)
+        {
+            deed.change(&older, Verb::Correct)?;
+        }
         Ok(back(id, "correct"))
     })
     .await

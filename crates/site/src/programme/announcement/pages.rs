@@ -3,6 +3,7 @@
 use crate::decide::posting::diff::{Piece, pieces};
 use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
 use crate::people::place::Placed;
+use crate::revision::{self, HistoryLink};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -10,6 +11,7 @@ use civic::id::{AnnouncementId, PlaceId, QuestionId};
 use civic::people::standing::{Action, Visibility};
 use civic::programme::announcement::{Announcement, AnnouncementCorrection};
 use civic::programme::question::{Question, QuestionState};
+use civic::revision::PageKind;
 use civic::time::Day;
 use store::Tx;
 use store::programme::{announcement, disclosure, question};
@@ -91,6 +93,7 @@ fn question_view(one: &Question, w: &W, today: Day, handles: bool) -> QuestionVi
 #[derive(Template)]
 #[template(path = "programme/announcement/announcement.html")]
 struct AnnouncementPage {
+    history: HistoryLink,
     v: View,
     title: String,
     meta: String,
@@ -121,13 +124,19 @@ struct AnnouncementPage {
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
     let (after, file) = (QuestionId::parse(asked.value("after")), ListFile::asked(&asked));
-    let (loaded, disclosed, corrections, mut questions) = visit
+    let (loaded, disclosed, corrections, mut questions, revised) = visit
         .read(move |tx| {
             let loaded = load(tx, id)?;
             let disclosed = disclosure::by_announcement(tx, id)?;
             let corrections = announcement::corrections(tx, id)?;
             let questions = question::of_announcement(tx, id, after, rows_to_read(file, QUESTIONS_MAX))?;
-            Ok((loaded, disclosed, corrections, questions))
+            Ok((
+                loaded,
+                disclosed,
+                corrections,
+                questions,
+                store::revision::any(tx, PageKind::Announcement, id.uuid())?,
+            ))
         })
         .await?;
     let path = loaded.path();
@@ -152,6 +161,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let hangs = disclosed.as_ref().and_then(|one| one.hangs_until).filter(|until| today <= *until);
     let at = |end: &str| format!("/announcements/{id}/{end}");
     let page = AnnouncementPage {
+        history: revision::link(&visit, PageKind::Announcement, id, &path, revised),
         title: one.title.clone(),
         meta: w.list(&[
             &w.t1("announcement-from", "place", loaded.place()),

@@ -13,6 +13,7 @@ award-trigger-begin = after works began
 award-trigger-acceptance = after the acceptance passed
 award-title = How the award is reckoned
 award-text = Step by step, as the rule says, so that everybody can check it. What residents raise is taken from the published budget, the cost from the acceptance. What is reckoned is not approved yet; money goes to an organisation's account and never through here.
+award-none-then = No award scheme was in force here on the day when the plan was published. Later schemes do not apply.
 award-none = No award scheme is in force here.
 award-people = How many residents it is for
 award-reckon = Reckon

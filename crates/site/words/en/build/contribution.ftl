@@ -71,6 +71,7 @@ gift-arrived-cash = The money is there, with a receipt
 gift-arrived-labour = The work was done
 gift-arrived-thing = The thing is there
 gift-only-pledged = Promised only
+gift-day-hint = Give the real day. For a promise, give the day of the promise.
 gift-given-on = Day on which it came
 gift-pledged-on = Day of the promise
 gift-how = How it was written down

@@ -163,6 +163,7 @@ refusal-convocation-accounts-late = The accounts must lie open to members for { 
 refusal-convocation-not-told = The { $who } must be told at the same time
 refusal-roll-talk = A yard meeting has no roll
 refusal-roll-not-convened = Call the meeting first; the roll is of its day
+refusal-roll-later = The roll begins on { $day }, after the meeting. If these people were on it earlier, import the roll again and fill in "On the roll since"
 refusal-roll-empty = The roll is empty: nobody who counts is entered here
 refusal-roll-too-large = Too many; at most { $max }
 refusal-roll-area-missing = { $owners } owners have no area entered

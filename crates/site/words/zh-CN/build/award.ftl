@@ -13,6 +13,7 @@ award-trigger-begin = 开工以后
 award-trigger-acceptance = 验收合格以后
 award-title = 以奖代补怎么算
 award-text = 下面照规定把能奖多少一步一步算出来，人人可以核对。村民自筹按公布的预算，造价按验收。算出来不等于已经批了；钱由财政打到单位的账户，不从这里过。
+award-none-then = 按方案公布那天算，这里没有可以用的以奖代补办法。以后才实行的办法不算。
 award-none = 这里没有可以用的以奖代补办法。
 award-people = 受益的人数
 award-reckon = 算一算

@@ -71,6 +71,7 @@ gift-arrived-cash = 钱到了，有收据
 gift-arrived-labour = 工出过了
 gift-arrived-thing = 东西来了
 gift-only-pledged = 先认下，还没有到
+gift-day-hint = 写实际的那一天。只是答应了的，写答应的那一天。
 gift-given-on = 到的日子
 gift-pledged-on = 认的日子
 gift-how = 怎么记的

@@ -163,6 +163,7 @@ refusal-convocation-accounts-late = 财务报告要先放满{ $days }天给成�
 refusal-convocation-not-told = 还要同时告知{ $who }
 refusal-roll-talk = 屋场会不定名册
 refusal-roll-not-convened = 要先召集、定了日子，才能定名册
+refusal-roll-later = 册里的人最早从{ $day }算起，比开会的日子晚。他们早就在册的话，请把户册再交一次，填上“从哪天起在册”
 refusal-roll-empty = 名册是空的：这里还没有登记谁算
 refusal-roll-too-large = 人太多，一次最多{ $max }
 refusal-roll-area-missing = 有{ $owners }位业主没有登记面积

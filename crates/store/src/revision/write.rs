@@ -1,0 +1,135 @@
+//! Writes a correction: the changed noun, then its revision.
+
+use super::Origin;
+use crate::decide::promise;
+use crate::manage::facility;
+use crate::people::{erasure, place};
+use crate::wording::known;
+use crate::{Deed, Error, Kept, Result, args, files, jobs, kept, sql};
+use civic::decide::promise::{Promise, source::Source};
+use civic::id::{FacilityId, FileId, PromiseId, WorksId};
+use civic::people::place::village_of;
+use civic::record::{Noun, Verb};
+use civic::revision::{Part, Revisable, Revision, RevisionKind, quoted};
+use uuid::Uuid;
+
+/// An accepted correction.
+#[derive(Clone, Debug)]
+pub enum Change {
+    /// The new text of a part.
+    Text(Part, String),
+    /// A photo, and its replacement if it has one.
+    Photo(FileId, Option<FileId>),
+}
+
+pub(super) fn revise<K: Kept + Revisable>(
+    deed: &mut Deed<'_, '_>,
+    origin: Origin,
+    id: Uuid,
+    change: &Change,
+    reason: &str,
+) -> Result<()> {
+    let before: K = kept::read(deed.tx, id.into())?;
+    match change {
+        Change::Text(part, text) => {
+            let mut after = before.clone();
+            let own = after.texts().into_iter().find(|(own, _)| own == part).and_then(|(_, text)| text);
+            let old = std::mem::replace(own.ok_or(Error::Missing)?, text.clone());
+            deed.change(&after, Verb::Correct)?;
+            if (K::NOUN, part.field) == (Noun::Need, "reply") {
+                // The promise of an answer quotes it, and does not name its need.
+                for one in promise::of_matter(deed.tx, origin.page.into())? {
+                    if matches!(one.source, Source::Answer) && one.what == old {
+                        deed.change(&Promise { what: text.clone(), ..one }, Verb::Correct)?;
+                    }
+                }
+            }
+            note(deed, origin, &before, &after, Some(reason))
+        }
+        Change::Photo(old, new) => {
+            let kind = if new.is_some() { RevisionKind::Replaced } else { RevisionKind::Withdrawn };
+            let revision = blank(deed, origin, &before, kind, Some(reason));
+            swap(deed, before, *old, *new)?;
+            // A restored backup must not bring the photo back.
+            let line = serde_json::json!({ "accounts": [], "at": deed.now.millis(), "photo": old.to_string() });
+            jobs::put(deed.tx, erasure::JOB, &line.to_string(), deed.now, deed.now, deed.chance)?;
+            deed.put(&revision, Verb::Create)
+        }
+    }
+}
+
+/// Writes a revision for each text in which two versions of a noun differ. A form that edits a public noun calls it too.
+pub fn note<K: Kept + Revisable>(
+    deed: &mut Deed<'_, '_>,
+    origin: Origin,
+    before: &K,
+    after: &K,
+    reason: Option<&str>,
+) -> Result<()> {
+    let (mut old, mut new) = (before.clone(), after.clone());
+    for ((part, old), (_, new)) in old.texts().into_iter().zip(new.texts()).filter(|(old, new)| old != new) {
+        let line = place::line(deed.tx, origin.place)?;
+        let at = village_of(&line).or(line.first()).ok_or(Error::Missing)?;
+        let mut quote = |text: Option<&mut String>| match text {
+            Some(text) => known::at(deed.tx, at, text).map(|known| quoted(text, &known)),
+            None => Ok(String::new()),
+        };
+        let (field, old, new) = (Some(part.field.to_owned()), Some(quote(old)?), Some(quote(new)?));
+        let revision =
+            Revision { field, before: old, after: new, ..blank(deed, origin, after, RevisionKind::Text, reason) };
+        deed.put(&revision, Verb::Create)?;
+    }
+    Ok(())
+}
+
+fn blank<K: Kept>(
+    deed: &mut Deed<'_, '_>,
+    origin: Origin,
+    one: &K,
+    kind: RevisionKind,
+    reason: Option<&str>,
+) -> Revision {
+    Revision {
+        id: deed.id(),
+        place: origin.place,
+        matter: origin.matter.or_else(|| one.matters().first().copied()),
+        page: origin.page,
+        noun: K::NOUN,
+        subject: one.noun_id(),
+        field: None,
+        kind,
+        before: None,
+        after: None,
+        reason: reason.map(str::to_owned),
+        on: deed.today,
+        post: deed.actor.post,
+    }
+}
+
+/// Takes a photo out of its noun and deletes its row. The sweep of files deletes the bytes.
+fn swap<K: Kept + Revisable>(deed: &mut Deed<'_, '_>, mut one: K, old: FileId, new: Option<FileId>) -> Result<()> {
+    one.set_photos(one.photos().iter().filter_map(|file| if *file == old { new } else { Some(*file) }).collect());
+    if K::NOUN == Noun::Facility {
+        // Lists read facilities without their photos, so a change of a facility does not write them.
+        facility::set_photos(deed.tx, one.noun_id().into(), one.photos())?;
+    }
+    deed.change(&one, Verb::Correct)?;
+    files::remove(deed.tx, old)
+}
+
+/// Withdraws a photo that a restored backup brought back; [`Error::Missing`] if no noun shows it.
+pub fn withdraw_again(deed: &mut Deed<'_, '_>, file: FileId) -> Result<()> {
+    let (id, table): (Uuid, String) = deed.tx.one(
+        sql!(
+            "SELECT works_id, 'works' FROM works_photo WHERE county_id = $1 AND file_id = $2
+             UNION ALL SELECT facility_id, 'facility' FROM facility_photo WHERE county_id = $1 AND file_id = $2
+             UNION ALL SELECT id, 'promise' FROM promise WHERE county_id = $1 AND photo_id = $2 LIMIT 1"
+        ),
+        args![file],
+    )?;
+    match table.as_str() {
+        "works" => deed.get(WorksId::from(id)).and_then(|one| swap(deed, one, file, None)),
+        "facility" => deed.get(FacilityId::from(id)).and_then(|one| swap(deed, one, file, None)),
+        _ => deed.get(PromiseId::from(id)).and_then(|one| swap(deed, one, file, None)),
+    }
+}

@@ -1,0 +1,225 @@
+//! Public texts and photos are corrected with history.
+
+use crate::page::{Form, Page, Visitor};
+use crate::resolution::photo;
+use crate::town::{Town, on_both};
+use crate::{announcement, harm_pillory, manage, need, need_work, project, topic, works};
+use civic::decide::need::Need;
+use civic::people::standing::Post;
+
+/// The history of a page, as its writer reaches it.
+fn history(who: &Visitor, page: &str) -> Page {
+    who.get(page).ok().click("修改").ok()
+}
+
+fn correction(who: &Visitor, page: &str, item: &str) -> Form {
+    history(who, page).click(item).ok().form_ending("/correct").set("reason", "抄错了")
+}
+
+/// An answered need: the committee, the need and its matter's page.
+fn answered(town: &Town) -> (Visitor, Need, String) {
+    let who = town.staff(Post::Committee, town.village);
+    let one = need::row(town, need::code_of(&need::filled(&town.visitor(), "沟堵了", "村口").send()));
+    need_work::sort(&who, &one, "石桥清淤", "桥下的沟堵了。").is(303);
+    need_work::answer(&who, &one, "下周去清。").is(303);
+    let id = one.matter;
+    (who, one, format!("/m/{}", town.read(move |tx| tx.get(id)).number.unwrap()))
+}
+
+/// Corrects each of the `texts` that a page offers, and finds it on the page and in the history.
+fn correct_all(town: &Town, who: &Visitor, page: &str, texts: usize) {
+    town.visitor().get(page).ok().hides("前后对照").hides("去修改");
+    let links = history(who, page).links("：");
+    let forms =
+        links.iter().filter(|href| href.contains("?item=")).map(|href| who.get(href).ok().form_ending("/correct"));
+    let forms: Vec<Form> = forms.filter(|form| form.value("text").is_some()).collect();
+    assert!(forms.len() >= texts, "{page}: {}", forms.len());
+    for (n, form) in forms.into_iter().enumerate() {
+        let mark = format!("Q{n}Q");
+        let form = form.set("text", &mark).set("reason", "抄错了");
+        assert_eq!(form.send().is(303).location(), form.send().is(303).location());
+        let shown = town.visitor().get(page).ok().says(&mark).click("前后对照").ok().says("抄错了").hides("要改哪一处");
+        assert_eq!(shown.html().matches(&format!("<ins>{mark}</ins>")).count(), 1, "{page}");
+    }
+    assert_eq!(town.verify().problems, []);
+}
+
+#[test]
+fn every_text_of_a_matter_and_a_talk_is_corrected() {
+    on_both(|town| {
+        let (who, one, page) = answered(town);
+        topic::make_topic(&who, &page[3..]);
+        assert!(!history(&who, &page).html().contains(&one.id.to_string()));
+        correct_all(town, &who, &page, 16);
+        correct_all(town, &who, &topic::hold_talk(&who, &page[3..]), 2);
+        for title in ["一", "二", "三"] {
+            correction(&who, &page, "事项：标题").set("text", title).send().is(303);
+        }
+        history(&town.staff(Post::Committee, town.village), &page).hides("石桥清淤").click("更早的").says("石桥清淤");
+    });
+}
+
+#[test]
+fn every_text_of_a_project_a_diary_an_announcement_and_a_facility_is_corrected() {
+    on_both(|town| {
+        let notice = announcement::announce(&town.staff(Post::Committee, town.village), "429990101201", "停水");
+        let (who, _, project) = project::building(town);
+        works::laid(town, &project);
+        for (page, texts) in [(format!("{project}/works"), 1), (project, 6), (notice, 1), (manage::old(town).1, 7)] {
+            correct_all(town, &who, &page, texts);
+        }
+    });
+}
+
+#[test]
+fn search_follows_a_correction_and_a_bad_one_is_refused() {
+    on_both(|town| {
+        let (who, _, page) = answered(town);
+        let form = || correction(&who, &page, "事项：标题");
+        form().send().is(422).says("和原来写的一样");
+        let wrong =
+            form().set("text", &"桥".repeat(41)).set("reason", "").send().is(422).says("最多40个字").says("这里要写");
+        assert_eq!(wrong.form_ending("/correct").value("text").unwrap(), "桥".repeat(41));
+        form().set("text", "打13700002222").send().is(422);
+        form().set("text", "涵洞").set("reason", "打13700002222").send().is(422);
+        form().forge("item", "none").send().is(404);
+        for other in [town.staff(Post::Facilitator, town.village), town.staff(Post::Committee, town.village_2)] {
+            other.get(&form().action).is(403);
+        }
+        history(&who, &page).says("还没有改过");
+        form().set("text", "涵洞疏通").send().follow().says("改好了");
+        town.visitor().get("/search?q=涵洞").ok().says("疏通");
+        assert!(!town.visitor().get("/search?q=清淤").ok().html().contains(&page));
+    });
+}
+
+#[test]
+fn the_history_masks_names_can_be_taken_down_and_goes_with_an_erasure() {
+    on_both(|town| {
+        let (who, one, page) = answered(town);
+        correction(&who, &page, "事项：标题").set("text", "涵洞疏通").send().is(303);
+        harm_pillory::request(&town.visitor(), &history(&who, &page).path, "石桥清淤");
+        harm_pillory::grant(&town.staff(Post::Township, town.township));
+        history(&who, &page).says("此句已撤下").hides("石桥");
+
+        // The name passed the check, because its bearer came onto the roll later.
+        let notice = announcement::announce(&who, "429990101201", "葛长山门口停水");
+        town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "葛长山");
+        correction(&who, &notice, "通知：").set("text", "西巷停水").send().follow().says("门口").hides("长山");
+
+        correction(&who, &page, "反映：公开的内容").set("text", "Q").send().follow().says("桥下的沟堵了");
+        let id = one.id;
+        town.deed(move |deed| {
+            let one = deed.get(id)?;
+            store::people::erasure::need(deed, &one)
+        });
+        history(&who, &page).says("已经删掉");
+        assert_eq!((town.tables_with("桥下的沟堵了"), town.verify().problems), (vec![], vec![]));
+    });
+}
+
+#[test]
+fn the_forms_of_topics_and_facilities_write_history_too() {
+    on_both(|town| {
+        let (who, number) = crate::meeting::topic(town);
+        who.get(&format!("/m/{number}/prepare")).form_ending("/topic").set("affected", "Q").send().is(303);
+        town.visitor().get(&format!("/history/matter/{number}")).says("西巷两边的人家");
+        let (who, facility) = manage::old(town);
+        who.get(&format!("{facility}/edit")).form_ending("/edit").set("spot", "Q").send().is(303);
+        town.visitor().get(&facility).click("前后对照").says("设施：在哪里");
+    });
+}
+
+#[test]
+fn wording_that_went_to_a_vote_stays() {
+    on_both(|town| {
+        crate::meeting::lane(town, 3);
+        let (who, number) = crate::meeting::topic(town);
+        let page = format!("/m/{number}");
+        let early = ["议题：议什么", topic::OPTIONS[0][0]].map(|item| correction(&who, &page, item).set("text", "Q"));
+        let called = crate::meeting::call_form(&who, &number, "2026-04-01", "2026-04-05").tick("on_paper", "1").send();
+        called.follow().form_ending("/freeze").send().is(303);
+        let meeting = crate::meeting::address(&called);
+        who.get(&format!("{meeting}/roll"))
+            .form_ending("/open")
+            .set("chair", "组长")
+            .set("recorder", "会计")
+            .send()
+            .is(303);
+        let parsed = civic::decide::code::PublicNumber::parse(&number).unwrap();
+        let options = town.read(move |tx| {
+            let id = store::decide::matter::by_number(tx, &parsed)?.id;
+            store::decide::option::of_matter(tx, id)
+        });
+        let put = who.get(&format!("{meeting}/motions")).form_ending("/motions");
+        put.set("option", &options[0].id.to_string()).set("text", "照第一种办法修").send().is(303);
+        for form in early {
+            form.send().is(422).says("文字不能再改");
+        }
+        who.get(&format!("{page}/prepare")).form_ending("/topic").set("title", "Q").send().is(422).says("文字不能再改");
+        history(&who, &page).says("还没有改过").says("事项：标题").hides("办法：").hides("议题：");
+    });
+}
+
+#[test]
+fn a_photo_is_replaced_or_withdrawn_and_then_no_longer_served() {
+    on_both(|town| {
+        let (who, _, project) = project::building(town);
+        let (note, facility) = (works::laid(town, &project), manage::old(town).1);
+        let add = who.get(&format!("{facility}/edit")).form_ending("/photos");
+        add.upload("photo", "a.jpg", "image/jpeg", &photo(1)).send().is(303);
+        for (page, owner) in [(format!("{project}/works"), note), (facility.clone(), facility)] {
+            let (form, served) =
+                (|| correction(&who, &page, "第1张照片"), || town.visitor().get(&format!("{owner}/photo/1")));
+            let old = served().ok().bytes;
+            form().send().is(422);
+            form().set("how", "replaced").send().is(422);
+            form().set("how", "replaced").upload("photo", "b.jpg", "image/jpeg", &photo(5)).send().is(303);
+            assert_ne!(served().ok().bytes, old);
+            let withdraw = form().set("how", "withdrawn");
+            withdraw.send().is(303);
+            withdraw.send().follow().says("换了一张照片").says("撤下了一张照片");
+            served().is(404);
+        }
+        assert_eq!(
+            town.read(|tx| tx.number("SELECT COUNT(*) FROM file WHERE county_id = $1 AND kind = 'photo'", &[])),
+            0
+        );
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn the_log_of_erasures_withdraws_a_restored_photo_again() {
+    on_both(|town| {
+        let (who, _, project) = project::building(town);
+        let note = works::laid(town, &project);
+        let form = correction(&who, &format!("{project}/works"), "第1张照片");
+        let log = town.data.join("photo.log");
+        std::fs::write(
+            &log,
+            format!("{} {}\n", town.county, serde_json::json!({ "accounts": [], "photo": form.value("item") })),
+        )
+        .unwrap();
+        let replay = || wugong::erase_again::run(&town.db, &log).ok().map(|done| done.erased);
+        assert_eq!((replay(), replay()), (Some(1), Some(0)));
+        town.visitor().get(&format!("{note}/photo/1")).is(404);
+    });
+}
+
+#[test]
+fn a_promise_follows_its_corrected_answer_and_its_report_is_corrected() {
+    on_both(|town| {
+        let (who, page) = (town.staff(Post::Committee, town.village), crate::promise::late(town));
+        crate::promise::done(&who, &page).upload("photo", "a.jpg", "image/jpeg", &photo(3)).send().is(303);
+        correct_all(town, &who, &page, 1);
+        correction(&who, &page, "第1张照片").set("how", "withdrawn").send().is(303);
+        who.get(&format!("{page}/photo")).is(404);
+        correction(&who, &who.get(&page).links("巷口的坑")[0], "反映：答复")
+            .set("text", "明天拉三车碎石。")
+            .send()
+            .is(303);
+        town.visitor().get(&page).says("三车").hides("两车");
+        assert_eq!(town.verify().problems, []);
+    });
+}
