@@ -37,4 +37,5 @@ mod states;
 pub mod text;
 pub mod time;
 pub mod token;
+pub mod wait;
 pub mod wording;

@@ -9,6 +9,7 @@ use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
 use crate::time::Day;
+use crate::wait::never_waits;
 use crate::{text, tokens};
 use uuid::Uuid;
 
@@ -155,6 +156,8 @@ impl Retirement {
         }
     }
 }
+
+never_waits!(Retirement);
 
 impl Recorded for Retirement {
     const NOUN: Noun = Noun::Retirement;

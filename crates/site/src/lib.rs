@@ -26,6 +26,7 @@ pub mod revision;
 pub mod search;
 pub mod share;
 pub mod stage;
+pub mod wait;
 pub mod wording;
 
 pub use frame::{App, Route, Setup, router};

@@ -88,6 +88,8 @@ impl<'t, 'c> Deed<'t, 'c> {
 
     /// Writes the derived rows. A `new` noun has none yet, which saves looking for them.
     fn derive<K: Kept>(&mut self, one: &K, new: bool) -> Result<()> {
+        if new { crate::wait::insert(self.tx, one) } else { crate::wait::replace(self.tx, one) }?;
+        one.touch(self.tx)?;
         crate::search::follow(self.tx, one, new)
     }
 

@@ -39,6 +39,7 @@ mod sizes;
 pub mod stage;
 mod tx;
 mod value;
+pub mod wait;
 pub mod wording;
 
 pub use db::{Db, Engine, Options, Stamp, about, copy};

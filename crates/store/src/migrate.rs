@@ -77,6 +77,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     151 "0151_retirement"
     152 "0152_honour_pause"
     155 "0155_rounded_times"
+    160 "0160_wait"
     170 "0170_promise"
     175 "0175_listing"
     180 "0180_persons"
@@ -108,6 +109,9 @@ pub fn migrate(db: &Db, now: Timestamp) -> Result<usize> {
     }
     waiting(db)?;
     patiently(|| crate::record::upgrade::run(db, now))?;
+    for county in crate::wait::unfilled(db)? {
+        patiently(|| crate::wait::fill(db, county))?;
+    }
     Ok(applied)
 }
 
@@ -213,6 +217,9 @@ pub fn waiting(db: &Db) -> Result<Vec<&'static str>> {
     // A run that was stopped after the last migration has not upgraded the record yet.
     if new.is_empty() && !crate::record::upgrade::waiting(db)?.is_empty() {
         return Ok(vec!["0140_withheld"]);
+    }
+    if new.is_empty() && !crate::wait::unfilled(db)?.is_empty() {
+        return Ok(vec!["0160_wait"]);
     }
     Ok(new)
 }

@@ -1,11 +1,9 @@
 //! The overview of a county: sums by place and month, reckoned by the worker and read by pages.
 
 use crate::decide::matter::{self, Far, Within};
-use crate::decide::work::{self, Asked, ListedWork, Sort, Tab};
 use crate::people::place;
-use crate::{Db, FromRow, Quiet, Reader, Result, Tx, args, sql};
+use crate::{Db, FromRow, Quiet, Reader, Result, Tx, args, sql, wait};
 use civic::decide::matter::TALKING;
-use civic::decide::work::WorkKind;
 use civic::few::Figure;
 use civic::id::{CountyId, PlaceId};
 use civic::overview::{Counted, month};
@@ -17,8 +15,6 @@ use std::collections::BTreeMap;
 
 /// Months that are reckoned again at each turn: this one, and a year twice, so that a year stands beside the one before.
 pub const MONTHS: u16 = 24;
-/// Lines of open work read at a time.
-const WORK_MAX: u32 = 2_000;
 /// Places read at a time.
 const PLACES_MAX: u32 = 500;
 /// Rows written in one unit of work.
@@ -134,40 +130,14 @@ fn happened(tx: &mut Tx<'_>, root: PlaceId, from: &str, sums: &mut Sums) -> Resu
 
 /// What waits for committees and offices, as their own lists say it.
 fn work(tx: &mut Tx<'_>, root: PlaceId, today: Day, now: &str, sums: &mut Sums) -> Result<()> {
-    let mut asked = Asked {
-        reader: None,
-        place: root,
-        today,
-        kind: None,
-        said: String::new(),
-        tab: Tab::All,
-        sort: Sort::Due,
-        private: false,
-        after: None,
-        rows_max: WORK_MAX,
-    };
-    loop {
-        let (_, lines) = work::list(tx, &asked)?;
-        let Some(last) = lines.last() else { return Ok(()) };
-        asked.after = Some(last.key.clone());
-        for line in &lines {
-            let late = line.due.is_some_and(|due| due < today);
-            let (waits, over) = if of_public(line) {
-                (Counted::Waiting, Counted::Late)
-            } else {
-                (Counted::Unsorted, Counted::UnsortedLate)
-            };
-            let above = [line.village, line.township, Some(root)];
-            add(sums, above, now, waits, 1);
-            add(sums, above, now, over, i64::from(late));
-        }
+    for owed in wait::sums(tx, today)? {
+        let (waits, over) =
+            if owed.unsorted { (Counted::Unsorted, Counted::UnsortedLate) } else { (Counted::Waiting, Counted::Late) };
+        let above = [owed.village, owed.township, Some(root)];
+        add(sums, above, now, waits, owed.all);
+        add(sums, above, now, over, owed.late);
     }
-}
-
-/// Whether everybody may know that this waits: needs that are not public are counted by themselves.
-fn of_public(line: &ListedWork) -> bool {
-    let of_need = matches!(line.kind, WorkKind::NeedSort | WorkKind::NeedAnswer | WorkKind::AnswerHand);
-    !of_need || line.number.is_some()
+    Ok(())
 }
 
 /// How things stand today at one place.

@@ -239,6 +239,7 @@ fn fill(
     }
     for county in installation::counties(&db)? {
         store::search::fill(&db, county.id).context("the search index")?;
+        store::wait::fill(&db, county.id).context("the work lists")?;
     }
     settle(&db, place)?;
     drop(db);

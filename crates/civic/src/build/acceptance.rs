@@ -19,6 +19,7 @@ use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
 use crate::tokens;
+use crate::wait::{Parent, Wait, Waits, WorkKind};
 use std::fmt::Write;
 use uuid::Uuid;
 
@@ -448,6 +449,19 @@ pub fn accepted(projects: &[Project]) -> bool {
     standing.peek().is_some() && standing.all(|one| one.state == ProjectState::Accepted)
 }
 
+impl Waits for Acceptance {
+    type Known = Parent;
+    fn waits(&self, project: &Parent) -> Vec<Wait> {
+        Wait::duty(WorkKind::AcceptanceConfirm, project.place)
+            .of(self.matter)
+            .on_page(self.project)
+            .titled(&project.title)
+            .since(self.held_on)
+            .not_by(self.entered_by)
+            .when(self.state == AcceptanceState::Entered && project.open)
+    }
+}
+
 impl Recorded for Acceptance {
     const NOUN: Noun = Noun::Acceptance;
     fn noun_id(&self) -> Uuid {
@@ -488,6 +502,20 @@ impl Public for Acceptance {
     fn public(&self) -> Option<Listing> {
         let heading = Heading::new(Kind::Acceptance, self.held_on);
         (self.state == AcceptanceState::Confirmed).then(|| heading.under(self.project).says([&self.quality]))
+    }
+}
+
+impl Waits for Defect {
+    type Known = Parent;
+    fn waits(&self, project: &Parent) -> Vec<Wait> {
+        let duty = |kind| Wait::duty(kind, project.place).of(self.matter).on_page(self.project).about(&self.what);
+        match self.state {
+            DefectState::Open => duty(WorkKind::DefectMend).by(self.due_on).when(project.open),
+            DefectState::Mended => {
+                duty(WorkKind::DefectRecheck).since(self.mended_on).not_by(self.mended_by).when(project.open)
+            }
+            DefectState::Rechecked => Vec::new(),
+        }
     }
 }
 

@@ -20,6 +20,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Parent, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// The longest text of one line (task, thing, quantity, receipt, account), in characters.
@@ -655,6 +656,24 @@ pub struct Sum {
     pub days: Workdays,
     /// People counted once an entry, in the ledger of work.
     pub people: i64,
+}
+
+impl Waits for Contribution {
+    type Known = Parent;
+    fn waits(&self, project: &Parent) -> Vec<Wait> {
+        let (amount, about) = match &self.contributed {
+            Contributed::Cash(amount) => (Some(*amount), self.receipt.as_ref()),
+            Contributed::Labour { task: what, .. } | Contributed::Thing { item: what, .. } => (None, Some(what)),
+        };
+        // The wait never names the giver. A pledge is not binding, so nobody is reminded of one.
+        let duty = Wait::duty(WorkKind::GiftConfirm, project.place)
+            .of(self.matter)
+            .seen_by(Audience::Staff)
+            .about(about)
+            .since(self.given_on)
+            .not_by(self.entered_by);
+        Wait { amount, ..duty }.when(self.state == ContributionState::Entered)
+    }
 }
 
 impl Recorded for Contribution {

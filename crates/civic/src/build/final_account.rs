@@ -25,6 +25,7 @@ use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
 use crate::tokens;
+use crate::wait::{Parent, Wait, Waits, Whom, WorkKind};
 use std::fmt::Write;
 use uuid::Uuid;
 
@@ -447,6 +448,24 @@ pub fn accounted(projects: &[Project], accounts: &[FinalAccount], objections: &[
         own.any(|one| one.state == FinalAccountState::Checked && !asked(one))
     };
     standing.peek().is_some() && standing.all(posted)
+}
+
+impl Waits for FinalAccount {
+    /// Its project, which is open while no account of it waits for its check.
+    type Known = Parent;
+    fn waits(&self, project: &Parent) -> Vec<Wait> {
+        let duty = |kind| Wait::duty(kind, project.place).of(self.matter).on_page(self.project);
+        match self.state {
+            FinalAccountState::Entered => vec![duty(WorkKind::AccountCheck).since(project.day).not_by(self.entered_by)],
+            FinalAccountState::Checked => Vec::from_iter(self.hanging().map(|hanging| {
+                Wait::chance(WorkKind::AccountObject, Whom::Everybody, project.place, hanging.until)
+                    .of(self.matter)
+                    .on_page(self.project)
+            })),
+            FinalAccountState::Disputed => duty(WorkKind::AccountAnew).since(self.posted_on).when(project.open),
+            FinalAccountState::Refused | FinalAccountState::Replaced => Vec::new(),
+        }
+    }
 }
 
 impl Recorded for FinalAccount {

@@ -13,6 +13,7 @@ use crate::refusal::{Faults, TextFault};
 use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest text of a note, in characters.
@@ -156,6 +157,8 @@ pub fn note(
     })();
     faults.finish(note)
 }
+
+never_waits!(Works);
 
 impl Recorded for Works {
     const NOUN: Noun = Noun::Works;

@@ -8,6 +8,7 @@ use crate::record::{Noun, Recorded, Sheet};
 use crate::refusals;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::{Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 tokens! {
@@ -154,6 +155,20 @@ impl Answer {
             return Err(AnswerRefusal::Day { from: self.answered, until: today });
         }
         Ok(Self { state, day: Some(day), by: Some(by), ..self.clone() })
+    }
+}
+
+impl Waits for Answer {
+    type Known = Need;
+    fn waits(&self, need: &Need) -> Vec<Wait> {
+        let to_bring = match self.state {
+            AnswerState::Waiting => matches!(self.channel, ReplyChannel::Phone | ReplyChannel::PrintedList),
+            AnswerState::Failed => true,
+            AnswerState::Ready | AnswerState::Sent | AnswerState::Told | AnswerState::Handed => false,
+        };
+        // Only a call can bring the answer to a complaint.
+        let possible = !need.is_complaint() || (need.answered.is_some() && need.phone.is_some());
+        need.duty(WorkKind::AnswerHand).since(self.answered).when(to_bring && possible)
     }
 }
 

@@ -10,6 +10,7 @@ use crate::refusals;
 use crate::rules::{InForce, Measure, Mode, Quorum, RuleRef, Ruled, StandIn};
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 tokens! {
@@ -282,6 +283,8 @@ impl Headcount {
             && (measure == Measure::Number || fraction.met(n.area_cm2, self.roll.area_cm2))
     }
 }
+
+never_waits!(Attendance);
 
 impl Recorded for Attendance {
     const NOUN: Noun = Noun::Attendance;

@@ -15,6 +15,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 /// The longest question, in characters.
@@ -302,6 +303,28 @@ pub fn read(text: &str) -> Option<Vec<(i64, Say)>> {
         Some((part.get(..part.len().checked_sub(1)?)?.parse().ok()?, say))
     };
     text.split(' ').filter(|part| !part.is_empty()).map(one).collect()
+}
+
+impl Waits for Conversation {
+    /// Whether a statement waits to be looked at.
+    type Known = bool;
+    fn waits(&self, unread: &bool) -> Vec<Wait> {
+        if self.state == ConversationState::Closed {
+            return Vec::new();
+        }
+        let mut waits = vec![
+            Wait::chance(WorkKind::ConversationJoin, Whom::Everybody, self.place, self.until)
+                .of(self.matter)
+                .titled(&self.title),
+            Wait::sweep(self.place, self.until.plus(1)),
+        ];
+        let look = Wait::duty(WorkKind::StatementLook, self.place)
+            .of(self.matter)
+            .seen_by(Audience::Staff)
+            .titled(&self.title);
+        waits.extend(look.by(self.until).until(self.until).when(*unread));
+        waits
+    }
 }
 
 impl Recorded for Conversation {

@@ -9,6 +9,7 @@ use crate::rules::{Convener, InForce, Petitioner, RuleRef};
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 tokens! {
@@ -288,6 +289,8 @@ fn check(
     };
     Ok((made, late))
 }
+
+never_waits!(Convocation);
 
 impl Recorded for Convocation {
     const NOUN: Noun = Noun::Convocation;

@@ -13,6 +13,7 @@ use crate::text;
 use crate::time::Day;
 use crate::token::{self};
 use crate::tokens;
+use crate::wait::{Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// The longest title, in characters: one line on a phone in large type, two at most.
@@ -312,6 +313,29 @@ pub fn merge(from: &Matter, into: &Matter, under: &[Matter]) -> Result<Merge, Ma
     }
     let points = |matter: &Matter| Matter { merged_into: Some(into.id), ..matter.clone() };
     Ok(Merge { merged: points(from), moved: under.iter().map(points).collect(), survivor: into.clone() })
+}
+
+impl Waits for Matter {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        let furthest = Stage::GATED
+            .iter()
+            .rev()
+            .map(|stage| (*stage, self.stages.get(*stage)))
+            .find(|(_, state)| *state != StageState::Ahead);
+        let kind = match (self.plan, furthest) {
+            (PlanState::Topic, _) => WorkKind::MatterTalk,
+            (PlanState::Deliberated, _) => WorkKind::MatterDecide,
+            (PlanState::Closed, _) => return Vec::new(),
+            (PlanState::Disclosed, None) | (_, Some((Stage::Build, StageState::Open))) => WorkKind::MatterBuild,
+            (_, Some((Stage::Build, _))) => WorkKind::MatterManage,
+            (_, Some((Stage::Manage, _) | (Stage::Evaluate, StageState::Open))) => WorkKind::MatterEvaluate,
+            (_, Some((Stage::Evaluate, _) | (Stage::Share, StageState::Open))) => WorkKind::MatterShare,
+            // It is finished, or its need, resolution or posting waits for it.
+            _ => return Vec::new(),
+        };
+        Wait::duty(kind, self.place).of(self.id).when(self.is_public() && self.merged_into.is_none())
+    }
 }
 
 impl Recorded for Matter {

@@ -9,6 +9,7 @@ use crate::refusals;
 use crate::rules::{Body, Mode};
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 tokens! {
@@ -369,6 +370,31 @@ fn because(meeting: &Meeting, state: MeetingState, reason: String) -> Result<Mee
         return Err(MeetingRefusal::NoReason);
     }
     Ok(Meeting { state, reason: Some(reason), ..meeting.clone() })
+}
+
+impl Waits for Meeting {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        let matter = self.matters.iter().min().copied();
+        let duty = |kind| Wait::duty(kind, self.place).of(matter).titled(&self.title);
+        match self.state {
+            MeetingState::Draft => vec![duty(WorkKind::MeetingCall).seen_by(Audience::Committee)],
+            MeetingState::Postponed => vec![duty(WorkKind::MeetingCall)],
+            MeetingState::Convened | MeetingState::Open => {
+                let come = self.held_on.map(|day| {
+                    Wait::chance(WorkKind::MeetingCome, Whom::Everybody, self.place, day)
+                        .of(matter)
+                        .titled(&self.title)
+                        .about(&self.venue)
+                });
+                come.into_iter().chain([duty(WorkKind::MeetingKeep).by(self.held_on).since(self.held_on)]).collect()
+            }
+            MeetingState::Closed
+            | MeetingState::Cancelled
+            | MeetingState::FailedQuorum
+            | MeetingState::FailedNotice => Vec::new(),
+        }
+    }
 }
 
 impl Recorded for Meeting {

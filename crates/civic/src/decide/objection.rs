@@ -10,6 +10,7 @@ use crate::refusals;
 use crate::rules::{InForce, RuleRef};
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Parent, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 tokens! {
@@ -255,6 +256,17 @@ impl Objection {
     /// How many days the answer took.
     pub fn answered_in_days(&self) -> Option<i32> {
         self.answered_on.map(|on| self.received_on.until(on))
+    }
+}
+
+impl Waits for Objection {
+    type Known = Parent;
+    fn waits(&self, posted: &Parent) -> Vec<Wait> {
+        Wait::duty(WorkKind::ObjectionAnswer, posted.place)
+            .of(self.matter)
+            .by(self.due_on)
+            .since(self.received_on)
+            .when(self.state == ObjectionState::Waiting)
     }
 }
 

@@ -10,6 +10,7 @@ use crate::refusal::{Faults, TextFault};
 use crate::refusals;
 use crate::text;
 use crate::time::Day;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The most options under one topic. More are not compared but skimmed.
@@ -171,6 +172,8 @@ fn written(
     let whole = (|| Some(make(title?, cost?, [benefits?, pays?, upkeep?, feasibility?])))();
     faults.finish(whole)
 }
+
+never_waits!(TopicOption);
 
 impl Recorded for TopicOption {
     const NOUN: Noun = Noun::Option;

@@ -12,6 +12,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 /// The longest title, in characters.
@@ -327,6 +328,27 @@ pub struct Volunteer {
     pub resident: ResidentId,
     /// The number under which they stand on the lists, from 1; none before these are made.
     pub number: Option<i64>,
+}
+
+impl Waits for Panel {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        let duty = |kind| Wait::duty(kind, self.place).of(self.matter).titled(&self.title);
+        match self.state {
+            PanelState::Open => vec![
+                Wait::chance(WorkKind::PanelJoin, Whom::Everybody, self.place, self.until)
+                    .of(self.matter)
+                    .titled(&self.title),
+                duty(WorkKind::PanelList).from(self.until.plus(1)).by(self.draw_on.plus(-1)).since(self.until),
+            ],
+            PanelState::Booked => vec![duty(WorkKind::PanelDraw).by(self.draw_on)],
+            PanelState::Drawn => vec![Wait::sweep(
+                self.place,
+                self.drawn.map_or(self.draw_on, |(_, on)| on).period_end(KEPT_DAYS).plus(1),
+            )],
+            PanelState::Cleared => Vec::new(),
+        }
+    }
 }
 
 impl Recorded for Panel {

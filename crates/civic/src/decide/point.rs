@@ -7,6 +7,7 @@ use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Parent, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 tokens! {
@@ -121,6 +122,20 @@ impl Point {
     /// Whether somebody took it and its day is over without an outcome.
     pub fn overdue(&self, today: Day) -> bool {
         self.outcome.is_none() && self.due_on.is_some_and(|due| due < today)
+    }
+}
+
+impl Waits for Point {
+    type Known = Parent;
+    fn waits(&self, meeting: &Parent) -> Vec<Wait> {
+        Wait::duty(WorkKind::PointSettle, meeting.place)
+            .of(self.matter)
+            .on_page(self.meeting)
+            .titled(&meeting.title)
+            .about(&self.text)
+            .by(self.due_on)
+            .since(meeting.day)
+            .when(self.outcome.is_none() && self.due_on.is_some() && meeting.open)
     }
 }
 

@@ -19,6 +19,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 /// The longest title, in characters.
@@ -486,6 +487,31 @@ pub fn written(picks: &[usize]) -> String {
 /// Reads what [`written`] wrote.
 pub fn read(text: &str) -> Option<Vec<usize>> {
     text.split(',').filter(|part| !part.is_empty()).map(|part| part.parse().ok()).collect()
+}
+
+impl Waits for Poll {
+    /// Whether paper ballots wait for the second person.
+    type Known = bool;
+    fn waits(&self, unchecked: &bool) -> Vec<Wait> {
+        let duty = |kind| Wait::duty(kind, self.place).of(self.matter).titled(&self.title);
+        match self.state {
+            PollState::Open => {
+                let counted_by = self.until.period_end(COUNTED_AFTER);
+                let mut waits = vec![
+                    Wait::chance(WorkKind::PollVote, Whom::Everybody, self.place, self.until)
+                        .of(self.matter)
+                        .titled(&self.title)
+                        .from(self.from),
+                    duty(WorkKind::PollCount).from(self.until.plus(1)).by(counted_by).since(self.until),
+                    Wait::sweep(self.place, counted_by.plus(1)),
+                ];
+                waits.extend(duty(WorkKind::PollCheck).seen_by(Audience::Staff).since(self.from).when(*unchecked));
+                waits
+            }
+            PollState::Tied => vec![duty(WorkKind::PollLot).since(self.until)],
+            PollState::Closed => Vec::new(),
+        }
+    }
 }
 
 impl Recorded for Poll {

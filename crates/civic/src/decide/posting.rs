@@ -11,6 +11,7 @@ use crate::refusals;
 use crate::rules::{InForce, RuleRef, RuleRefusal, Window};
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Wait, Waits, Whom, WorkKind, never_waits};
 use uuid::Uuid;
 
 tokens! {
@@ -294,6 +295,27 @@ impl Posting {
     }
 }
 
+impl Waits for Posting {
+    /// Whether a recount changed the numbers after the sheet was written.
+    type Known = bool;
+    fn waits(&self, outdated: &bool) -> Vec<Wait> {
+        let duty = |kind| Wait::duty(kind, self.place).of(self.matter).since(self.posted_on);
+        let mut waits = duty(WorkKind::PostingCorrect).when(*outdated);
+        if self.state == PostingState::Up {
+            // A sheet may hang longer than it must, so taking it down is never late.
+            let end = duty(WorkKind::PostingEnd).seen_by(Audience::Staff);
+            waits.extend([end.clone().by(self.until).until(self.until), end.from(self.until.plus(1))]);
+        }
+        if self.taken_down_on.is_none_or(|day| day <= self.objections_until) {
+            waits.push(
+                Wait::chance(WorkKind::PostingObject, Whom::Everybody, self.place, self.objections_until)
+                    .of(self.matter),
+            );
+        }
+        waits
+    }
+}
+
 impl Recorded for Posting {
     const NOUN: Noun = Noun::Posting;
     fn noun_id(&self) -> Uuid {
@@ -328,6 +350,8 @@ impl Public for Posting {
         Some(Heading::new(Kind::Posting, self.posted_on).at(self.place).under(self.matter).says([&self.text]))
     }
 }
+
+never_waits!(Correction);
 
 impl Recorded for Correction {
     const NOUN: Noun = Noun::Correction;

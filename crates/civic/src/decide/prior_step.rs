@@ -6,6 +6,7 @@ use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusals;
 use crate::rules::{RuleRef, Ruled, Step, StepBody};
 use crate::time::{Day, Timestamp};
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// Longest note on the document, in characters.
@@ -174,6 +175,8 @@ fn lack(step: &Step, found: &PriorStep, last: Option<(StepBody, Day)>) -> Option
     }
     None
 }
+
+never_waits!(PriorStep);
 
 impl Recorded for PriorStep {
     const NOUN: Noun = Noun::PriorStep;

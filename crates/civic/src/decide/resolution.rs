@@ -11,6 +11,7 @@ use crate::refusals;
 use crate::rules::{RuleRef, StepBody};
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 tokens! {
@@ -195,6 +196,18 @@ pub(crate) fn sent_back(matter: &Matter) -> Result<Matter, MatterRefusal> {
         PlanState::Decided | PlanState::Posted => matter.advance(PlanState::Deliberated),
         PlanState::Disclosed => matter.advance(PlanState::Topic),
         _ => Ok(matter.clone()),
+    }
+}
+
+impl Waits for Resolution {
+    /// Whether its matter is decided and it has no posting.
+    type Known = bool;
+    fn waits(&self, unposted: &bool) -> Vec<Wait> {
+        let duty = |kind| Wait::duty(kind, self.place).of(self.matter).about(&self.text).since(self.resolved_on);
+        let mut waits =
+            duty(WorkKind::Post).by(self.resolved_on).when(*unposted && self.state != ResolutionState::Void);
+        waits.extend(duty(WorkKind::Certify).seen_by(Audience::Staff).when(self.state == ResolutionState::Recorded));
+        waits
     }
 }
 

@@ -8,6 +8,7 @@ use crate::refusals;
 use crate::rules::Mode;
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
+use crate::wait::never_waits;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
@@ -242,6 +243,8 @@ impl Roll {
         digest(self.mode, self.day, rows) == self.digest
     }
 }
+
+never_waits!(Roll);
 
 impl Recorded for Roll {
     const NOUN: Noun = Noun::Roll;

@@ -11,6 +11,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest title, in characters.
@@ -225,6 +226,8 @@ impl Topic {
         self.opened.is_some()
     }
 }
+
+never_waits!(Topic);
 
 impl Recorded for Topic {
     const NOUN: Noun = Noun::Topic;

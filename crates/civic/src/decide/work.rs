@@ -1,11 +1,11 @@
 //! Work: what is due at a place, by whom. A list of things to do, never of people; nothing in it says who did much or little.
 
-use crate::people::standing::Action;
+use crate::people::standing::{Action, posts};
 use crate::time::Day;
 use crate::tokens;
 
 tokens! {
-    /// What is to be done.
+    /// A duty of a post, or a chance for residents.
     pub enum WorkKind = "work-kind" {
         /// A need lies unsorted.
         NeedSort = "need_sort",
@@ -65,6 +65,105 @@ tokens! {
         DiscloseGeneral = "disclose_general",
         /// The money of a village is to be disclosed.
         DiscloseFinance = "disclose_finance",
+        /// A promise is open.
+        PromiseKeep = "promise_keep",
+        /// A gift waits for the second person.
+        GiftConfirm = "gift_confirm",
+        /// A project is a draft.
+        ProjectPublish = "project_publish",
+        /// A project is published and not begun.
+        ProjectBegin = "project_begin",
+        /// A project is being built.
+        ProjectFinish = "project_finish",
+        /// Works are finished, and no acceptance is under way.
+        ProjectAccept = "project_accept",
+        /// An acceptance waits for the second person.
+        AcceptanceConfirm = "acceptance_confirm",
+        /// An acceptance found a defect.
+        DefectMend = "defect_mend",
+        /// A mended defect waits for the second person.
+        DefectRecheck = "defect_recheck",
+        /// Accepted works have no final account.
+        AccountWrite = "account_write",
+        /// A rectification is open.
+        Rectify = "rectify",
+        /// A rectification waits for the second person.
+        RectifyRecheck = "rectify_recheck",
+        /// The last day of a survey is over.
+        SurveyCount = "survey_count",
+        /// Options of a vote tie.
+        PollLot = "poll_lot",
+        /// The time to volunteer for a panel is over.
+        PanelList = "panel_list",
+        /// The lists of a panel are published.
+        PanelDraw = "panel_draw",
+        /// Residents added statements to a conversation.
+        StatementLook = "statement_look",
+        /// A meeting is a draft or is postponed.
+        MeetingCall = "meeting_call",
+        /// A convention is a draft.
+        ConventionAdopt = "convention_adopt",
+        /// A case is a draft.
+        CasePublish = "case_publish",
+        /// A new account waits for the village.
+        RegistrationConfirm = "registration_confirm",
+        /// The asker of an answered question wants a call.
+        QuestionTell = "question_tell",
+        /// The day of a planned activity is over.
+        ActivityReport = "activity_report",
+        /// A task of a programme is open.
+        TaskDo = "task_do",
+        /// The last day of a programme is over.
+        ProgrammeClose = "programme_close",
+        /// Nobody has met over a topic.
+        MatterTalk = "matter_talk",
+        /// A matter was deliberated and is not decided.
+        MatterDecide = "matter_decide",
+        /// A decision is disclosed and not carried out.
+        MatterBuild = "matter_build",
+        /// The next stage of a matter is manage.
+        MatterManage = "matter_manage",
+        /// The next stage of a matter is evaluate.
+        MatterEvaluate = "matter_evaluate",
+        /// The next stage of a matter is share.
+        MatterShare = "matter_share",
+        /// A vote is open.
+        PollVote = "poll_vote",
+        /// A conversation is open.
+        ConversationJoin = "conversation_join",
+        /// A panel looks for volunteers.
+        PanelJoin = "panel_join",
+        /// A survey is open.
+        SurveyAnswer = "survey_answer",
+        /// A meeting is called.
+        MeetingCome = "meeting_come",
+        /// An open activity is planned.
+        ActivityCome = "activity_come",
+        /// A posted resolution takes objections.
+        PostingObject = "posting_object",
+        /// A posted final account takes objections.
+        AccountObject = "account_object",
+        /// A project counts on gifts.
+        Pledge = "pledge",
+        /// A turn on a roster is near.
+        RosterTurn = "roster_turn",
+        /// Thanks wait for the consent of the person.
+        HonourAgree = "honour_agree",
+        /// A held text waits for the consent of the person whom it names.
+        TextAgree = "text_agree",
+        /// An announcement holds.
+        AnnouncementRead = "announcement_read",
+        /// The worker counts, closes or clears a noun on its day.
+        Sweep = "sweep",
+    }
+    /// How a wait bears on the progress of its matter.
+    pub enum Bearing = "work-bearing" {
+        /// It moves the matter on.
+        Carries = "carries",
+        /// The matter can move on without it.
+        Beside = "beside",
+        /// It is the matter's own next step, which shows only while no other wait carries the matter.
+        Idle = "idle",
     }
 }
 
@@ -85,7 +184,7 @@ impl WorkKind {
         match self {
             Self::NeedSort | Self::NeedAnswer | Self::AnswerHand => Action::HandleNeeds,
             Self::ComplaintAnswer => Action::HandleComplaints,
-            Self::PointSettle => Action::HoldTalk,
+            Self::PointSettle | Self::MatterTalk => Action::HoldTalk,
             Self::MeetingKeep | Self::Certify => Action::KeepMeeting,
             Self::Resolve
             | Self::Post
@@ -94,21 +193,85 @@ impl WorkKind {
             | Self::DiscloseGeneral
             | Self::DiscloseFinance => Action::Post,
             Self::ObjectionAnswer => Action::AnswerObjection,
-            Self::FaultMend | Self::ConventionEnd => Action::KeepFacility,
+            Self::FaultMend | Self::ConventionEnd | Self::ConventionAdopt => Action::KeepFacility,
+            Self::GiftConfirm => Action::ConfirmContribution,
+            Self::ProjectPublish | Self::ProjectBegin | Self::ProjectFinish => Action::PlanProject,
+            Self::ProjectAccept => Action::AcceptWorks,
+            Self::AcceptanceConfirm | Self::DefectRecheck => Action::ConfirmWorks,
+            Self::DefectMend => Action::KeepWorks,
+            Self::Rectify | Self::SurveyCount => Action::KeepSurvey,
+            Self::RectifyRecheck => Action::Recheck,
+            Self::PanelList | Self::PanelDraw => Action::KeepPanel,
+            Self::StatementLook => Action::KeepConversation,
+            Self::MeetingCall | Self::MatterDecide => Action::Convene,
+            Self::CasePublish => Action::WriteCase,
+            Self::RegistrationConfirm => Action::KeepRoll,
+            Self::ActivityReport => Action::KeepOrganisation,
+            Self::TaskDo | Self::ProgrammeClose => Action::KeepProgramme,
+            Self::MatterBuild | Self::MatterManage | Self::MatterEvaluate | Self::MatterShare => Action::OpenStage,
+            Self::PollVote => Action::CastBallot,
+            Self::ConversationJoin => Action::JoinConversation,
+            Self::PanelJoin => Action::JoinPanel,
+            Self::SurveyAnswer => Action::AnswerSurvey,
+            Self::MeetingCome | Self::ActivityCome | Self::AnnouncementRead => Action::ReadPublic,
+            Self::PostingObject | Self::AccountObject => Action::Object,
+            Self::Pledge => Action::Contribute,
+            Self::RosterTurn => Action::SignUp,
+            Self::Sweep => Action::Operate,
+            Self::PromiseKeep => Action::KeepPromise,
             Self::ClaimDecide => Action::DecideAward,
             Self::ClaimReview => Action::ReviewAward,
             Self::ClaimApprove => Action::ApproveAward,
             Self::PaymentConfirm => Action::ConfirmAward,
             Self::AccountCheck => Action::CheckAccount,
             Self::PollCheck => Action::CheckPoll,
-            Self::PollCount => Action::KeepPoll,
+            Self::PollCount | Self::PollLot => Action::KeepPoll,
             Self::NotificationDeliver => Action::DeliverNotifications,
             Self::TextClear => Action::ClearText,
-            Self::TextSend => Action::OwnThings,
+            Self::TextSend | Self::HonourAgree | Self::TextAgree => Action::OwnThings,
             Self::RemovalDecide => Action::DecideRemoval,
-            Self::AccountAnew => Action::KeepAccount,
-            Self::QuestionAnswer => Action::Announce,
+            Self::AccountAnew | Self::AccountWrite => Action::KeepAccount,
+            Self::QuestionAnswer | Self::QuestionTell => Action::Announce,
         }
+    }
+
+    /// How it bears on its matter.
+    pub const fn bearing(self) -> Bearing {
+        match self {
+            Self::MatterTalk
+            | Self::MatterDecide
+            | Self::MatterBuild
+            | Self::MatterManage
+            | Self::MatterEvaluate
+            | Self::MatterShare => Bearing::Idle,
+            Self::MeetingCall
+            | Self::MeetingKeep
+            | Self::Resolve
+            | Self::Post
+            | Self::ObjectionAnswer
+            | Self::PollCount
+            | Self::PollLot
+            | Self::ProjectPublish
+            | Self::ProjectBegin
+            | Self::ProjectFinish
+            | Self::ProjectAccept
+            | Self::AcceptanceConfirm
+            | Self::DefectMend
+            | Self::DefectRecheck
+            | Self::AccountWrite
+            | Self::AccountCheck
+            | Self::AccountAnew
+            | Self::SurveyCount
+            | Self::Rectify
+            | Self::RectifyRecheck
+            | Self::CasePublish => Bearing::Carries,
+            _ => Bearing::Beside,
+        }
+    }
+
+    /// Whether it stands in work lists.
+    pub fn is_duty(self) -> bool {
+        self == Self::TextSend || (self != Self::Sweep && !posts(self.action()).is_empty())
     }
 
     /// Whether somebody waits for an answer.

@@ -14,6 +14,7 @@ use crate::stage::{Stage, StageRefusal};
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Parent, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// The longest issue, evidence or finding, in characters.
@@ -201,6 +202,18 @@ impl Rectification {
             reopened: self.reopened + i64::from(!right),
             ..self.clone()
         })
+    }
+}
+
+impl Waits for Rectification {
+    type Known = Parent;
+    fn waits(&self, matter: &Parent) -> Vec<Wait> {
+        let duty = |kind| Wait::duty(kind, matter.place).of(self.matter).about(&self.issue);
+        match self.state {
+            RectificationState::Open => vec![duty(WorkKind::Rectify).by(self.due).since(self.rechecked_on)],
+            RectificationState::Done => vec![duty(WorkKind::RectifyRecheck).since(self.done_on).not_by(self.done_by)],
+            RectificationState::Closed => Vec::new(),
+        }
     }
 }
 

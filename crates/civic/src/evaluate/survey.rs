@@ -19,6 +19,7 @@ use crate::stage::{Stage, StageRefusal};
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Wait, Waits, Whom, WorkKind};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -438,6 +439,27 @@ pub fn read(text: &str) -> Option<Vec<Steps>> {
         steps.try_into().ok()
     };
     text.split(';').map(item).collect()
+}
+
+impl Waits for Survey {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        let clear = Wait::sweep(self.place, self.delete_on);
+        match self.state {
+            SurveyState::Open => vec![
+                Wait::chance(WorkKind::SurveyAnswer, Whom::Everybody, self.place, self.until)
+                    .of(self.matter)
+                    .from(self.from),
+                Wait::duty(WorkKind::SurveyCount, self.place)
+                    .of(self.matter)
+                    .from(self.until.plus(1))
+                    .since(self.until),
+                clear,
+            ],
+            SurveyState::Closed => vec![clear],
+            SurveyState::Cleared => Vec::new(),
+        }
+    }
 }
 
 impl Recorded for Survey {

@@ -17,6 +17,7 @@ use crate::rules::Body;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Parent, SOON_DAYS, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// The longest text of one line, in characters.
@@ -297,6 +298,22 @@ impl Convention {
     /// Whether everybody may know of it.
     pub fn is_public(&self) -> bool {
         self.state != ConventionState::Draft
+    }
+}
+
+impl Waits for Convention {
+    type Known = Parent;
+    fn waits(&self, facility: &Parent) -> Vec<Wait> {
+        let duty = |kind| Wait::duty(kind, self.place).of(self.matter).titled(&facility.title);
+        match (self.state, self.terms.until) {
+            (ConventionState::Draft, _) => {
+                duty(WorkKind::ConventionAdopt).seen_by(Audience::Committee).when(facility.open)
+            }
+            (ConventionState::InForce, Some(until)) => {
+                vec![duty(WorkKind::ConventionEnd).from(until.plus(-SOON_DAYS)).by(until).since(self.in_force_on)]
+            }
+            (ConventionState::InForce, None) | (ConventionState::Ended, _) => Vec::new(),
+        }
     }
 }
 

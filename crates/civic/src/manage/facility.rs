@@ -19,6 +19,7 @@ use crate::stage::{MatterKind, Stage, StageRefusal};
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest name, in characters.
@@ -351,6 +352,8 @@ impl Facility {
         Ok(Self { state: FacilityState::Removed, state_reason: Some(reason), ..self.clone() })
     }
 }
+
+never_waits!(Facility);
 
 impl Recorded for Facility {
     const NOUN: Noun = Noun::Facility;

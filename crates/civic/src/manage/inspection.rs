@@ -18,6 +18,7 @@ use crate::rules::{InForce, RuleRef};
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Parent, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// The longest words and answer, in characters.
@@ -241,6 +242,19 @@ impl Inspection {
     /// Without who it was and what was said.
     pub fn erased(&self) -> Self {
         Self { words: None, photo: None, resident: None, helper: None, ..self.clone() }
+    }
+}
+
+impl Waits for Inspection {
+    type Known = Parent;
+    fn waits(&self, facility: &Parent) -> Vec<Wait> {
+        Wait::duty(WorkKind::FaultMend, self.place)
+            .of(self.matter)
+            .titled(&facility.title)
+            .about(&self.answer)
+            .by(self.due_on)
+            .since(self.noted_on)
+            .when(matches!(self.state, InspectionState::Open | InspectionState::Answered))
     }
 }
 

@@ -16,6 +16,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::{Parent, WEEK_DAYS, Wait, Waits, Whom, WorkKind, never_waits};
 use uuid::Uuid;
 
 /// The longest title and task, in characters.
@@ -362,6 +363,8 @@ pub fn given_name(name: &str) -> String {
     }
 }
 
+never_waits!(Roster);
+
 impl Recorded for Roster {
     const NOUN: Noun = Noun::Roster;
     fn noun_id(&self) -> Uuid {
@@ -385,6 +388,19 @@ impl Recorded for Roster {
 impl Public for Roster {
     fn public(&self) -> Option<Listing> {
         Some(Heading::new(Kind::Roster, self.id.day()).titled(&self.title).under(self.facility).says(&self.care))
+    }
+}
+
+impl Waits for Slot {
+    type Known = Parent;
+    fn waits(&self, roster: &Parent) -> Vec<Wait> {
+        Wait::chance(WorkKind::RosterTurn, Whom::Everybody, roster.place, self.until)
+            .of(self.matter)
+            .on_page(self.roster)
+            .titled(&roster.title)
+            .about(&self.task)
+            .from(self.from.plus(-WEEK_DAYS))
+            .when(self.state == SlotState::Open && roster.open)
     }
 }
 

@@ -11,6 +11,7 @@ use crate::text;
 use crate::time::Day;
 use crate::token::Token;
 use crate::tokens;
+use crate::wait::{Audience, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// The longest staff name, in characters.
@@ -277,6 +278,16 @@ impl AccountResident {
     /// Ends it with the day before `today`: it counts no more at once.
     pub fn ended(&self, today: Day) -> Self {
         Self { until: Some(today.plus(-1)), ..self.clone() }
+    }
+}
+
+impl Waits for Account {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        Wait::duty(WorkKind::RegistrationConfirm, self.place)
+            .seen_by(Audience::Committee)
+            .since(self.created)
+            .when(self.state == AccountState::Waiting)
     }
 }
 

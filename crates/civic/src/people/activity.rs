@@ -9,6 +9,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Parent, SOON_DAYS, Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 /// The longest purpose, in characters.
@@ -192,6 +193,27 @@ impl Activity {
         }
         let reason = text::line(reason, REASON_MAX).map_err(TextFault::at("reason"))?;
         Ok(Self { state: ActivityState::Struck, reason: Some(reason), ..self.clone() })
+    }
+}
+
+impl Waits for Activity {
+    type Known = Parent;
+    fn waits(&self, organisation: &Parent) -> Vec<Wait> {
+        if self.state != ActivityState::Planned || !organisation.open {
+            return Vec::new();
+        }
+        let mut waits = Wait::chance(WorkKind::ActivityCome, Whom::Everybody, self.place, self.held)
+            .of(self.matter)
+            .from(self.held.plus(-SOON_DAYS))
+            .when(self.open_to != OpenTo::Invited);
+        waits.push(
+            Wait::duty(WorkKind::ActivityReport, organisation.place)
+                .to(Whom::Organisation(self.organisation))
+                .seen_by(Audience::Staff)
+                .from(self.held.plus(1))
+                .since(self.held),
+        );
+        waits.into_iter().map(|wait| wait.on_page(self.organisation).titled(&self.purpose)).collect()
     }
 }
 

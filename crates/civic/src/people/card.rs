@@ -8,6 +8,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::never_waits;
 use std::fmt;
 use uuid::Uuid;
 
@@ -194,6 +195,8 @@ impl Card {
         }
     }
 }
+
+never_waits!(Card);
 
 impl Recorded for Card {
     const NOUN: Noun = Noun::Card;

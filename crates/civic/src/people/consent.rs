@@ -9,6 +9,7 @@ use crate::refusals;
 use crate::time::Timestamp;
 use crate::token::Token;
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 tokens! {
@@ -180,6 +181,8 @@ pub fn may_act_for(
 ) -> Result<&Consent, ConsentRefusal> {
     consents.iter().find(|c| c.lets(helper, Some(resident), None, now)).ok_or(ConsentRefusal::NoConsent)
 }
+
+never_waits!(Consent);
 
 impl Recorded for Consent {
     const NOUN: Noun = Noun::Consent;

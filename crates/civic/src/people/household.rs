@@ -7,6 +7,7 @@ use crate::refusal::TextFault;
 use crate::refusals;
 use crate::text;
 use crate::time::Day;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest label, in characters.
@@ -117,6 +118,8 @@ impl Household {
         Self { label: ERASED_LABEL.to_owned(), until: Some(self.until.unwrap_or(until.max(self.from))), ..self.clone() }
     }
 }
+
+never_waits!(Household);
 
 impl Recorded for Household {
     const NOUN: Noun = Noun::Household;

@@ -8,6 +8,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The largest area that an owner can hold: 100,000 square metres, in square centimetres.
@@ -217,6 +218,8 @@ impl Membership {
         Ok(Self { until: Some(until), ..self.clone() })
     }
 }
+
+never_waits!(Membership);
 
 impl Recorded for Membership {
     const NOUN: Noun = Noun::Membership;

@@ -9,6 +9,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest name, in characters.
@@ -191,6 +192,8 @@ impl Organisation {
         Ok(Self { state: to, since: on, ..self.clone() })
     }
 }
+
+never_waits!(Organisation);
 
 impl Recorded for Organisation {
     const NOUN: Noun = Noun::Organisation;

@@ -9,6 +9,7 @@ use crate::text;
 use crate::time::Day;
 use crate::token::Token;
 use crate::tokens;
+use crate::wait::{Audience, Wait, Waits, WorkKind};
 use std::collections::BTreeMap;
 use std::fmt;
 use uuid::Uuid;
@@ -370,6 +371,17 @@ pub fn village_of(line: &[Place]) -> Option<&Place> {
 /// A place as people name it, from the outside in and without the county: 官桥镇竹溪村柳塆. Nothing for the county itself.
 pub fn whole_name(line: &[Place]) -> String {
     line.iter().rev().skip(1).map(|place| place.name.as_str()).collect()
+}
+
+impl Waits for Place {
+    /// The day of the oldest printed note that waits here. One wait stands for all notes, so none names a resident.
+    type Known = Option<Day>;
+    fn waits(&self, oldest_note: &Option<Day>) -> Vec<Wait> {
+        Wait::duty(WorkKind::NotificationDeliver, self.id)
+            .seen_by(Audience::Staff)
+            .since(*oldest_note)
+            .when(oldest_note.is_some())
+    }
 }
 
 impl Recorded for Place {

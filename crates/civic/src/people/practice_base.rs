@@ -11,6 +11,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest name, in characters.
@@ -223,6 +224,8 @@ impl PracticeBase {
         Ok(Self { state: to, since: on, ..self.clone() })
     }
 }
+
+never_waits!(PracticeBase);
 
 impl Recorded for PracticeBase {
     const NOUN: Noun = Noun::PracticeBase;

@@ -8,6 +8,7 @@ use crate::refusal::{Faults, TextFault};
 use crate::refusals;
 use crate::text;
 use crate::time::Day;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest name, in characters. Names of some peoples are long.
@@ -143,6 +144,8 @@ pub fn surname(name: &str) -> String {
         None => String::new(),
     }
 }
+
+never_waits!(Resident);
 
 impl Recorded for Resident {
     const NOUN: Noun = Noun::Resident;

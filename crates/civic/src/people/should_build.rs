@@ -9,6 +9,7 @@ use crate::refusals;
 use crate::rules::EffectiveCoverage;
 use crate::text;
 use crate::time::{Day, Timestamp};
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest reason, in characters.
@@ -60,6 +61,8 @@ pub fn judge(
         reason.map(|reason| ShouldBuild { id, place, kind, should, reason, judged: today, recorded_at: now });
     faults.finish(judgement)
 }
+
+never_waits!(ShouldBuild);
 
 impl Recorded for ShouldBuild {
     const NOUN: Noun = Noun::ShouldBuild;

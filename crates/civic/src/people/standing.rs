@@ -9,6 +9,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 tokens! {
@@ -460,6 +461,8 @@ pub fn permit(asker: &Asker, action: Action, path: &[PlaceId], visibility: Visib
         (true, _) => Permit::Forbidden,
     }
 }
+
+never_waits!(Standing);
 
 impl Recorded for Standing {
     const NOUN: Noun = Noun::Standing;

@@ -11,6 +11,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Wait, Waits, Whom, WorkKind, never_waits};
 use uuid::Uuid;
 
 /// The longest title, in characters.
@@ -284,6 +285,17 @@ pub struct Correct {
     pub reason: String,
 }
 
+impl Waits for Announcement {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        Wait::chance(WorkKind::AnnouncementRead, Whom::Everybody, self.place, self.until)
+            .titled(&self.title)
+            .from(self.published)
+            .since(self.published)
+            .when(self.state == AnnouncementState::Standing)
+    }
+}
+
 impl Recorded for Announcement {
     const NOUN: Noun = Noun::Announcement;
     fn noun_id(&self) -> Uuid {
@@ -314,6 +326,8 @@ impl Public for Announcement {
         Some(heading.alone().says([&self.plain]).says(&self.original).says(&self.document))
     }
 }
+
+never_waits!(AnnouncementCorrection);
 
 impl Recorded for AnnouncementCorrection {
     const NOUN: Noun = Noun::AnnouncementCorrection;

@@ -12,6 +12,7 @@ use crate::refusals;
 use crate::rules::{RuleRef, Ruled};
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// How many months back sheets are opened that nobody opened in time, because the program did not run.
@@ -180,6 +181,20 @@ impl Disclosure {
     /// Whether it was hung out after its last day.
     pub fn came_late(&self) -> bool {
         self.disclosed.is_some_and(|on| on > self.period.due)
+    }
+}
+
+impl Waits for Disclosure {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        let kind = match self.kind {
+            DisclosureKind::General => WorkKind::DiscloseGeneral,
+            DisclosureKind::Finance => WorkKind::DiscloseFinance,
+        };
+        Wait::duty(kind, self.village)
+            .by(self.period.due)
+            .since(self.period.until)
+            .when(self.state == DisclosureState::Owed)
     }
 }
 

@@ -8,6 +8,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::{Wait, Waits, Whom, WorkKind, never_waits};
 use uuid::Uuid;
 
 /// The longest name, brand or document, in characters.
@@ -164,6 +165,18 @@ impl Programme {
     }
 }
 
+impl Waits for Programme {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        Wait::duty(WorkKind::ProgrammeClose, self.place)
+            .to(Whom::Office)
+            .titled(&self.name)
+            .from(self.until.plus(1))
+            .since(self.until)
+            .when(self.state == ProgrammeState::Open)
+    }
+}
+
 impl Recorded for Programme {
     const NOUN: Noun = Noun::Programme;
     fn noun_id(&self) -> Uuid {
@@ -192,6 +205,8 @@ impl Public for Programme {
         Some(heading.alone().says([&self.brand, &self.goals, &self.plan]).says(&self.outcome))
     }
 }
+
+never_waits!(LocalBrand);
 
 impl Recorded for LocalBrand {
     const NOUN: Noun = Noun::LocalBrand;

@@ -15,6 +15,7 @@ use crate::rules::{InForce, RuleRef};
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Parent, Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 /// The longest question, in characters.
@@ -232,6 +233,20 @@ impl Question {
     /// How many days the answer took.
     pub fn answered_in_days(&self) -> Option<i32> {
         self.answered.map(|on| self.received.until(on))
+    }
+}
+
+impl Waits for Question {
+    type Known = Parent;
+    fn waits(&self, announcement: &Parent) -> Vec<Wait> {
+        let duty = |kind| {
+            Wait::duty(kind, announcement.place).to(Whom::Office).titled(&announcement.title).seen_by(Audience::Staff)
+        };
+        match self.state {
+            QuestionState::Waiting => vec![duty(WorkKind::QuestionAnswer).by(self.due).since(self.received)],
+            QuestionState::Answered => duty(WorkKind::QuestionTell).since(self.answered).when(self.phone.is_some()),
+            QuestionState::Withdrawn => Vec::new(),
+        }
     }
 }
 

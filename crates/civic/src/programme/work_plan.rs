@@ -12,6 +12,7 @@ use crate::refusals;
 use crate::text;
 use crate::time::Day;
 use crate::tokens;
+use crate::wait::{Parent, Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 /// The longest goal, in characters.
@@ -184,6 +185,19 @@ impl Task {
     /// Whether its last day is over and it is still to be done.
     pub fn late(&self, today: Day) -> bool {
         self.state == TaskState::Open && self.due < today
+    }
+}
+
+impl Waits for Task {
+    /// Its owner's place, and whether its programme is open.
+    type Known = Parent;
+    fn waits(&self, owner: &Parent) -> Vec<Wait> {
+        Wait::duty(WorkKind::TaskDo, owner.place)
+            .to(Whom::Organisation(self.owner))
+            .on_page(self.programme)
+            .titled(&self.goal)
+            .by(self.due)
+            .when(self.state == TaskState::Open && owner.open)
     }
 }
 

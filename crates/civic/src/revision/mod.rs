@@ -9,6 +9,7 @@ use crate::people::standing::{Action, Post};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::TextFault;
 use crate::time::Day;
+use crate::wait::never_waits;
 use crate::wording::removal::REMOVED;
 use crate::wording::{Known, check, masked};
 use crate::{refusals, tokens};
@@ -112,6 +113,8 @@ impl Revision {
         Self { before: None, after: None, reason: None, ..self.clone() }
     }
 }
+
+never_waits!(Revision);
 
 impl Recorded for Revision {
     const NOUN: Noun = Noun::Revision;

@@ -13,6 +13,7 @@ use crate::record::{Hash, Noun, Recorded, Sheet};
 use crate::refusals;
 use crate::time::Day;
 use crate::token::Token;
+use crate::wait::never_waits;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -117,6 +118,8 @@ impl Activated {
         Ok(Self { id: self.id, activation, reason: Some(reason) })
     }
 }
+
+never_waits!(Activated);
 
 impl Recorded for Activated {
     const NOUN: Noun = Noun::RulePack;

@@ -11,6 +11,7 @@ use crate::refusals;
 use crate::stage::StageRefusal;
 use crate::text;
 use crate::time::{Day, Timestamp};
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest basis, in characters.
@@ -142,6 +143,8 @@ impl Benefit {
         [kept.elderly, kept.children, kept.disabled, Some(kept.gave_nothing)].contains(&Some(WITHHELD))
     }
 }
+
+never_waits!(Benefit);
 
 impl Recorded for Benefit {
     const NOUN: Noun = Noun::Benefit;

@@ -13,6 +13,7 @@ use crate::stage::{Stage, StageRefusal, StageState};
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Parent, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// The longest title, in characters.
@@ -207,6 +208,16 @@ impl Case {
             version: 1,
         };
         Ok((Self { state: CaseState::Corrected, ..self.clone() }, next))
+    }
+}
+
+impl Waits for Case {
+    type Known = Parent;
+    fn waits(&self, matter: &Parent) -> Vec<Wait> {
+        Wait::duty(WorkKind::CasePublish, matter.place)
+            .of(self.matter)
+            .seen_by(Audience::Committee)
+            .when(self.state == CaseState::Draft)
     }
 }
 

@@ -12,6 +12,7 @@ use crate::stage::StageRefusal;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 /// The longest name, in characters.
@@ -203,6 +204,17 @@ impl Honour {
 
     fn emptied(&self) -> Self {
         Self { resident: None, name: None, words: None, until: None, state: HonourState::Ended, ..self.clone() }
+    }
+}
+
+impl Waits for Honour {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        let Some(until) = self.until.filter(|_| self.state != HonourState::Ended) else { return Vec::new() };
+        let asked = self.resident.filter(|_| self.state == HonourState::Asked);
+        let agree =
+            asked.map(|who| Wait::chance(WorkKind::HonourAgree, Whom::Person(who), self.place, until).of(self.matter));
+        agree.into_iter().chain([Wait::sweep(self.place, until.plus(1))]).collect()
     }
 }
 

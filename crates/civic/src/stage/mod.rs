@@ -21,6 +21,7 @@ use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
 use crate::tokens;
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// The longest name of who waives, in characters.
@@ -303,6 +304,8 @@ impl Matter {
         Self { stages: self.stages.with(stage, state), ..self.clone() }
     }
 }
+
+never_waits!(Waiver);
 
 impl Recorded for Waiver {
     const NOUN: Noun = Noun::Waiver;

@@ -2,12 +2,14 @@
 
 use super::{Harm, letters, sentences};
 use crate::id::{AccountId, ClearanceId, HeldTextId, MatterId, PlaceId, ResidentId};
+use crate::people::place::Level;
 use crate::people::standing::Post;
 use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::TextFault;
 use crate::refusals;
 use crate::time::Day;
+use crate::wait::{Audience, Wait, Waits, Whom, WorkKind};
 use crate::{text, tokens};
 use std::collections::BTreeSet;
 use uuid::Uuid;
@@ -180,6 +182,37 @@ pub fn cleared(earlier: &[(ClearanceState, String)], text: &str) -> bool {
 pub fn first_state(earlier: &[(ClearanceState, String)]) -> ClearanceState {
     let declined = earlier.iter().any(|(state, _)| *state == ClearanceState::Declined);
     if declined { ClearanceState::Declined } else { ClearanceState::Waiting }
+}
+
+impl Waits for Clearance {
+    type Known = Option<Unsent>;
+    fn waits(&self, unsent: &Option<Unsent>) -> Vec<Wait> {
+        let Some(text) = unsent else { return Vec::new() };
+        let duty = |kind| Wait::duty(kind, self.place).seen_by(Audience::Addressee).since(text.asked);
+        if self.state != ClearanceState::Waiting {
+            return duty(WorkKind::TextSend).to(Whom::Account(text.author)).when(text.settled);
+        }
+        let second = match text.level {
+            Level::County => Post::County,
+            Level::Village if !self.harm.is_penalty() => Post::Supervision,
+            _ => Post::Township,
+        };
+        let agree = self
+            .resident
+            .map(|who| Wait::chance(WorkKind::TextAgree, Whom::Person(who), self.place, text.asked.plus(KEPT_DAYS)));
+        agree.into_iter().chain([duty(WorkKind::TextClear).to(Whom::Post(second)).not_by(Some(text.author))]).collect()
+    }
+}
+
+/// The held text of a clearance, until its author sends or drops it.
+#[derive(Clone, Copy, Debug)]
+pub struct Unsent {
+    pub author: AccountId,
+    pub asked: Day,
+    /// The level of its place.
+    pub level: Level,
+    /// Whether every alarm has an answer that the author may know. Set for the text's first clearance only, so the author gets one line.
+    pub settled: bool,
 }
 
 impl Recorded for Clearance {

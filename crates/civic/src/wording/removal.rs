@@ -4,11 +4,13 @@ use super::bare::{ENDS, letters, replaced, sentences, spans};
 use crate::decide::code::SlipCode;
 use crate::hex::hex;
 use crate::id::{MatterId, PlaceId, RemovalId};
+use crate::people::standing::Post;
 use crate::persons::{Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet, text_digest};
 use crate::refusal::TextFault;
 use crate::refusals;
 use crate::time::Day;
+use crate::wait::{Audience, Wait, Waits, Whom, WorkKind};
 use crate::{text, tokens};
 use uuid::Uuid;
 
@@ -124,6 +126,19 @@ pub fn without(text: &str, gone: &[String]) -> Option<String> {
     };
     let parts: Vec<_> = spans(text).into_iter().filter_map(part).collect();
     (!parts.is_empty()).then(|| replaced(text, parts))
+}
+
+impl Waits for Removal {
+    /// Whether its office is the county.
+    type Known = bool;
+    fn waits(&self, by_county: &bool) -> Vec<Wait> {
+        let post = if *by_county { Post::County } else { Post::Township };
+        Wait::duty(WorkKind::RemovalDecide, self.place)
+            .to(Whom::Post(post))
+            .seen_by(Audience::Addressee)
+            .by(self.due)
+            .when(self.state == RemovalState::Waiting)
+    }
 }
 
 impl Recorded for Removal {

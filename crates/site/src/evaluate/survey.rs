@@ -461,10 +461,8 @@ async fn close(visit: Visit, Path(id): Path<String>, f: Fields) -> Result<Respon
 /// Deletes the single answers of surveys whose day has come; says of how many surveys. What nobody counted until then is counted first: the
 /// answers go on their day, and what people said does not go with them.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let today = App::zone(county).day(app.now());
-    let due = app.db().read_now(county.id, move |tx| survey::to_clear(tx, today).map_err(Error::from))?;
     let mut cleared = 0;
-    for id in due {
+    for id in crate::wait::to_sweep::<Survey>(app, county)? {
         let gone = app.step(county, move |deed| {
             if deed.get(id)?.state == SurveyState::Open {
                 counted(deed, id)?;

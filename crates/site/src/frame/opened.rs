@@ -82,7 +82,7 @@ fn kind(action: Action, route: &str) -> Option<Opened> {
         "/roll" | "/roll/members" => Opened::Roll,
         "/roll/household/{household}" => Opened::Household,
         "/roll/person/{resident}" | "/helper" | "/helper/{resident}" => Opened::Resident,
-        "/needs" | "/needs/{id}" | "/needs/{id}/voice" => Opened::Need,
+        "/work" | "/needs" | "/needs/{id}" | "/needs/{id}/voice" => Opened::Need,
         "/needs/answers" | "/needs/answers/print" => Opened::Answers,
         route if route.starts_with("/meetings/") || route.starts_with("/r/") => Opened::Meeting,
         _ => Opened::Other,

@@ -321,11 +321,10 @@ async fn board(visit: Visit, Path(code): Path<String>, asked: Fields) -> Result<
 
 /// Ends thanks whose last day is over; says how many.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let today = App::zone(county).day(app.now());
     let mut ended = 0;
-    for one in app.db().read_now(county.id, move |tx| honour::ending(tx, today))? {
+    for id in crate::wait::to_sweep::<Honour>(app, county)? {
         ended += usize::from(app.step(county, move |deed| {
-            let over = deed.get(one.id)?.over(deed.today).refuse()?;
+            let over = deed.get(id)?.over(deed.today).refuse()?;
             Ok(deed.erase(&over)?)
         })?);
     }

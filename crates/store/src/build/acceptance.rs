@@ -2,7 +2,7 @@
 
 use super::project;
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{Beside, Error, FromRow, Reader, Result, Tx, args, sql};
+use crate::{Beside, Error, FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::build::acceptance::{Acceptance, Actual, Defect};
 use civic::build::workday::Workdays;
 use civic::id::{AcceptanceId, DefectId, FileId, ProjectId};
@@ -94,6 +94,10 @@ impl Kept for Acceptance {
 
     fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
         whole(tx, self.project, vec![self])?.pop().ok_or(Error::Missing)
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again(tx, self.project)
     }
 }
 

@@ -3,7 +3,7 @@
 use super::project;
 use crate::decide::convocation::rule_or_none;
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{Beside, Error, FromRow, Reader, Result, Tx, args, sql};
+use crate::{Beside, Error, FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::build::claim::paid;
 use civic::build::closing::{self, ClosingRefusal};
 use civic::build::final_account::{Books, FinalAccount, FinalAccountState, Income, Spent, THINGS_MAX};
@@ -114,6 +114,17 @@ impl Kept for FinalAccount {
 
     fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
         whole(tx, self.matter, vec![self])?.pop().ok_or(Error::Missing)
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again(tx, self.project)?;
+        wait::again_all::<Self>(
+            tx,
+            sql!(
+                "SELECT id FROM final_account WHERE county_id = $1 AND project_id = $2 AND state = 'disputed' LIMIT 10000"
+            ),
+            self.project,
+        )
     }
 }
 

@@ -1,7 +1,10 @@
 //! Projects with the edition of their budget that counts. Editions before it stay, for the orders that changed them.
 
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
+use crate::{Deed, FromRow, Reader, Result, Tx, args, sql, wait};
+use civic::build::acceptance::Acceptance;
+use civic::build::acceptance::Defect;
+use civic::build::final_account::FinalAccount;
 use civic::build::project::{Budget, BudgetLine, Plan, Project, ProjectState, Source};
 use civic::build::workday::Workdays;
 use civic::id::{MatterId, PlaceId, ProjectId};
@@ -93,6 +96,28 @@ impl Kept for Project {
 
     fn entail(&self, deed: &mut Deed<'_, '_>, verb: Verb) -> Result<()> {
         crate::decide::promise::source::follow_project(deed, self, verb)
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again_all::<Acceptance>(
+            tx,
+            sql!(
+                "SELECT id FROM acceptance WHERE county_id = $1 AND project_id = $2 AND state = 'entered' LIMIT 10000"
+            ),
+            self.id,
+        )?;
+        wait::again_all::<Defect>(
+            tx,
+            sql!("SELECT id FROM defect WHERE county_id = $1 AND project_id = $2 AND state <> 'rechecked' LIMIT 10000"),
+            self.id,
+        )?;
+        wait::again_all::<FinalAccount>(
+            tx,
+            sql!(
+                "SELECT id FROM final_account WHERE county_id = $1 AND project_id = $2 AND state = 'entered' LIMIT 10000"
+            ),
+            self.id,
+        )
     }
 }
 

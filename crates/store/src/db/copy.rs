@@ -65,6 +65,7 @@ pub const LEFT: &[(&str, &str)] = &[
     ("schema_version", "migrations write it"),
     ("session", "one that ended since must not live again; everybody signs in anew"),
     ("phone_code", "a code that was used since must not open again"),
+    ("wait", "it is derived again from the nouns"),
     ("rate_limit", "it counts the last hour"),
     ("listing", "`search::fill` derives it from the nouns"),
     ("search_text", "it is made again from the rows that it was taken from"),

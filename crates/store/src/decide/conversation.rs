@@ -1,7 +1,7 @@
 //! Conversations: statements, what people say to them until the last day, and then the sums (docs/states/conversation.md).
 
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
+use crate::{Deed, FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::decide::conversation::{Conversation, Outcome, Say, Statement, read, written};
 use civic::id::{ConversationId, MatterId, PlaceId, ResidentId};
 use civic::record::Verb;
@@ -89,7 +89,7 @@ pub fn add(tx: &mut Tx<'_>, id: ConversationId, one: &Statement, writer: Option<
         ),
         args![id, one.position, one.text.as_str(), one.state.as_str(), writer],
     )?;
-    Ok(())
+    wait::again(tx, id)
 }
 
 /// Writes what somebody found who looked at a statement that waits.
@@ -100,7 +100,8 @@ pub fn look(tx: &mut Tx<'_>, id: ConversationId, one: &Statement) -> Result<()> 
              WHERE county_id = $1 AND conversation_id = $2 AND position = $3 AND state = 'waiting'"
         ),
         args![id, one.position, one.state.as_str(), one.fault.map(Token::as_str)],
-    )
+    )?;
+    wait::again(tx, id)
 }
 
 /// Its statements, in their order.
@@ -148,17 +149,6 @@ pub fn asking(tx: &mut Tx<'_>, place: PlaceId, today: Day, rows_max: u32) -> Res
         ),
         args![place, today, rows_max],
     )
-}
-
-/// Conversations whose last day was before `day` and that are still open.
-pub fn to_close(tx: &mut Tx<'_>, day: Day) -> Result<Vec<ConversationId>> {
-    let rows: Vec<(ConversationId,)> = tx.all(
-        sql!(
-            "SELECT id FROM conversation WHERE county_id = $1 AND state = 'open' AND until_on < $2 ORDER BY until_on, id LIMIT 200"
-        ),
-        args![day],
-    )?;
-    Ok(rows.into_iter().map(|(id,)| id).collect())
 }
 
 /// What somebody said until now.

@@ -1,7 +1,7 @@
 //! Corrections of postings: what a sheet said before and after. None is ever changed or deleted.
 
 use crate::kept::{Field, Kept, fixed};
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::decide::posting::Correction;
 use civic::id::{CorrectionId, MatterId, PostingId};
 
@@ -41,6 +41,10 @@ impl Kept for Correction {
         fixed("until_after_on", |one| one.until_after.into()),
         fixed("recorded_at", |one| one.recorded_at.into()),
     ];
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again(tx, self.posting)
+    }
 }
 
 /// The corrections of a posting, in order.

@@ -1,9 +1,10 @@
 //! Matters: the spine.
 
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
+use crate::{Error, FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::{Category, Matter, PlanState};
+use civic::decide::resolution::Resolution;
 use civic::id::{MatterId, PlaceId};
 use civic::people::place::{Level, Place, village_of};
 use civic::stage::{Stage, StageState, Stages};
@@ -83,6 +84,17 @@ impl Kept for Matter {
             }
         }
         Ok(())
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        if self.plan < PlanState::Topic {
+            return Ok(());
+        }
+        wait::again_all::<Resolution>(
+            tx,
+            sql!("SELECT id FROM resolution WHERE county_id = $1 AND matter_id = $2 LIMIT 10000"),
+            self.id,
+        )
     }
 }
 

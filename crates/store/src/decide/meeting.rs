@@ -2,9 +2,11 @@
 
 use super::matter::Within;
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::decide::matter::Matter;
 use civic::decide::meeting::{Meeting, MeetingState, Sort};
+use civic::decide::motion::Motion;
+use civic::decide::point::Point;
 use civic::id::{Id, MatterId, MeetingId, PlaceId};
 use civic::record::{Entry, Facts};
 use civic::time::{Day, Timestamp};
@@ -100,6 +102,19 @@ impl Kept for Meeting {
 
     fn entail(&self, deed: &mut crate::Deed<'_, '_>, verb: civic::record::Verb) -> Result<()> {
         crate::decide::promise::source::follow_meeting(deed, self, verb)
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again_all::<Motion>(
+            tx,
+            sql!("SELECT id FROM motion WHERE county_id = $1 AND meeting_id = $2 LIMIT 10000"),
+            self.id,
+        )?;
+        wait::again_all::<Point>(
+            tx,
+            sql!("SELECT id FROM point WHERE county_id = $1 AND meeting_id = $2 LIMIT 10000"),
+            self.id,
+        )
     }
 }
 

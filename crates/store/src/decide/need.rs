@@ -3,7 +3,8 @@
 use crate::kept::{self, Field, Kept, fixed, open};
 use crate::people::consent;
 use crate::record::entry::erase_salt;
-use crate::{Deed, Error, FromRow, Reader, Result, Tx, args, files, sql};
+use crate::{Deed, Error, FromRow, Reader, Result, Tx, args, files, sql, wait};
+use civic::decide::answer::Answer;
 use civic::decide::code::SlipCode;
 use civic::decide::need::{Due, Need, NeedState, Sorting};
 use civic::id::{Chance, MatterId, NeedId, PlaceId, ResidentId};
@@ -117,6 +118,17 @@ impl Kept for Need {
 
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
         kept::insert_at(tx, self, self.place)
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        if self.answered.is_none() && self.passed.is_none() {
+            return Ok(());
+        }
+        wait::again_all::<Answer>(
+            tx,
+            sql!("SELECT id FROM answer WHERE county_id = $1 AND need_id = $2 LIMIT 10000"),
+            self.id,
+        )
     }
 }
 

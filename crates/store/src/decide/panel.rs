@@ -99,15 +99,6 @@ pub fn asking(tx: &mut Tx<'_>, place: PlaceId, today: Day, rows_max: u32) -> Res
     )
 }
 
-/// Panels whose list was drawn before `day`: who said yes is deleted.
-pub fn to_clear(tx: &mut Tx<'_>, day: Day) -> Result<Vec<PanelId>> {
-    let rows: Vec<(PanelId,)> = tx.all(
-        sql!("SELECT id FROM panel WHERE county_id = $1 AND state = 'drawn' AND drawn_on < $2 ORDER BY drawn_on, id LIMIT 200"),
-        args![day],
-    )?;
-    Ok(rows.into_iter().map(|(id,)| id).collect())
-}
-
 /// Somebody who said yes, if they did.
 pub fn volunteer(tx: &mut Tx<'_>, panel: PanelId, resident: ResidentId) -> Result<Option<Volunteer>> {
     let rows: Vec<Volunteer> = tx.all(

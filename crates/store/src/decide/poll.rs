@@ -168,15 +168,6 @@ pub fn told(tx: &mut Tx<'_>, place: PlaceId, rows_max: u32) -> Result<Vec<(PollI
     )
 }
 
-/// Votes whose last day was before `day` and that nobody counted.
-pub fn uncounted(tx: &mut Tx<'_>, day: Day) -> Result<Vec<PollId>> {
-    let rows: Vec<(PollId,)> = tx.all(
-        sql!("SELECT id FROM poll WHERE county_id = $1 AND state = 'open' AND until_on < $2 ORDER BY until_on, id LIMIT 200"),
-        args![day],
-    )?;
-    Ok(rows.into_iter().map(|(id,)| id).collect())
-}
-
 /// How a household or a person took part, and what they ticked by a page.
 pub fn ballot(tx: &mut Tx<'_>, poll: PollId, voter: Uuid) -> Result<(Part, Vec<usize>)> {
     let rows: Vec<(Option<String>,)> = tx.all(

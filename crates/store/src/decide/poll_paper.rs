@@ -1,6 +1,6 @@
 //! The paper of a priority vote until it is counted: requests, the two tellers, their numbers and what they typed.
 
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::decide::poll::{Paper, read, written};
 use civic::decide::poll_paper::{PaperCount, Papers, Request, Teller};
 use civic::id::{AccountId, JobId, PollId};
@@ -49,14 +49,15 @@ pub fn put_count(tx: &mut Tx<'_>, poll: PollId, count: &PaperCount) -> Result<()
         ),
         args![poll, count.out, count.back, count.retyped],
     )?;
-    Ok(())
+    wait::again(tx, poll)
 }
 
 /// Notes that a voter has a sheet, in place of any ballot. The checker has to count the box again.
 pub fn hand_out(tx: &mut Tx<'_>, poll: PollId, voter: Uuid) -> Result<()> {
     super::poll::withdraw(tx, poll, voter)?;
     tx.run(sql!("UPDATE poll_paper SET came_back = NULL WHERE county_id = $1 AND poll_id = $2"), args![poll])?;
-    super::poll::put_ballot(tx, poll, voter, None)
+    super::poll::put_ballot(tx, poll, voter, None)?;
+    wait::again(tx, poll)
 }
 
 /// Notes an account as a teller, and answers the part that it took first.
@@ -79,15 +80,17 @@ pub fn put_sheets(tx: &mut Tx<'_>, poll: PollId, teller: Teller, sheets: &[Paper
             args![sheet.id, poll, written(&sheet.picks), teller == Teller::Checker],
         )?;
     }
-    Ok(())
+    wait::again(tx, poll)
 }
 
 /// Deletes what one of the two typed, and says how many sheets that were.
 pub fn clear_sheets(tx: &mut Tx<'_>, poll: PollId, teller: Teller) -> Result<u64> {
-    tx.run(
+    let sheets = tx.run(
         sql!("DELETE FROM poll_sheet WHERE county_id = $1 AND poll_id = $2 AND by_checker = $3"),
         args![poll, teller == Teller::Checker],
-    )
+    )?;
+    wait::again(tx, poll)?;
+    Ok(sheets)
 }
 
 /// The request to replace a voter's ballot by paper.

@@ -3,7 +3,7 @@
 use super::convocation::{rule, rule_or_none};
 use super::matter::{Bounds, Within};
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::decide::posting::Posting;
 use civic::id::{MatterId, PostingId, ResolutionId};
 use civic::time::{Day, Timestamp};
@@ -61,6 +61,10 @@ impl Kept for Posting {
     /// A resolution that hangs out already is a clash.
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
         kept::insert_at(tx, self, self.place)
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again(tx, self.resolution)
     }
 }
 

@@ -2,7 +2,8 @@
 
 use super::matter::{Bounds, Within};
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
+use civic::decide::posting::Posting;
 use civic::decide::resolution::Resolution;
 use civic::id::{FileId, MatterId, MotionId, ResolutionId};
 use civic::time::{Day, Timestamp};
@@ -67,6 +68,15 @@ impl Kept for Resolution {
 
     fn entail(&self, deed: &mut crate::Deed<'_, '_>, verb: civic::record::Verb) -> Result<()> {
         crate::decide::promise::source::follow_resolution(deed, self, &[], verb)
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again(tx, self.motion)?;
+        wait::again_all::<Posting>(
+            tx,
+            sql!("SELECT id FROM posting WHERE county_id = $1 AND resolution_id = $2 LIMIT 10000"),
+            self.id,
+        )
     }
 }
 

@@ -99,17 +99,6 @@ pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Survey>> {
     )
 }
 
-/// Surveys whose single answers are to be deleted on `today`, counted or not.
-pub fn to_clear(tx: &mut Tx<'_>, today: Day) -> Result<Vec<SurveyId>> {
-    let rows: Vec<(Uuid,)> = tx.all(
-        sql!(
-            "SELECT id FROM survey WHERE county_id = $1 AND state IN ('open', 'closed') AND delete_on <= $2 ORDER BY delete_on, id LIMIT 200"
-        ),
-        args![today],
-    )?;
-    Ok(rows.into_iter().map(|(id,)| SurveyId::from(id)).collect())
-}
-
 /// How many surveys that begin between two days reach the most asked household of a place. Surveys of two hamlets reach different
 /// households and do not add up.
 pub fn reaching(tx: &mut Tx<'_>, place: PlaceId, (from, until): (Day, Day)) -> Result<i64> {

@@ -7,12 +7,14 @@ pub(crate) mod text;
 pub(crate) use described::Raw;
 pub use described::{Described, described};
 
+use crate::wait::Load;
 use crate::{FromRow, Result, Tx, Value, args};
 use civic::id::PlaceId;
 use civic::persons::Persons;
 use civic::public::Public;
 use civic::record::{Entry, Facts, Recorded};
 use civic::time::Timestamp;
+use civic::wait::Waits;
 use text::Statements;
 use uuid::Uuid;
 
@@ -51,7 +53,9 @@ pub type Salts<'s> = &'s dyn Fn(&str) -> Option<[u8; 16]>;
 /// A noun with one row in the table [`FromRow::TABLE`]. Write it through a [`crate::Deed`] and read it with [`Tx::get`].
 ///
 /// A noun that also has rows in other tables overrides `put`, `change` and `whole`.
-pub trait Kept: Recorded + Persons + Public + FromRow + Clone + Send + Sync + 'static {
+pub trait Kept:
+    Recorded + Persons + Public + Waits<Known: Load<Self>> + FromRow + Clone + Send + Sync + 'static
+{
     /// The type of its id. The bound holds once the noun stands in `kept/nouns.rs`.
     type Id: Key;
     /// Its columns, in the order in which [`FromRow`] reads them.
@@ -80,6 +84,10 @@ pub trait Kept: Recorded + Persons + Public + FromRow + Clone + Send + Sync + 's
     /// Adds the parts that lie in other tables.
     fn whole(self, _tx: &mut Tx<'_>) -> Result<Self> {
         Ok(self)
+    }
+    /// Derives again the waits of the nouns whose [`Load`] reads this one.
+    fn touch(&self, _tx: &mut Tx<'_>) -> Result<()> {
+        Ok(())
     }
     /// For `verify`: its facts as the tables hold them now.
     fn facts_now(self, _tx: &mut Tx<'_>, salts: Salts<'_>) -> Result<Facts> {

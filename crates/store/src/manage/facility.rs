@@ -1,10 +1,12 @@
 //! Facilities with their photos.
 
 use crate::kept::{Field, Kept, fixed, open};
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::decide::code::PublicNumber;
 use civic::id::{FacilityId, FileId, MatterId, PlaceId};
+use civic::manage::convention::Convention;
 use civic::manage::facility::{Entered, Facility, FacilityKind, FacilityState};
+use civic::manage::inspection::Inspection;
 use civic::point::Point;
 use civic::token::Token;
 use uuid::Uuid;
@@ -82,6 +84,23 @@ impl Kept for Facility {
 
     fn whole(self, tx: &mut Tx<'_>) -> Result<Self> {
         whole(tx, self)
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again_all::<Convention>(
+            tx,
+            sql!(
+                "SELECT id FROM convention WHERE county_id = $1 AND facility_id = $2 AND state <> 'ended' LIMIT 10000"
+            ),
+            self.id,
+        )?;
+        wait::again_all::<Inspection>(
+            tx,
+            sql!(
+                "SELECT id FROM inspection WHERE county_id = $1 AND facility_id = $2 AND settled_on IS NULL AND state <> 'noted' LIMIT 10000"
+            ),
+            self.id,
+        )
     }
 }
 

@@ -1,7 +1,7 @@
 //! Rosters, their turns, and who took one. A turn taken makes no entry, so that stepping back leaves nothing behind.
 
 use crate::kept::{Field, Kept, fixed, open};
-use crate::{Error, FromRow, Reader, Result, Tx, args, jobs, sql};
+use crate::{Error, FromRow, Reader, Result, Tx, args, jobs, sql, wait};
 use civic::id::{Chance, FacilityId, JobId, MatterId, PlaceId, ResidentId, RosterId, SignUpId, SlotId};
 use civic::manage::roster::{Roster, SignUp, Slot};
 use civic::time::{Day, Timestamp};
@@ -37,6 +37,14 @@ impl Kept for Roster {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again_all::<Slot>(
+            tx,
+            sql!("SELECT id FROM roster_slot WHERE county_id = $1 AND roster_id = $2 LIMIT 10000"),
+            self.id,
+        )
+    }
 }
 
 impl FromRow for Slot {

@@ -1,10 +1,11 @@
 //! What residents are told about things done in their name.
 
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::id::{AccountId, PlaceId, ResidentId};
 use civic::people::notification::{KEPT_DAYS, NEW_PHONE_DAYS, Notification, Occasion};
 use civic::time::Day;
 use civic::token::Token;
+use std::collections::BTreeSet;
 use uuid::Uuid;
 
 /// A notification as its resident reads it.
@@ -53,7 +54,14 @@ pub fn put(tx: &mut Tx<'_>, one: &Notification) -> Result<bool> {
         ),
         args![one.id, one.resident, one.deed.as_str(), one.staff, one.done_on, one.print_at],
     )?;
+    touch(tx, vec![(one.print_at,)])?;
     Ok(rows == 1)
+}
+
+/// Derives again the waits of the places whose printed notes changed.
+fn touch(tx: &mut Tx<'_>, places: Vec<(Option<PlaceId>,)>) -> Result<()> {
+    let places: BTreeSet<PlaceId> = places.into_iter().filter_map(|(place,)| place).collect();
+    places.into_iter().try_for_each(|place| wait::again(tx, place))
 }
 
 /// Whether staff attached a phone to the resident lately.
@@ -100,23 +108,29 @@ pub fn waiting(tx: &mut Tx<'_>, place: PlaceId, deliverer: AccountId, rows_max: 
 
 /// Notes that a printed note was delivered.
 pub fn delivered(tx: &mut Tx<'_>, id: Uuid) -> Result<()> {
+    let places = tx.all(sql!("SELECT print_place_id FROM notification WHERE county_id = $1 AND id = $2"), args![id])?;
     tx.run(sql!("UPDATE notification SET print_place_id = NULL WHERE county_id = $1 AND id = $2"), args![id])?;
-    Ok(())
+    touch(tx, places)
 }
 
 /// Deletes the notifications of a resident.
 pub fn erase(tx: &mut Tx<'_>, resident: ResidentId) -> Result<()> {
-    tx.run(sql!("DELETE FROM notification WHERE county_id = $1 AND resident_id = $2"), args![resident])?;
-    Ok(())
+    let places = tx.all(
+        sql!("DELETE FROM notification WHERE county_id = $1 AND resident_id = $2 RETURNING print_place_id"),
+        args![resident],
+    )?;
+    touch(tx, places)
 }
 
 /// Deletes notifications whose time is over.
 pub fn forget(tx: &mut Tx<'_>, today: Day, rows_max: u32) -> Result<u64> {
-    tx.run(
+    let places = tx.all(
         sql!(
             "DELETE FROM notification WHERE county_id = $1 AND id IN
-             (SELECT id FROM notification WHERE county_id = $1 AND done_on < $2 ORDER BY done_on LIMIT $3)"
+             (SELECT id FROM notification WHERE county_id = $1 AND done_on < $2 ORDER BY done_on LIMIT $3) RETURNING print_place_id"
         ),
         args![today.plus(-KEPT_DAYS), rows_max],
-    )
+    )?;
+    let gone = u64::try_from(places.len()).unwrap_or(u64::MAX);
+    touch(tx, places).map(|()| gone)
 }

@@ -1,8 +1,9 @@
 //! Organisations: committees, councils, associations and their branches.
 
 use crate::kept::{Field, Kept, fixed, open};
-use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
+use crate::{Error, FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::id::{OrganisationId, PlaceId};
+use civic::people::activity::Activity;
 use civic::people::organisation::{Organisation, OrganisationKind, OrganisationState};
 use civic::people::place::Level;
 use civic::time::Day;
@@ -41,6 +42,16 @@ impl Kept for Organisation {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again_all::<Activity>(
+            tx,
+            sql!(
+                "SELECT id FROM activity WHERE county_id = $1 AND organisation_id = $2 AND state = 'planned' LIMIT 10000"
+            ),
+            self.id,
+        )
+    }
 }
 
 /// The organisations of a place that are not dissolved, by name, after `after` (name and id).

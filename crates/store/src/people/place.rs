@@ -1,7 +1,7 @@
 //! Places, and the serials of their public numbers.
 
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::id::PlaceId;
 use civic::people::place::{Abbreviation, Level, Place, PlaceCode};
 use civic::time::{Day, Timestamp};
@@ -63,6 +63,10 @@ impl Kept for Place {
         let township = if self.kind.level() == Level::Township { Some(self.id) } else { township };
         let village = if self.kind.level() == Level::Village { Some(self.id) } else { village };
         kept::insert(tx, self, args![root, township, village])
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        if self.valid_until.is_some() { wait::refile(tx, self.id) } else { Ok(()) }
     }
 }
 

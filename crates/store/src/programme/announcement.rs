@@ -1,9 +1,10 @@
 //! Announcements and their corrections.
 
 use crate::kept::{Field, Kept, fixed, open};
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::id::{AnnouncementCorrectionId, AnnouncementId, PlaceId};
 use civic::programme::announcement::{Announcement, AnnouncementCorrection};
+use civic::programme::question::Question;
 use civic::time::Day;
 use civic::token::Token;
 use uuid::Uuid;
@@ -49,6 +50,16 @@ impl Kept for Announcement {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again_all::<Question>(
+            tx,
+            sql!(
+                "SELECT id FROM question WHERE county_id = $1 AND announcement_id = $2 AND (answered_on IS NULL OR phone IS NOT NULL) LIMIT 10000"
+            ),
+            self.id,
+        )
+    }
 }
 
 impl FromRow for AnnouncementCorrection {

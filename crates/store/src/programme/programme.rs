@@ -1,9 +1,10 @@
 //! Programmes and what places make of them.
 
 use crate::kept::{Field, Kept, fixed, open};
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::id::{LocalBrandId, ProgrammeId};
 use civic::programme::programme::{LocalBrand, Programme};
+use civic::programme::work_plan::Task;
 use civic::time::Day;
 use civic::token::Token;
 use uuid::Uuid;
@@ -45,6 +46,14 @@ impl Kept for Programme {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        wait::again_all::<Task>(
+            tx,
+            sql!("SELECT id FROM task WHERE county_id = $1 AND programme_id = $2 LIMIT 10000"),
+            self.id,
+        )
+    }
 }
 
 impl FromRow for LocalBrand {

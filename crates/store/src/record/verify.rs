@@ -46,7 +46,7 @@ pub enum Problem {
         /// The row.
         id: Uuid,
     },
-    /// A row of the search index is missing, or does not follow from its noun.
+    /// A row of the search index or of the waits is missing, or does not follow from its noun.
     Index {
         table: &'static str,
         /// The id of the noun.
@@ -152,11 +152,14 @@ pub fn county(db: &Db, county: CountyId) -> Result<Report> {
     // An altered noun would be reported twice.
     if report.problems.is_empty() {
         report.problems = crate::search::verify(db, county)?;
+        report
+            .problems
+            .extend(crate::wait::differing(db, county)?.into_iter().map(|id| Problem::Index { table: "wait", id }));
     }
     Ok(report)
 }
 
-/// As [`county`], for a restore: a backup holds no search index.
+/// As [`county`], for a restore: a backup holds neither search index nor waits.
 pub fn without_index(db: &Db, county: CountyId) -> Result<Report> {
     let mut report = Report::default();
     let mut hash = Hash::START;

@@ -71,14 +71,6 @@ pub fn of_resident(tx: &mut Tx<'_>, who: ResidentId) -> Result<Vec<ListedHonour>
     )
 }
 
-/// Those whose last day is over on `today`.
-pub fn ending(tx: &mut Tx<'_>, today: Day) -> Result<Vec<Honour>> {
-    tx.all(
-        sql!(Honour, "SELECT {} FROM honour WHERE county_id = $1 AND until_on < $2 ORDER BY until_on, id LIMIT 200"),
-        args![today],
-    )
-}
-
 /// Thanks with the matter that they are about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedHonour {

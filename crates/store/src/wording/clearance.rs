@@ -1,7 +1,7 @@
 //! Held texts and the clearances of their alarms.
 
 use crate::kept::{Field, Kept, fixed, open};
-use crate::{Beside, Deed, FromRow, Reader, Result, Tx, args, sql};
+use crate::{Beside, Deed, FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::id::{AccountId, ClearanceId, HeldTextId, PlaceId, ResidentId};
 use civic::time::Day;
 use civic::token::Token;
@@ -53,6 +53,15 @@ impl Kept for Clearance {
         fixed("version", |one| one.version.into()),
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        // The first clearance holds the author's line. A new one may have displaced it.
+        wait::again_all::<Self>(
+            tx,
+            sql!("SELECT id FROM clearance WHERE county_id = $1 AND held_id = $2 ORDER BY id LIMIT 2"),
+            self.held,
+        )
+    }
 }
 
 /// Writes a held text, or the newer form of one that is there.
@@ -63,7 +72,8 @@ pub fn hold(tx: &mut Tx<'_>, one: &HeldText) -> Result<()> {
              ON CONFLICT (county_id, id) DO UPDATE SET form = excluded.form"
         ),
         args![one.id, one.place, one.author, &one.text, one.form.as_deref(), one.asked],
-    )
+    )?;
+    of_held(tx, one.id)?.iter().try_for_each(|clearance| wait::replace(tx, clearance))
 }
 
 /// A held text by its id.

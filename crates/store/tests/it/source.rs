@@ -167,6 +167,8 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let checked = literal.file == "kept/text.rs";
         // The list of public columns does the same, with `store::wording::statements`.
         let checked = checked || literal.file == "wording/tables.rs";
+        // So do the lists of waits, with `store::wait::statements`.
+        let checked = checked || literal.file == "wait/text.rs";
         // The driver asks its own server what it is and in which line it stands, outside of any unit of work.
         let driver = matches!(literal.file.as_str(), "db/postgres.rs" | "db/postgres/stamps.rs")
             && [".query_one(", "client.execute(", "client.prepare("].iter().any(|call| literal.before.ends_with(call));

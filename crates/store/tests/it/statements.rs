@@ -49,6 +49,11 @@ fn all() -> Vec<Statement> {
         text: text.to_owned(),
         method: "all".to_owned(),
     }));
+    statements.extend(store::wait::statements().into_iter().map(|text| Statement {
+        place: "wait/text.rs".to_owned(),
+        text: text.to_owned(),
+        method: "all".to_owned(),
+    }));
     assert!(statements.len() > 30, "only {} statements were found", statements.len());
     statements
 }
@@ -117,7 +122,14 @@ const WALKS: &[(&str, &str)] = &[
     ("DELETE FROM rate_limit ", "once a day, for those that are forgotten"),
     ("DELETE FROM password_link ", "the same"),
     ("DELETE FROM session ", "the same"),
-    ("WITH work AS (", "what waits is found by indexes (0006_work.sql), then put together, counted and sorted"),
+    ("SELECT w.noun_id, w.kind, ", "it scans the page that an index chose; the test of waits below checks that"),
+    ("SELECT COUNT(*), COUNT(CASE WHEN w.due_on ", "the same"),
+    ("WITH reader AS ", "the same"),
+    ("WITH family AS ", "the same"),
+    ("SELECT w.village_id, w.township_id, ", "the worker sums all duties for the overview"),
+    ("UPDATE wait SET place_id ", "once, when a place ends"),
+    ("SELECT COUNT(*) FROM wait_unfilled ", "one row a county"),
+    ("DELETE FROM wait_unfilled ", "one row a county"),
     (
         "SELECT o.id, o.kind, o.name, ",
         "the register: a county has some hundred organisations, and it is cut after every page",
@@ -173,6 +185,32 @@ fn no_statement_walks_through_a_whole_county_but_those_that_say_why() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     let all: BTreeSet<&str> = WALKS.iter().map(|(begins, _)| *begins).collect();
     assert_eq!(excused, all, "an excuse that nobody needs");
+}
+
+#[test]
+fn lists_of_waits_use_the_index_of_their_level_and_count_without_sorting() {
+    let ground = ground::on_sqlite();
+    let conn = rusqlite::Connection::open(ground.sqlite.as_ref().unwrap()).unwrap();
+    conn.set_db_config(rusqlite::config::DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true).unwrap();
+    let indexes = [
+        ("WHERE $3 AND", "wait_county"),
+        ("w.township_id = $3", "wait_township"),
+        ("w.village_id = ", "wait_village"),
+        ("w.post = $3", "wait_office"),
+        ("WITH reader", "wait_whom"),
+        ("WITH family", "wait_matter"),
+    ];
+    for (mark, index) in indexes {
+        let texts: Vec<&str> = store::wait::statements().into_iter().filter(|text| text.contains(mark)).collect();
+        assert!(!texts.is_empty(), "{mark}");
+        for text in texts {
+            let mut explained = conn.prepare(&format!("EXPLAIN QUERY PLAN {text}")).unwrap();
+            let steps: Vec<String> = explained.raw_query().mapped(|step| step.get(3)).map(Result::unwrap).collect();
+            let plan = steps.join("\n");
+            assert!(plan.contains(index) && !plan.contains("(county_id=?)"), "{mark}:\n{plan}");
+            assert!(!text.starts_with("SELECT COUNT") || !plan.contains("FOR ORDER BY"), "{mark}:\n{plan}");
+        }
+    }
 }
 
 #[test]

@@ -471,19 +471,21 @@ impl Village {
     fn what_is_late_shows(&self, today: usize) {
         let asked = Asked {
             reader: None,
-            place: self.town.root,
+            place: self.town.read(store::people::place::root),
             today: self.town.today(),
             kind: None,
             said: String::new(),
             tab: Tab::Over,
             sort: Sort::Due,
-            private: true,
+            posts: vec![civic::people::standing::Post::Committee],
+            only_mine: false,
             after: None,
             rows_max: 500,
         };
-        let (_, lines) = self.town.read(move |tx| store::decide::work::list(tx, &asked));
+        let lines = self.town.read(move |tx| store::decide::work::list(tx, &asked));
         let mut shown: Vec<Uuid> = lines
             .iter()
+            .map(|line| &line.wait)
             .filter(|line| line.kind.owes_an_answer() && line.kind != WorkKind::QuestionAnswer)
             .map(|line| line.of)
             .collect();

@@ -9,8 +9,8 @@ use civic::rules::Body;
 /// The rows of the table, each as it is read.
 fn rows(page: &Page) -> Vec<String> {
     let html = page.html();
-    let body = html.split("<tbody>").nth(1).unwrap_or_default().split("</tbody>").next().unwrap_or_default().to_owned();
-    body.split("<tr").skip(1).map(|row| format!("<tr{row}")).collect()
+    let bodies = html.split("<tbody>").skip(1).filter_map(|rest| rest.split("</tbody>").next());
+    bodies.flat_map(|body| body.split("<tr").skip(1)).map(|row| format!("<tr{row}")).collect()
 }
 
 /// Whether some row says that.
@@ -106,8 +106,8 @@ fn a_long_list_goes_on_page_after_page_in_every_order_and_takes_the_same_stateme
         let (_, many) = town.statements(|| who.get("/work?tab=all").ok());
         assert_eq!(few, many);
         for sort in ["due", "place", "kind"] {
-            // How many there are, not how many stand on this page.
-            let mut page = who.get(&format!("/work?tab=all&sort={sort}")).ok().says("全部，122件");
+            // Counting stops after a hundred.
+            let mut page = who.get(&format!("/work?tab=all&sort={sort}")).ok().says("全部，100+件");
             let mut seen = page.links("西巷水泥路");
             while let Some(next) = page.links("往后看").first().cloned() {
                 page = who.get(&next).ok();

@@ -26,6 +26,7 @@ use crate::rules::award::Requirement;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Parent, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// The longest text of one line (name of an account, office, voucher), in characters.
@@ -293,6 +294,24 @@ impl Claim {
     pub fn refused(&self, by: (AccountId, Post), reason: &str, today: Day) -> Result<Self, ClaimRefusal> {
         let reason = text::block(reason, TEXT_MAX).map_err(TextFault::at("reason"))?;
         self.decided(ClaimState::Refused, by, Some(reason), today)
+    }
+}
+
+impl Waits for Claim {
+    type Known = Parent;
+    fn waits(&self, project: &Parent) -> Vec<Wait> {
+        let kind = match self.state {
+            ClaimState::Claimed if self.township_first => WorkKind::ClaimReview,
+            ClaimState::Claimed => WorkKind::ClaimDecide,
+            ClaimState::Reviewed => WorkKind::ClaimApprove,
+            ClaimState::Approved | ClaimState::Refused => return Vec::new(),
+        };
+        let (since, by) =
+            self.review.as_ref().map_or((self.claimed_on, self.entered_by), |review| (review.on, Some(review.by)));
+        vec![Wait {
+            amount: Some(self.award),
+            ..Wait::duty(kind, project.place).of(self.matter).since(since).not_by(by)
+        }]
     }
 }
 

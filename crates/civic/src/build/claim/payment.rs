@@ -12,6 +12,7 @@ use crate::refusal::{Faults, TextFault};
 use crate::rules::award::{AwardScheme, Trigger};
 use crate::text;
 use crate::time::{Day, Timestamp};
+use crate::wait::{Parent, Wait, Waits, WorkKind};
 use uuid::Uuid;
 
 /// An entry about money that was paid. What it says never changes.
@@ -228,6 +229,18 @@ impl Payment {
     pub fn refused(&self, by: (AccountId, Post), reason: &str, today: Day) -> Result<Self, ClaimRefusal> {
         let reason = text::block(reason, TEXT_MAX).map_err(TextFault::at("because"))?;
         self.judged(PaymentState::Refused, by, Some(reason), today)
+    }
+}
+
+impl Waits for Payment {
+    type Known = Parent;
+    fn waits(&self, project: &Parent) -> Vec<Wait> {
+        let duty = Wait::duty(WorkKind::PaymentConfirm, project.place)
+            .of(self.matter)
+            .on_page(self.claim)
+            .since(self.paid_on)
+            .not_by(self.entered_by);
+        Wait { amount: Some(self.amount), ..duty }.when(self.state == PaymentState::Entered)
     }
 }
 

@@ -7,6 +7,7 @@ use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::text;
 use crate::time::{Day, Timestamp};
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// A change of the budget after it was published. It is never changed itself.
@@ -44,6 +45,8 @@ pub struct OrderForm<'a> {
     /// The last day of works from now on; as before when nothing is said.
     pub until: Option<Day>,
 }
+
+never_waits!(ChangeOrder);
 
 impl Recorded for ChangeOrder {
     const NOUN: Noun = Noun::ChangeOrder;

@@ -25,6 +25,7 @@ use crate::stage::{Condition, MatterKind, Stage, StageRefusal, Waiver};
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::tokens;
+use crate::wait::{Audience, Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 /// The longest title, name of a line and short text, in characters.
@@ -440,6 +441,31 @@ pub fn funded(projects: &[Project], paid: &[(ProjectId, Fen)]) -> bool {
             let paid = paid.iter().find(|(of, _)| *of == one.id).map_or(Fen::default(), |(_, paid)| *paid);
             one.budget.funding().with_award(&one.budget, paid).is_whole()
         })
+}
+
+impl Waits for Project {
+    /// Whether an acceptance of the built works, or the final account of the accepted ones, is there.
+    type Known = bool;
+    fn waits(&self, taken_up: &bool) -> Vec<Wait> {
+        let duty = |kind| Wait::duty(kind, self.place).of(self.matter).titled(&self.plan.title);
+        let mut waits = match self.state {
+            ProjectState::Draft => vec![duty(WorkKind::ProjectPublish).seen_by(Audience::Committee)],
+            ProjectState::Planned => vec![duty(WorkKind::ProjectBegin).by(self.plan.from).since(self.published_on)],
+            ProjectState::Building => vec![duty(WorkKind::ProjectFinish).by(self.plan.until).since(self.begun_on)],
+            ProjectState::Built => duty(WorkKind::ProjectAccept).since(self.built_on).when(!taken_up),
+            ProjectState::Accepted => duty(WorkKind::AccountWrite).since(self.ended_on).when(!taken_up),
+            ProjectState::Stopped => Vec::new(),
+        };
+        let gifts = [SourceKind::ResidentCash, SourceKind::ResidentLabour, SourceKind::InKind, SourceKind::Donation];
+        if self.is_at_work() && self.budget.sources.iter().any(|source| gifts.contains(&source.kind)) {
+            waits.push(
+                Wait::chance(WorkKind::Pledge, Whom::Everybody, self.place, self.plan.until)
+                    .of(self.matter)
+                    .titled(&self.plan.title),
+            );
+        }
+        waits
+    }
 }
 
 impl Recorded for Project {

@@ -10,6 +10,7 @@ use crate::persons::{Mention, Persons};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::rules::{InForce, Measure, Mode, Of, Quorum, RuleRef, Ruled, Share};
 use crate::time::{Day, Timestamp};
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// What was counted. Who came and did neither is "not voting" and is computed, never entered.
@@ -304,6 +305,8 @@ fn measure(quorum: &Quorum, decision: &Share) -> Measure {
         Measure::Number
     }
 }
+
+never_waits!(Count);
 
 impl Recorded for Count {
     const NOUN: Noun = Noun::Count;

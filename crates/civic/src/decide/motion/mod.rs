@@ -16,6 +16,7 @@ use crate::refusals;
 use crate::rules::{Item, Mode, RuleRefusal};
 use crate::time::Timestamp;
 use crate::tokens;
+use crate::wait::{Parent, Wait, Waits, WorkKind};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -227,6 +228,20 @@ fn opened(meeting: &Meeting) -> Result<(), MotionRefusal> {
 
 fn on_table(motion: &Motion) -> Result<(), MotionRefusal> {
     if motion.state == MotionState::Put { Ok(()) } else { Err(MotionRefusal::State { state: motion.state }) }
+}
+
+impl Waits for Motion {
+    /// Its meeting, which is open if it was valid and the motion has no resolution.
+    type Known = Parent;
+    fn waits(&self, meeting: &Parent) -> Vec<Wait> {
+        let passed = self.state == MotionState::Counted && self.outcome == Some(Outcome::Passed);
+        Wait::duty(WorkKind::Resolve, meeting.place)
+            .of(self.matter)
+            .about(&self.text)
+            .by(meeting.day)
+            .since(meeting.day)
+            .when(passed && meeting.open)
+    }
 }
 
 impl Recorded for Motion {

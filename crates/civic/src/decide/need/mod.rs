@@ -23,6 +23,7 @@ use crate::refusals;
 use crate::time::Day;
 use crate::token::{self};
 use crate::tokens;
+use crate::wait::{Audience, Wait, Waits, Whom, WorkKind};
 use uuid::Uuid;
 
 /// The most that somebody writes, in characters.
@@ -357,6 +358,43 @@ impl Need {
             state: if self.state == NeedState::Raised { NeedState::Withdrawn } else { self.state },
             ..self.clone()
         }
+    }
+}
+
+impl Waits for Need {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        let kind = match self.state {
+            NeedState::Raised => WorkKind::NeedSort,
+            NeedState::Sorted | NeedState::Merged => WorkKind::NeedAnswer,
+            NeedState::Answered | NeedState::Withdrawn => return Vec::new(),
+        };
+        let duty = self.duty(kind).by(self.due.as_ref().map(|due| due.day));
+        if self.is_complaint() {
+            return vec![duty.since(self.passed.unwrap_or(self.raised))];
+        }
+        vec![Wait {
+            urgent: self.pressing.contains(&Pressing::Urgent),
+            ..duty.since(self.sorted.unwrap_or(self.raised))
+        }]
+    }
+}
+
+impl Need {
+    /// A duty about this need or its answer, hidden as the need is. It holds nothing of the raiser.
+    pub(crate) fn duty(&self, kind: WorkKind) -> Wait {
+        if self.is_complaint() {
+            return Wait::duty(WorkKind::ComplaintAnswer, self.place)
+                .to(Whom::Post(self.desk.post()))
+                .seen_by(Audience::Addressee)
+                .on_page(self.id);
+        }
+        let audience = match kind {
+            _ if self.is_private() => Audience::Committee,
+            WorkKind::NeedAnswer => Audience::Public,
+            _ => Audience::Staff,
+        };
+        Wait::duty(kind, self.place).of(self.matter).seen_by(audience).on_page(self.id)
     }
 }
 

@@ -11,8 +11,9 @@ use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown, Verb};
 use crate::refusal::{Faults, TextFault};
 use crate::time::Day;
+use crate::wait::{Wait, Waits, Whom, WorkKind};
 use crate::{refusals, text, tokens};
-use source::Source;
+use source::{Source, SourceKind};
 use uuid::Uuid;
 
 /// The longest sentence about a promise, in characters.
@@ -209,6 +210,21 @@ impl Promise {
     /// Refuses a reminder unless it is late.
     pub fn takes_reminder(&self, today: Day) -> Result<(), PromiseRefusal> {
         if self.late(today) { Ok(()) } else { Err(PromiseRefusal::NotLate) }
+    }
+}
+
+impl Waits for Promise {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<Wait> {
+        // A dated point or a task has its own line until it is called done.
+        let listed = matches!(self.source.kind(), SourceKind::Point | SourceKind::Task)
+            && self.due.is_some()
+            && self.disputed.is_none();
+        // "Not yet" makes it late at once.
+        let due = self.due.into_iter().chain(self.disputed.map(|day| day.plus(-1))).min();
+        let duty =
+            Wait::duty(WorkKind::PromiseKeep, self.place).to(Whom::Post(self.post)).of(self.matter).titled(&self.what);
+        duty.by(due).since(self.disputed.unwrap_or(self.made)).when(self.is_open() && !listed)
     }
 }
 

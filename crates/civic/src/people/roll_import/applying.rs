@@ -10,6 +10,7 @@ use crate::persons::{Holding, Mention, Persons, Until};
 use crate::record::{Entry, Noun, Recorded, Sheet};
 use crate::time::{Day, Timestamp};
 use crate::token::Token;
+use crate::wait::never_waits;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
@@ -248,6 +249,8 @@ fn import_row<R: Recorded>(row: &R, chance: &mut dyn Chance) -> ImportRow {
     let salt = chance.salt();
     ImportRow { noun: R::NOUN, noun_id: row.noun_id(), salt, digest: row_digest(row, &salt) }
 }
+
+never_waits!(RollImport);
 
 impl Recorded for RollImport {
     const NOUN: Noun = Noun::RollImport;

@@ -12,6 +12,7 @@ use crate::id::{DossierId, MatterId};
 use crate::people::standing::{Action, Post};
 use crate::refusals;
 use crate::time::{Day, Timestamp};
+use crate::wait::never_waits;
 use uuid::Uuid;
 
 /// What the part with the seal calls the archive.
@@ -108,6 +109,8 @@ pub fn may_take(matter: &Matter, entries: i64) -> Result<(), DossierRefusal> {
     }
     Ok(())
 }
+
+never_waits!(Dossier);
 
 impl Recorded for Dossier {
     const NOUN: Noun = Noun::Dossier;

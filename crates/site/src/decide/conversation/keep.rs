@@ -5,7 +5,7 @@ use crate::frame::{App, Error, Fields, OrRefuse, Page, Result, View, Visit, once
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::conversation::{Fault, StatementState};
+use civic::decide::conversation::{Conversation, Fault, StatementState};
 use civic::record::Verb;
 use civic::token::Token;
 use store::Deed;
@@ -76,10 +76,8 @@ pub(super) async fn look(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
 
 /// Ends conversations whose last day is over: only sums stay, and the map. Says of how many.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let today = App::zone(county).day(app.now());
-    let due = app.db().read_now(county.id, move |tx| conversation::to_close(tx, today).map_err(Error::from))?;
     let mut done = 0;
-    for id in due {
+    for id in crate::wait::to_sweep::<Conversation>(app, county)? {
         let read = move |tx: &mut Tx<'_>| Ok::<_, Error>((load(tx, id)?, conversation::answers(tx, id)?));
         let (loaded, answers) = app.db().read_now(county.id, read)?;
         let reckoned = map::reckon(&loaded.statements, &answers)?;

@@ -8,7 +8,7 @@ use crate::people::notification::tell;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::panel::{Booked, Change, KEPT_DAYS, PanelRefusal, PanelState};
+use civic::decide::panel::{Booked, Change, Panel, PanelRefusal, PanelState};
 use civic::evaluate::survey::Frame;
 use civic::hex::hex;
 use civic::id::{PanelId, PlaceId, ResidentId};
@@ -250,11 +250,8 @@ pub(super) async fn gone(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
 
 /// Deletes who said yes to panels whose list was drawn long ago; says of how many.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let today = App::zone(county).day(app.now());
-    let before = today.plus(-i32::from(KEPT_DAYS));
-    let due = app.db().read_now(county.id, move |tx| panel::to_clear(tx, before).map_err(Error::from))?;
     let mut cleared = 0;
-    for id in due {
+    for id in crate::wait::to_sweep::<Panel>(app, county)? {
         let gone = app.step(county, move |deed| {
             let clear = deed.get(id)?.cleared(deed.today).refuse()?;
             deed.change(&clear, Verb::Erase)?;

@@ -8,7 +8,7 @@ use crate::people::notification::{tell, tell_once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::poll::{COUNTED_AFTER, Part, Poll, PollRefusal, PollState, Turnout};
+use civic::decide::poll::{Part, Poll, PollRefusal, PollState, Turnout};
 use civic::decide::poll_paper::{Papers, Step, Teller};
 use civic::id::{Chance, ResidentId};
 use civic::people::notification::Occasion;
@@ -224,11 +224,8 @@ pub(super) async fn close(visit: Visit, Path(id): Path<String>, mut f: Fields) -
 
 /// Counts what nobody counted in time, so that names and ballots part; says how many votes.
 pub fn sweep(app: &App, county: &County) -> Result<usize> {
-    let today = App::zone(county).day(app.now());
-    let before = today.plus(-i32::from(COUNTED_AFTER));
-    let due = app.db().read_now(county.id, move |tx| poll::uncounted(tx, before).map_err(Error::from))?;
     let mut done = 0;
-    for id in due {
+    for id in crate::wait::to_sweep::<Poll>(app, county)? {
         let read =
             move |tx: &mut Tx<'_>| Ok::<_, Error>((tx.get(id)?, poll::ballots(tx, id)?, poll_paper::get(tx, id)?));
         let (one, ballots, papers) = app.db().read_now(county.id, read)?;

@@ -1,5 +1,6 @@
 //! Work lists: what is due at one's place, the same list for the committee and for those who look after it.
 
+mod line;
 mod pages;
 
 use crate::frame::Route;

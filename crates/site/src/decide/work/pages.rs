@@ -1,17 +1,18 @@
 //! The list: what, where, until when, whose turn. Red is the reader's own, amber the committee's.
 
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use super::line::LineView;
+use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, cut, list_file, rows_to_read};
 use crate::people::place::asked_at;
 use askama::Template;
 use axum::response::Response;
-use civic::decide::work::{Turn, WorkKind};
+use civic::decide::work::WorkKind;
 use civic::id::PlaceId;
 use civic::people::place::{Place, PlaceCode};
-use civic::people::standing::{Action, posts};
+use civic::people::standing::{Action, Post, posts};
 use civic::text;
 use civic::time::Day;
 use civic::token::Token;
-use store::decide::work::{self, Asked, Counts, Key, ListedWork, Sort, Tab};
+use store::decide::work::{self, Asked, COUNTED_MAX, Counts, Holder, Key, ListedWork, Sort, Tab};
 use store::people::place;
 use uuid::Uuid;
 
@@ -29,6 +30,7 @@ struct Wanted {
     kind: Option<WorkKind>,
     /// What the title or the number is to hold.
     said: String,
+    only_mine: bool,
     tab: Tab,
     sort: Sort,
     after: Option<Key>,
@@ -42,6 +44,7 @@ impl Wanted {
             kind: WorkKind::parse(asked.value("kind")),
             // What is no text finds everything, as an empty field does.
             said: text::line_or_none(asked.value("q"), SAID_MAX).ok().flatten().unwrap_or_default(),
+            only_mine: asked.is("who", "me"),
             tab: Tab::parse(asked.value("tab")).unwrap_or(Tab::Soon),
             sort: Sort::parse(asked.value("sort")).unwrap_or(Sort::Due),
             after: key_of(asked.value("after")),
@@ -53,23 +56,31 @@ impl Wanted {
         let kind = self.kind.map(Token::as_str).unwrap_or_default();
         let said: String = form_urlencoded::byte_serialize(self.said.as_bytes()).collect();
         let said = if said.is_empty() { said } else { format!("&q={said}") };
-        format!("{page}?tab={}&sort={}&at={at}&kind={kind}{said}", tab.as_str(), sort.as_str())
+        let who = if self.only_mine { "&who=me" } else { "" };
+        format!("{page}?tab={}&sort={}&at={at}&kind={kind}{said}{who}", tab.as_str(), sort.as_str())
     }
 }
 
 /// Where a page begins, as it stands in an address.
 fn key_text(key: &Key) -> String {
-    format!("{}~{}~{}~{}", key.group, key.due, key.kind, key.id)
+    format!("{}~{}~{}~{}{}", key.group, key.due, key.kind, key.id, if key.others { "~others" } else { "" })
 }
 
 fn key_of(text: &str) -> Option<Key> {
-    let mut parts = text.split('~');
+    let others = text.strip_suffix("~others");
+    let mut parts = others.unwrap_or(text).split('~');
     let (group, due, kind, id) = (parts.next()?, parts.next()?, parts.next()?, parts.next()?);
     // A group is a place's name or a kind of work; nothing that a database could choke on.
     let plain = group.chars().count() <= 200 && !group.chars().any(char::is_control);
     let known = plain && (Day::parse(due).is_some() || due == "9999-12-31");
     (parts.next().is_none() && known && WorkKind::parse(kind).is_some()).then_some(())?;
-    Some(Key { group: group.to_owned(), due: due.to_owned(), kind: kind.to_owned(), id: Uuid::try_parse(id).ok()? })
+    Some(Key {
+        others: others.is_some(),
+        group: group.to_owned(),
+        due: due.to_owned(),
+        kind: kind.to_owned(),
+        id: Uuid::try_parse(id).ok()?,
+    })
 }
 
 struct Loaded {
@@ -79,6 +90,7 @@ struct Loaded {
     top: Place,
     places: Vec<Place>,
     counts: Counts,
+    holders: Vec<Holder>,
     lines: Vec<ListedWork>,
 }
 
@@ -108,23 +120,25 @@ async fn load(visit: &Visit, wanted: &Wanted, rows_max: u32) -> Result<Loaded> {
                 line.iter().find(|p| own.contains(&p.id)).or(line.first()).cloned().ok_or(store::Error::Missing)?;
             let places = place::children(tx, top.id, today, "", PLACES_MAX)?;
             let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
-            let (counts, lines) = work::list(
-                tx,
-                &Asked {
-                    place: chosen,
-                    reader: reader.account().ok(),
-                    today,
-                    kind: asked.kind,
-                    said: asked.said.clone(),
-                    tab: asked.tab,
-                    sort: asked.sort,
-                    // As on the page of a need: not even that there is one, for those whom it may be about.
-                    private: reader.could(Action::HandleNeeds, &path),
-                    after: asked.after.clone(),
-                    rows_max,
-                },
-            )?;
-            Ok((path, Loaded { line, top, places, counts, lines }))
+            let standings = reader.asker().standings;
+            let holds = |post: &Post| standings.iter().any(|one| one.post == *post && path.contains(&one.place));
+            let asked = Asked {
+                place: line.first().cloned().ok_or(store::Error::Missing)?,
+                reader: reader.account().ok(),
+                posts: Post::ALL.iter().copied().filter(holds).collect(),
+                only_mine: asked.only_mine,
+                today,
+                kind: asked.kind,
+                said: asked.said.clone(),
+                tab: asked.tab,
+                sort: asked.sort,
+                after: asked.after.clone(),
+                rows_max,
+            };
+            let (counts, lines) = (work::counts(tx, &asked)?, work::list(tx, &asked)?);
+            let second = lines.iter().any(|line| line.wait.barred.is_some());
+            let holders = if second { work::holders(tx, chosen, today)? } else { Vec::new() };
+            Ok((path, Loaded { line, top, places, counts, holders, lines }))
         })
         .await?;
     visit.may(&line, civic::people::standing::Visibility::Public)?;
@@ -135,7 +149,7 @@ async fn load(visit: &Visit, wanted: &Wanted, rows_max: u32) -> Result<Loaded> {
 struct TabView {
     href: String,
     text: String,
-    n: i64,
+    n: String,
     here: bool,
 }
 
@@ -144,19 +158,6 @@ struct HeadView {
     href: String,
     text: String,
     here: bool,
-}
-
-struct LineView {
-    turn: &'static str,
-    due: String,
-    over: bool,
-    title: String,
-    href: Option<String>,
-    number: String,
-    place: String,
-    what: String,
-    who: String,
-    since: String,
 }
 
 #[derive(Template)]
@@ -172,119 +173,21 @@ struct WorkPage {
     kinds: Vec<(String, String, bool)>,
     said: String,
     heads: [HeadView; 3],
-    lines: Vec<LineView>,
+    /// The link that turns "only mine" on or off.
+    mine: TabView,
+    /// Whether the folded filter is in use.
+    filtered: bool,
+    /// The reader's own lines and those of others, each with its heading.
+    parts: Vec<(String, Vec<LineView>)>,
     first: Option<String>,
     next: Option<String>,
     file: String,
     none: String,
 }
 
-/// The places above a line, innermost first, for the guard of what its page does.
-fn path_of(line: &ListedWork) -> Vec<PlaceId> {
-    let mut path: Vec<PlaceId> =
-        [Some(line.place), line.village, line.township, Some(line.root)].into_iter().flatten().collect();
-    path.dedup();
-    path
-}
-
-/// The page on which a line's work is done, where the reader may do it; else the page that everybody may read, if there is one.
-fn href(line: &ListedWork, mine: bool, visit: &Visit, path: &[PlaceId]) -> Option<String> {
-    let of = line.of;
-    let public = line.number.as_ref().map(|number| format!("/m/{number}"));
-    match line.kind {
-        WorkKind::NeedSort | WorkKind::NeedAnswer | WorkKind::AnswerHand if visit.could(Action::ReadNeeds, path) => {
-            Some(format!("/needs/{of}"))
-        }
-        WorkKind::PointSettle | WorkKind::MeetingKeep => Some(format!("/meetings/{of}")),
-        WorkKind::ComplaintAnswer => Some(format!("/complaints/{of}")),
-        WorkKind::PostingEnd => Some(format!("/postings/{of}")),
-        WorkKind::TextClear => Some(format!("/clearances/{of}")),
-        WorkKind::TextSend => Some("/mine/texts".to_owned()),
-        WorkKind::RemovalDecide => Some(format!("/removals/{of}")),
-        WorkKind::ConventionEnd => Some(format!("/conventions/{of}")),
-        WorkKind::ClaimDecide | WorkKind::ClaimReview | WorkKind::ClaimApprove | WorkKind::PaymentConfirm => {
-            Some(format!("/claims/{of}"))
-        }
-        WorkKind::AccountCheck if mine => Some(format!("/projects/{of}/account")),
-        _ if !mine => public,
-        WorkKind::Resolve => public.map(|matter| format!("{matter}/resolve?motion={of}")),
-        WorkKind::Certify => Some(format!("/r/{of}/certify")),
-        WorkKind::Post => Some(format!("/r/{of}/post")),
-        WorkKind::PostingCorrect => Some(format!("/postings/{of}/correct")),
-        WorkKind::PollCheck => Some(format!("/polls/{of}/check")),
-        WorkKind::PollCount => Some(format!("/polls/{of}/keep")),
-        WorkKind::NotificationDeliver => Some("/notifications".to_owned()),
-        WorkKind::AccountAnew => Some(format!("/projects/{of}/account/new")),
-        WorkKind::ObjectionAnswer => Some(format!("/objections/{of}")),
-        WorkKind::FaultMend => Some(format!("/faults/{of}")),
-        WorkKind::QuestionAnswer => Some(format!("/questions/{of}")),
-        WorkKind::DiscloseGeneral | WorkKind::DiscloseFinance => Some(format!("/disclosures/{of}/hang-out")),
-        WorkKind::NeedSort | WorkKind::NeedAnswer | WorkKind::AnswerHand | WorkKind::AccountCheck => public,
-    }
-}
-
-fn line_view(line: &ListedWork, visit: &Visit, w: &W) -> LineView {
-    let path = path_of(line);
-    let mine = visit.could(line.kind.action(), &path);
-    let today = visit.today;
-    let turn = match line.kind.turn(mine, line.due, today) {
-        Turn::Mine => "act",
-        Turn::Theirs => "wait",
-        Turn::Calm => "",
-    };
-    let days = line.due.map(|due| today.until(due));
-    let place = match &line.village_name {
-        Some(village) if line.village != Some(line.place) => {
-            w.t2("work-place", "village", village, "name", &line.place_name)
-        }
-        _ => line.place_name.clone(),
-    };
-    let what = match (line.kind, line.due) {
-        (WorkKind::PostingEnd, None) => w.t("work-kind-posting_end-over"),
-        (kind, _) => w.token(kind),
-    };
-    let title = line.title.clone().unwrap_or_else(|| {
-        w.t(match line.kind {
-            WorkKind::NeedSort => "work-title-new",
-            WorkKind::PointSettle | WorkKind::MeetingKeep => "work-title-talk",
-            WorkKind::NotificationDeliver => "notification-title",
-            WorkKind::DiscloseGeneral | WorkKind::DiscloseFinance => "work-title-disclosure",
-            WorkKind::TextClear | WorkKind::TextSend => "wording-mine",
-            WorkKind::RemovalDecide => "noun-removal",
-            _ => "work-title-private",
-        })
-    });
-    LineView {
-        turn,
-        due: match days {
-            None => w.t("work-due-none"),
-            Some(0) => w.t("work-due-today"),
-            Some(days) if days < 0 => w.t1("work-due-over", "n", days.abs()),
-            Some(days) => w.t1("work-due-left", "n", days),
-        },
-        over: days.is_some_and(|days| days < 0),
-        title,
-        href: href(line, mine, visit, &path),
-        number: line.number.clone().unwrap_or_default(),
-        place,
-        what,
-        who: if mine { w.t("work-who-me") } else { w.t(who(line.kind)) },
-        since: line.since.map(|day| w.day(&day, &today)).unwrap_or_default(),
-    }
-}
-
-/// Who does such work, where it is not the reader.
-const fn who(kind: WorkKind) -> &'static str {
-    match kind {
-        WorkKind::PointSettle | WorkKind::MeetingKeep => "work-who-keepers",
-        WorkKind::ClaimDecide => "work-who-offices",
-        WorkKind::ClaimReview => "work-who-township",
-        WorkKind::ClaimApprove => "work-who-county",
-        WorkKind::PaymentConfirm | WorkKind::AccountCheck | WorkKind::PollCheck | WorkKind::NotificationDeliver => {
-            "work-who-supervision"
-        }
-        _ => "work-who-committee",
-    }
+/// A number that was counted to [`COUNTED_MAX`] only.
+fn capped(n: i64) -> String {
+    if n > COUNTED_MAX { format!("{COUNTED_MAX}+") } else { n.to_string() }
 }
 
 /// The list.
@@ -295,7 +198,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
     let code = loaded.line.first().map(|p| p.code.to_string()).unwrap_or_default();
     let more = cut(&mut loaded.lines, LINES_MAX);
     let here = wanted.href("/work", wanted.tab, wanted.sort, &code);
-    let Counts { over, today, soon, all } = loaded.counts;
+    let Counts { over, today, soon, all, mine } = loaded.counts;
     let counted = [(Tab::Over, over), (Tab::Today, today), (Tab::Soon, soon), (Tab::All, all)];
     // A page holds a part of them: what is said is how many there are.
     let n = counted.iter().find(|(tab, _)| *tab == wanted.tab).map_or(0, |(_, n)| *n);
@@ -303,7 +206,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         .map(|(tab, n)| TabView {
             href: wanted.href("/work", tab, wanted.sort, &code),
             text: w.token(tab),
-            n,
+            n: capped(n),
             here: tab == wanted.tab,
         })
         .into();
@@ -313,8 +216,17 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         here: sort == wanted.sort,
     };
     let (hour, minute) = visit.zone.clock(visit.now);
+    let read: Vec<&ListedWork> = loaded.lines.iter().filter(|line| LineView::words(line, &visit).is_some()).collect();
+    if let Some(first) = read.first() {
+        visit.named_for(Action::ReadNeeds, &first.wait.path, read.iter().map(|line| line.wait.id));
+    }
+    let parts = [(false, "work-part-mine"), (true, "work-part-others")].map(|(others, heading)| {
+        let lines = loaded.lines.iter().filter(|line| line.key.others == others);
+        (w.t(heading), lines.map(|line| LineView::of(line, &loaded.holders, &visit)).collect::<Vec<_>>())
+    });
+    let toggled = Wanted { only_mine: !wanted.only_mine, ..wanted.clone() };
     let page = WorkPage {
-        caption: w.t2("work-caption", "tab", w.token(wanted.tab), "n", n),
+        caption: w.t2("work-caption", "tab", w.token(wanted.tab), "n", capped(n)),
         moment: w.t3(
             "work-moment",
             "day",
@@ -337,6 +249,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
             .collect(),
         kinds: WorkKind::ALL
             .iter()
+            .filter(|kind| kind.is_duty())
             .map(|kind| (kind.as_str().to_owned(), w.token(*kind), wanted.kind == Some(*kind)))
             .collect(),
         said: wanted.said.clone(),
@@ -346,7 +259,14 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
             let key: String = form_urlencoded::byte_serialize(key_text(&last.key).as_bytes()).collect();
             format!("{here}&after={key}")
         }),
-        lines: loaded.lines.iter().map(|line| line_view(line, &visit, &w)).collect(),
+        mine: TabView {
+            href: toggled.href("/work", wanted.tab, wanted.sort, &code),
+            text: w.t(if wanted.only_mine { "work-everybody" } else { "work-only-mine" }),
+            n: capped(mine),
+            here: wanted.only_mine,
+        },
+        filtered: wanted.kind.is_some() || !wanted.said.is_empty() || loaded.top.code.to_string() != code,
+        parts: parts.into_iter().filter(|(_, lines)| !lines.is_empty()).collect(),
         file: wanted.href("/work.csv", wanted.tab, wanted.sort, &code),
         none: w.t(if wanted.tab == Tab::All { "work-none" } else { "work-none-tab" }),
         v: View::of(&visit, &loaded.line).dense(),
@@ -371,9 +291,10 @@ pub(super) async fn csv(visit: Visit, asked: Fields) -> Result<Response> {
         "work-col-since",
     ];
     let rows = loaded.lines.iter().map(|line| {
-        let view = line_view(line, &visit, &w);
-        let due = line.due.map(|day| day.to_string()).unwrap_or_default();
-        let since = line.since.map(|day| day.to_string()).unwrap_or_default();
+        // A file leaves the office, so it names no staff and holds no words of a raiser.
+        let view = LineView::of(line, &[], &visit);
+        let due = line.wait.due.map(|day| day.to_string()).unwrap_or_default();
+        let since = line.wait.since.map(|day| day.to_string()).unwrap_or_default();
         [due, view.due, view.title, view.number, view.place, view.what, view.who, since]
     });
     list_file(&w, file, "work", head, rows).await

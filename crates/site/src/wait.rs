@@ -1,0 +1,169 @@
+//! The words, the address and the button of a wait. Home pages, matters and work lists share them.
+
+use crate::frame::{App, Result, Visit, W};
+use civic::people::standing::{Action, Post};
+use civic::wait::{Audience, WorkKind};
+use store::Kept;
+use store::people::county::County;
+use store::wait::ListedWait;
+use uuid::Uuid;
+
+/// The thing that a wait is about. A duty goes by its matter's title, a chance by its own.
+pub fn title(wait: &ListedWait, w: &W) -> String {
+    let (own, matter) = (wait.title.as_ref(), wait.matter_title.as_ref());
+    let title = if wait.post.is_some() { matter.or(own) } else { own.or(matter) };
+    title.cloned().unwrap_or_else(|| {
+        w.t(match wait.kind {
+            WorkKind::NeedSort => "work-title-new",
+            WorkKind::PointSettle | WorkKind::MeetingKeep | WorkKind::MeetingCall | WorkKind::MeetingCome => {
+                "work-title-talk"
+            }
+            WorkKind::NotificationDeliver => "notification-title",
+            WorkKind::DiscloseGeneral | WorkKind::DiscloseFinance => "work-title-disclosure",
+            WorkKind::TextClear | WorkKind::TextSend | WorkKind::TextAgree => "wording-mine",
+            WorkKind::RemovalDecide => "noun-removal",
+            WorkKind::RegistrationConfirm => "work-title-registration",
+            _ => "work-title-private",
+        })
+    })
+}
+
+/// The step that is due or open, in a few words.
+pub fn what(wait: &ListedWait, w: &W) -> String {
+    match (wait.kind, wait.due) {
+        (WorkKind::PostingEnd, None) => w.t("work-kind-posting_end-over"),
+        (kind, _) => w.token(kind),
+    }
+}
+
+/// The body that owes a duty; empty for a chance.
+pub fn who(wait: &ListedWait, w: &W) -> String {
+    let Some(post) = wait.post else { return String::new() };
+    w.t(match (wait.kind, post) {
+        (WorkKind::PointSettle | WorkKind::MeetingKeep, _) | (_, Post::Facilitator) => "work-who-keepers",
+        (WorkKind::ClaimDecide, _) => "work-who-offices",
+        (_, Post::Committee) => "work-who-committee",
+        (_, Post::Supervision) => "work-who-supervision",
+        (_, Post::Township) => "work-who-township",
+        (_, Post::County | Post::Auditor) => "work-who-county",
+    })
+}
+
+/// Whether the reader may take the step now.
+pub fn may_act(wait: &ListedWait, visit: &Visit) -> bool {
+    let barred = wait.barred.is_some() && wait.barred == visit.account().ok();
+    // An office above may keep promises and programmes too, but only its own.
+    let own = !matches!(wait.kind, WorkKind::PromiseKeep | WorkKind::ProgrammeClose)
+        || visit.asker().standings.iter().any(|one| Some(one.post) == wait.post);
+    own && !barred && visit.could(wait.kind.action(), &wait.path)
+}
+
+/// The page that everybody in the wait's audience may read, if there is one.
+pub fn public_href(wait: &ListedWait) -> Option<String> {
+    use WorkKind as K;
+    let of = wait.of;
+    Some(match wait.kind {
+        K::PointSettle | K::MeetingKeep | K::MeetingCome => format!("/meetings/{of}"),
+        K::PostingEnd | K::PostingObject => format!("/postings/{of}"),
+        K::ConventionEnd => format!("/conventions/{of}"),
+        K::ClaimDecide | K::ClaimReview | K::ClaimApprove | K::PaymentConfirm => format!("/claims/{of}"),
+        K::ProjectBegin | K::ProjectFinish | K::ProjectAccept | K::Pledge => format!("/projects/{of}"),
+        K::AcceptanceConfirm | K::DefectMend | K::DefectRecheck => format!("/projects/{of}/acceptance"),
+        K::AccountObject => format!("/projects/{of}/account"),
+        K::Rectify | K::RectifyRecheck => format!("/rectifications/{of}"),
+        K::PollVote | K::PollLot => format!("/polls/{of}"),
+        K::ConversationJoin => format!("/conversations/{of}"),
+        K::PanelJoin | K::PanelList | K::PanelDraw => format!("/panels/{of}"),
+        K::SurveyAnswer | K::SurveyCount => format!("/surveys/{of}"),
+        K::PromiseKeep => format!("/promises/{of}"),
+        K::RosterTurn => format!("/rosters/{of}"),
+        K::AnnouncementRead => format!("/announcements/{of}"),
+        K::ActivityCome | K::ActivityReport => format!("/organisations/{of}"),
+        K::TaskDo | K::ProgrammeClose => format!("/programmes/{of}"),
+        _ => format!("/m/{}", wait.number.as_ref()?),
+    })
+}
+
+/// The page on which the step is taken, where that is not the public page.
+fn form_href(wait: &ListedWait) -> Option<String> {
+    use WorkKind as K;
+    let (of, number) = (wait.of, wait.number.as_ref());
+    Some(match wait.kind {
+        K::NeedSort | K::NeedAnswer | K::AnswerHand => format!("/needs/{of}"),
+        K::ComplaintAnswer => format!("/complaints/{of}"),
+        K::TextClear => format!("/clearances/{of}"),
+        K::TextSend | K::TextAgree => "/mine/texts".to_owned(),
+        K::HonourAgree => "/mine/honours".to_owned(),
+        K::RemovalDecide => format!("/removals/{of}"),
+        K::NotificationDeliver => "/notifications".to_owned(),
+        K::RegistrationConfirm => "/roll/waiting".to_owned(),
+        K::MeetingCall => format!("/meetings/{of}"),
+        K::Resolve => format!("/m/{}/resolve?motion={of}", number?),
+        K::Certify => format!("/r/{of}/certify"),
+        K::Post => format!("/r/{of}/post"),
+        K::PostingCorrect => format!("/postings/{of}/correct"),
+        K::ObjectionAnswer => format!("/objections/{of}"),
+        K::PollVote => format!("/polls/{of}/ballot"),
+        K::PollCheck => format!("/polls/{of}/check"),
+        K::PollCount | K::PollLot => format!("/polls/{of}/keep"),
+        K::ConversationJoin => format!("/conversations/{of}/answer"),
+        K::StatementLook => format!("/conversations/{of}/keep"),
+        K::PanelList | K::PanelDraw => format!("/panels/{of}/keep"),
+        K::SurveyAnswer => format!("/surveys/{of}/answer"),
+        K::SurveyCount => format!("/surveys/{of}/keep"),
+        K::Pledge => format!("/projects/{of}/pledge"),
+        K::GiftConfirm => format!("/gifts/{of}"),
+        K::ProjectPublish => format!("/projects/{of}"),
+        K::ProjectBegin | K::ProjectFinish => format!("/projects/{of}/state"),
+        K::ProjectAccept => format!("/projects/{of}/acceptance/new"),
+        K::AccountCheck => format!("/projects/{of}/account"),
+        K::AccountWrite | K::AccountAnew => format!("/projects/{of}/account/new"),
+        K::FaultMend => format!("/faults/{of}"),
+        K::ConventionAdopt => format!("/conventions/{of}"),
+        K::CasePublish => format!("/m/{}/case", number?),
+        K::QuestionAnswer | K::QuestionTell => format!("/questions/{of}"),
+        K::DiscloseGeneral | K::DiscloseFinance => format!("/disclosures/{of}/hang-out"),
+        K::ActivityReport => format!("/activities/{}", wait.id),
+        K::ProgrammeClose => format!("/programmes/{of}/keep"),
+        K::MatterTalk => format!("/talks/new?matter={}", number?),
+        K::MatterDecide => format!("/meetings/new?matter={}", number?),
+        K::MatterBuild => format!("/m/{}/stages/build", number?),
+        K::MatterManage => format!("/m/{}/stages/manage", number?),
+        K::MatterEvaluate => format!("/m/{}/stages/evaluate", number?),
+        K::MatterShare => format!("/m/{}/stages/share", number?),
+        _ => return None,
+    })
+}
+
+/// The page for this reader: the form if the reader may open it and has not taken part, else [`public_href`].
+pub fn href(wait: &ListedWait, visit: &Visit) -> Option<String> {
+    let reads_need = wait.kind.action() == Action::HandleNeeds && visit.could(Action::ReadNeeds, &wait.path);
+    let opens = reads_need || wait.audience == Audience::Addressee || (may_act(wait, visit) && !wait.took_part);
+    form_href(wait).filter(|_| opens).or_else(|| public_href(wait))
+}
+
+/// The label of the button that leads to [`href`].
+pub fn button(wait: &ListedWait, visit: &Visit) -> String {
+    use WorkKind as K;
+    visit.w().t(match wait.kind {
+        _ if wait.took_part || !may_act(wait, visit) => "wait-go-see",
+        K::PostingEnd if wait.due.is_some() => "wait-go-see",
+        K::PollVote => "wait-go-vote",
+        K::ConversationJoin => "wait-go-say",
+        K::PanelJoin | K::RosterTurn => "wait-go-join",
+        K::SurveyAnswer => "wait-go-rate",
+        K::Pledge => "wait-go-give",
+        K::NeedAnswer | K::ComplaintAnswer | K::ObjectionAnswer | K::QuestionAnswer | K::HonourAgree | K::TextAgree => {
+            "wait-go-answer"
+        }
+        _ if wait.barred.is_some() => "wait-go-confirm",
+        _ if wait.post.is_some() => "wait-go-do",
+        _ => "wait-go-see",
+    })
+}
+
+/// The rows of a noun that wait for the worker today.
+pub(crate) fn to_sweep<K: Kept<Id: From<Uuid> + Send + 'static>>(app: &App, county: &County) -> Result<Vec<K::Id>> {
+    let today = App::zone(county).day(app.now());
+    Ok(app.db().read_now(county.id, move |tx| store::wait::to_sweep::<K>(tx, today))?)
+}

@@ -1,0 +1,192 @@
+//! The statements that read `wait`. The compiler joins them from shared pieces, so that each guard is written once. `$2` is always today.
+
+/// The wait `w` shows today. A matter's own next step shows only while no other noun carries the matter on.
+macro_rules! current {
+    () => {
+        " w.county_id = $1 AND w.from_on <= $2 AND w.until_on >= $2 AND (w.bearing <> 'idle' OR (
+            NOT EXISTS (SELECT 1 FROM wait o WHERE o.county_id = $1 AND o.matter_id = w.matter_id AND o.bearing = 'carries')
+            AND NOT EXISTS (SELECT 1 FROM meeting_matter h WHERE h.county_id = $1 AND h.matter_id = w.matter_id
+                AND EXISTS (SELECT 1 FROM wait o WHERE o.county_id = $1 AND o.noun_id = h.meeting_id)))) "
+    };
+}
+
+/// Reads the waits that `$rows` chose as [`super::ListedWait`]. `$more` begins with `took_part`.
+macro_rules! listed {
+    ($more:expr, $rows:expr, $end:expr) => {
+        concat!(
+            "SELECT w.noun_id, w.kind, w.audience, w.post, w.page_id, NULLIF(w.due_on, '9999-12-31'), w.since_on, w.title, w.about, w.amount_fen,
+                w.urgent, w.barred_id, COALESCE(v.number, m.number), COALESCE(v.title, m.title), l.name, l.id, l.village_id, l.township_id, l.root_id, ",
+            $more, " FROM (", $rows, ") w
+                LEFT JOIN place l ON l.county_id = $1 AND l.id = w.origin_id
+                LEFT JOIN matter m ON m.county_id = $1 AND m.id = w.matter_id
+                LEFT JOIN matter v ON v.county_id = $1 AND v.id = m.merged_into ",
+            $end
+        )
+    };
+}
+
+/// A roster turn has a free or offered place, or belongs to `$reader`.
+macro_rules! has_room {
+    ($reader:literal) => {
+        concat!(
+            " AND (w.kind <> 'roster_turn' OR (SELECT t.people FROM roster_slot t WHERE t.county_id = $1 AND t.id = w.noun_id) >
+                (SELECT COUNT(*) FROM sign_up u WHERE u.county_id = $1 AND u.slot_id = w.noun_id AND NOT u.offered
+                    AND u.resident_id IS DISTINCT FROM ", $reader, ")) "
+        )
+    };
+}
+
+/// `$3` is the place, `$4` the resident or NULL.
+pub(super) const HOME: &str = concat!(
+    "WITH reader AS (
+        SELECT r.id AS id FROM resident r WHERE r.county_id = $1 AND r.id = $4
+        UNION ALL SELECT s.household_id FROM membership s WHERE s.county_id = $1 AND s.resident_id = $4 AND s.household_id IS NOT NULL
+            AND s.from_day <= $2 AND COALESCE(s.until_day, $2) >= $2
+    ), here AS (SELECT id, village_id, township_id, root_id FROM place WHERE county_id = $1 AND id = $3) ",
+    listed!(
+        "CASE w.kind
+            WHEN 'poll_vote' THEN EXISTS (SELECT 1 FROM poll_ballot x WHERE x.county_id = $1 AND x.poll_id = w.noun_id
+                AND x.voter_id IN (SELECT id FROM reader))
+            WHEN 'survey_answer' THEN EXISTS (SELECT 1 FROM survey_part x WHERE x.county_id = $1 AND x.survey_id = w.noun_id
+                AND x.taker_id IN (SELECT id FROM reader))
+            WHEN 'conversation_join' THEN EXISTS (SELECT 1 FROM conversation_answer x WHERE x.county_id = $1 AND x.conversation_id = w.noun_id
+                AND x.resident_id = $4)
+            WHEN 'panel_join' THEN EXISTS (SELECT 1 FROM panel_volunteer x WHERE x.county_id = $1 AND x.panel_id = w.noun_id AND x.resident_id = $4)
+            WHEN 'roster_turn' THEN EXISTS (SELECT 1 FROM sign_up x WHERE x.county_id = $1 AND x.slot_id = w.noun_id AND x.resident_id = $4)
+            ELSE FALSE END",
+        concat!(
+            "SELECT * FROM (SELECT w.* FROM wait w WHERE", current!(), has_room!("$4"), "AND w.whom_id IN (
+                    SELECT id FROM reader UNION ALL SELECT id FROM here UNION ALL SELECT village_id FROM here
+                    UNION ALL SELECT township_id FROM here UNION ALL SELECT root_id FROM here
+                    UNION ALL SELECT p.id FROM place p WHERE p.county_id = $1 AND p.village_id = $3)
+                ORDER BY w.kind = 'roster_turn', w.due_on, w.noun_id LIMIT 60) chances
+            UNION ALL SELECT * FROM (SELECT w.* FROM wait w WHERE", current!(), "AND w.post IS NOT NULL AND w.audience = 'public'
+                    AND w.village_id = (SELECT village_id FROM here) AND w.due_on < '9999-12-31'
+                    AND ($3 IN (w.place_id, w.village_id) OR w.place_id = w.village_id)
+                ORDER BY w.due_on, w.kind, w.noun_id LIMIT 30) duties"
+        ),
+        "WHERE w.audience <> 'public' OR w.matter_id IS NULL OR COALESCE(v.number, m.number) IS NOT NULL ORDER BY w.due_on, w.kind, w.noun_id"
+    )
+);
+
+/// `$3` is the matter. A meeting is filed under its first matter, so the others find it through `meeting_matter`.
+pub(super) const OF_MATTER: &str = concat!(
+    "WITH family AS (
+        SELECT id FROM matter WHERE county_id = $1 AND id = $3 UNION ALL SELECT id FROM matter WHERE county_id = $1 AND merged_into = $3
+    ) ",
+    listed!(
+        "FALSE",
+        concat!(
+            "SELECT w.* FROM wait w WHERE", current!(), has_room!("NULL"), "AND w.audience = 'public' AND w.noun_id IN (
+                SELECT o.noun_id FROM wait o WHERE o.county_id = $1 AND o.matter_id IN (SELECT id FROM family)
+                UNION ALL SELECT h.meeting_id FROM meeting_matter h WHERE h.county_id = $1 AND h.matter_id IN (SELECT id FROM family))"
+        ),
+        "ORDER BY w.due_on, w.kind, w.noun_id LIMIT 100"
+    )
+);
+
+/// The account `$5` may know of `w`; `$6` says that it sits on the committee. A complaint has the guard of `decide::complaint::register`.
+macro_rules! may_know {
+    () => {
+        " CASE WHEN w.audience IN ('public', 'staff') THEN TRUE WHEN w.audience = 'committee' THEN $6
+        WHEN w.kind = 'complaint_answer' THEN EXISTS (SELECT 1 FROM place g WHERE g.county_id = $1 AND g.id = w.origin_id
+            AND EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $5 AND s.post = w.post
+                AND s.from_day <= $2 AND COALESCE(s.until_day, $2) >= $2 AND s.place_id IN (g.id, g.township_id, g.root_id))
+            AND NOT EXISTS (SELECT 1 FROM standing s JOIN place p ON p.county_id = s.county_id AND p.id = s.place_id
+                WHERE s.county_id = $1 AND s.account_id = $5 AND (p.village_id = g.id OR p.id = g.township_id)
+                AND (s.post IN ('committee', 'supervision', 'facilitator') OR (s.post = 'township' AND w.post = 'county'))))
+        WHEN w.kind = 'text_clear' THEN w.barred_id <> $5 AND EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $5
+            AND s.from_day <= $2 AND COALESCE(s.until_day, $2) >= $2
+            AND (s.post = 'county' OR (s.post IN ('township', w.post) AND s.place_id IN (w.origin_id, w.township_id))))
+        WHEN w.kind = 'removal_decide' THEN
+            NOT EXISTS (SELECT 1 FROM removal_recusal x WHERE x.county_id = $1 AND x.removal_id = w.noun_id AND x.account_id = $5)
+            AND EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $5
+                AND s.from_day <= $2 AND COALESCE(s.until_day, $2) >= $2 AND s.post IN ('township', 'county')
+                AND (s.place_id = (SELECT r.office_id FROM removal r WHERE r.county_id = $1 AND r.id = w.noun_id)
+                    OR (s.post = 'county' AND w.due_on < $2)))
+        ELSE w.whom_id = $5 END "
+    };
+}
+
+/// The duties of a work list. `decide::work` binds the parameters and names them.
+macro_rules! duties {
+    ($scope:literal) => {
+        concat!(
+            " FROM wait w WHERE ", $scope, " AND", current!(), "AND COALESCE($4, w.place_id) IN (w.place_id, w.village_id, w.township_id)
+            AND w.due_on >= $7 AND w.due_on <= $8 AND (w.due_on <= $9 OR w.due_on = '9999-12-31' OR w.urgent)
+            AND CAST($10 AS TEXT) IN ('', w.kind) AND", may_know!(), "
+            AND (CAST($11 AS TEXT) = '' OR REPLACE(w.title, $11, '') <> w.title
+                OR EXISTS (SELECT 1 FROM matter a JOIN matter b ON b.county_id = $1 AND b.id = COALESCE(a.merged_into, a.id)
+                    WHERE a.county_id = $1 AND a.id = w.matter_id AND (REPLACE(b.title, $11, '') <> b.title OR REPLACE(b.number, $12, '') <> b.number)))
+            AND (CAST($13 AS TEXT) = '' OR $13 = CASE WHEN w.barred_id = $5 THEN 'others'
+                WHEN w.whom_id = $5 OR REPLACE($14, w.post, '') <> $14 THEN 'mine'
+                WHEN w.post IN ('committee', 'supervision') AND REPLACE($15, ',' || w.kind || ',', '') <> $15 THEN 'mine' ELSE 'others' END) "
+        )
+    };
+}
+
+/// A page of a work list. A need's own words are joined here, because the table must not copy them.
+macro_rules! page {
+    ($($rows:expr),*) => {
+        listed!(
+            "FALSE, w.group_key, (SELECT b.name FROM place b WHERE b.county_id = $1 AND b.id = l.village_id AND b.id <> l.id),
+            (SELECT g.name FROM organisation g WHERE g.county_id = $1 AND g.id = w.whom_id),
+            CASE WHEN w.kind = 'need_sort' THEN (SELECT n.what FROM need n WHERE n.county_id = $1 AND n.id = w.noun_id) END",
+            concat!($($rows),*),
+            "ORDER BY w.group_key, w.due_on, w.kind, w.noun_id"
+        )
+    };
+}
+
+/// The statements of a work list over one index. One text for all levels could not walk an index in order.
+pub(crate) struct Scope {
+    /// Walks the index from the key `$16..$18` and stops after `$19` lines.
+    pub(crate) by_day: &'static str,
+    /// Sorts by the group that `$20` names, from the group `$21` on.
+    pub(crate) by_group: &'static str,
+    /// Counts up to `$16` lines, and the late ones among them.
+    pub(crate) count: &'static str,
+}
+
+macro_rules! scope {
+    ($scope:literal) => {
+        Scope {
+            by_day: page!(
+                "SELECT w.*, CAST('' AS TEXT) AS group_key", duties!($scope),
+                "AND (w.due_on > $16 OR (w.kind, w.noun_id) > ($17, $18)) ORDER BY w.due_on, w.kind, w.noun_id LIMIT $19"
+            ),
+            by_group: page!(
+                "SELECT * FROM (SELECT w.*, CASE WHEN CAST($20 AS TEXT) = 'kind' THEN w.kind
+                    WHEN $20 = 'place' THEN (SELECT p.code FROM place p WHERE p.county_id = $1 AND p.id = w.origin_id)
+                    WHEN w.urgent THEN '' ELSE 'usual' END AS group_key", duties!($scope),
+                ") w WHERE (w.group_key, w.due_on, w.kind, w.noun_id) > ($21, $16, $17, $18) ORDER BY w.group_key, w.due_on, w.kind, w.noun_id LIMIT $19"
+            ),
+            count: concat!(
+                "SELECT COUNT(*), COUNT(CASE WHEN w.due_on < $2 THEN 1 END) FROM (SELECT w.due_on", duties!($scope), "ORDER BY w.due_on LIMIT $16) w"
+            ),
+        }
+    };
+}
+
+/// `$3` is TRUE.
+pub(crate) const COUNTY: Scope = scope!("$3 AND w.post IS NOT NULL");
+pub(crate) const TOWNSHIP: Scope = scope!("w.township_id = $3 AND w.post IS NOT NULL");
+pub(crate) const VILLAGE: Scope = scope!("w.village_id = $3 AND w.post IS NOT NULL");
+/// The few duties of an office among the many of its villages.
+pub(crate) const OFFICE: Scope = scope!("w.post = $3 AND w.post <> 'committee'");
+
+/// For the overview: village, township, whether it is about a need that is not public, duties, late duties.
+pub(super) const SUMS: &str = concat!(
+    "SELECT w.village_id, w.township_id, w.noun IN ('need', 'answer') AND COALESCE(v.number, m.number) IS NULL,
+        COUNT(*), COUNT(CASE WHEN w.due_on < $2 THEN 1 END)
+    FROM wait w LEFT JOIN matter m ON m.county_id = $1 AND m.id = w.matter_id LEFT JOIN matter v ON v.county_id = $1 AND v.id = m.merged_into
+    WHERE", current!(), "AND w.post IS NOT NULL AND w.audience IN ('public', 'staff') GROUP BY 1, 2, 3 LIMIT 100000"
+);
+
+/// Every statement of this file, for the tests that prepare and explain them.
+#[doc(hidden)]
+pub fn statements() -> Vec<&'static str> {
+    let lists =
+        [COUNTY, TOWNSHIP, VILLAGE, OFFICE].into_iter().flat_map(|scope| [scope.by_day, scope.by_group, scope.count]);
+    lists.chain([HOME, OF_MATTER, SUMS]).collect()
+}
