@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 /// How many days ahead a deadline or an activity counts as near.
 pub const SOON_DAYS: i32 = 15;
-/// How many days ahead a roster turn shows.
+/// How many days ahead a roster turn shows, and how many lie between two digests.
 pub const WEEK_DAYS: i32 = 7;
 
 /// For whom something waits. The first four stand in work lists, the next three on the home page.

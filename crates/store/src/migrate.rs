@@ -78,6 +78,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     152 "0152_honour_pause"
     155 "0155_rounded_times"
     160 "0160_wait"
+    161 "0161_digest_phone"
     170 "0170_promise"
     175 "0175_listing"
     180 "0180_persons"

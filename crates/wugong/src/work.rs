@@ -301,6 +301,14 @@ impl Worker {
         Ok(opened)
     }
 
+    /// Queues the weekly digests of late work.
+    pub fn send_digests(&self) -> Result<()> {
+        for county in &self.counties()? {
+            site::decide::work::send_digests(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
+        }
+        Ok(())
+    }
+
     /// Reckons the sums of the overviews anew; says how many changed.
     pub fn summarise(&self) -> Result<usize> {
         let mut changed = 0;
@@ -334,6 +342,7 @@ impl Worker {
         if last.swept != Some(today) {
             let swept = self.sweep()?;
             let owing = self.open_disclosures()?;
+            self.send_digests()?;
             last.swept = Some(today);
             tracing::info!(owing, rows = swept.rows, files = swept.files, "swept");
         }

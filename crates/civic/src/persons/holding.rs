@@ -17,6 +17,8 @@ tokens! {
         Session = "session",
         /// The hours without messages.
         QuietHours = "quiet_hours",
+        /// The phone to which a member of staff wants the digest of late work.
+        DigestPhone = "digest_phone",
         /// Sign-in cards.
         Card = "card",
         /// Posts.

@@ -267,7 +267,7 @@ pub const PRIVATE_ROUTES: &str = "
     /sign-in/card /sign-in/code /sign-in/phone /sign-in/register /sign-in/staff /sign-in/who /sign-out
     /staff-link/{token} /standings /standings/account/{account}/close /standings/account/{account}/link
     /standings/change /standings/{standing}/end /surveys/{id}/answer /surveys/{id}/close
-    /surveys/{id}/paper /tasks/{id}/show";
+    /surveys/{id}/paper /tasks/{id}/show /work/digest";
 
 /// The text fields of those routes, by the beginning of the path of their templates.
 pub const PRIVATE_FIELDS: &[(&str, &str)] = &[
@@ -278,6 +278,7 @@ pub const PRIVATE_FIELDS: &[(&str, &str)] = &[
     ("decide/objection/object", "text"),
     ("decide/objection/record", "text"),
     ("decide/poll/", "sheets"),
+    ("decide/work/digest", "phone"),
     ("evaluate/answer", "words"),
     ("evaluate/keep", "sheets words"),
     ("manage/inspection/report", "words"),

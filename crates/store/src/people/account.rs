@@ -48,6 +48,9 @@ impl Kept for Account {
         if self.phone.is_none() {
             super::quiet_hours::erase(tx, self.id)?;
         }
+        if self.closed.is_some() {
+            crate::wait::digest::erase(tx, self.id)?;
+        }
         kept::update(tx, self)
     }
 }

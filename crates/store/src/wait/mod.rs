@@ -2,6 +2,7 @@
 
 mod check;
 mod derive;
+pub mod digest;
 mod known;
 mod read;
 pub(crate) mod text;

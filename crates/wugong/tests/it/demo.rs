@@ -82,7 +82,7 @@ fn on_every_engine() -> impl Iterator<Item = &'static Made> {
     [on_sqlite()].into_iter().chain(MADE.as_ref())
 }
 
-fn shared() -> (&'static Town, CountyId) {
+pub fn shared() -> (&'static Town, CountyId) {
     (&on_sqlite().town, on_sqlite().summary.county)
 }
 

@@ -26,7 +26,7 @@ impl Port for Gateway {
 }
 
 /// The texts that leave at a moment.
-fn sent_at(town: &Town, moment: &str) -> Vec<String> {
+pub fn sent_at(town: &Town, moment: &str) -> Vec<String> {
     town.at(moment);
     let gateway = Gateway::default();
     assert_eq!(Worker::new(town.app.clone()).jobs(&gateway).unwrap().failed, 0);

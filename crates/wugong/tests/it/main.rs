@@ -99,6 +99,8 @@ mod trouble;
 mod two_resolutions;
 mod typed;
 mod upgrade;
+mod wait;
+mod wait_states;
 mod watch;
 mod work;
 mod work_list;

@@ -600,6 +600,8 @@ const TABLE: &[Row] = &[
     post("/disclosures/{id}/hang-out", Who::Here(&[Post::Committee])),
     // Work lists
     get("/work", Who::Anywhere(&POSTS)),
+    get("/work/digest", Who::Anywhere(&POSTS)),
+    post("/work/digest", Who::Anywhere(&POSTS)),
     get("/work.csv", Who::Anywhere(&POSTS)),
     // Posts
     get("/places", Who::Anywhere(&[Post::Committee, Post::Township, Post::County])),

@@ -121,10 +121,17 @@ fn a_resident_who_used_everything_sees_every_kind_and_a_newer_sign_in_does_not()
         let she = used_everything(town);
         let seen = &shown(&she.browser, "holdings") | &shown(&she.browser, "also_kept");
         let missing: Vec<Holding> = Holding::ALL.iter().copied().filter(|one| !seen.contains(one)).collect();
-        // Three are for staff. She came to the meeting herself, and declined no thanks.
+        // Four are for staff. She came to the meeting herself, and declined no thanks.
         assert_eq!(
             missing,
-            [Holding::Standing, Holding::Represented, Holding::HonourPause, Holding::HeldText, Holding::Office]
+            [
+                Holding::DigestPhone,
+                Holding::Standing,
+                Holding::Represented,
+                Holding::HonourPause,
+                Holding::HeldText,
+                Holding::Office
+            ]
         );
         she.browser.get("/mine/data").says(OBJECTION).hides("从后山绕一条沟");
         she.browser.get("/mine/openings").says("提的异议，1次");

@@ -7,7 +7,7 @@ use civic::people::standing::Post;
 use civic::rules::Body;
 
 /// The rows of the table, each as it is read.
-fn rows(page: &Page) -> Vec<String> {
+pub fn rows(page: &Page) -> Vec<String> {
     let html = page.html();
     let bodies = html.split("<tbody>").skip(1).filter_map(|rest| rest.split("</tbody>").next());
     bodies.flat_map(|body| body.split("<tr").skip(1)).map(|row| format!("<tr{row}")).collect()

@@ -186,7 +186,7 @@ struct WorkPage {
 }
 
 /// A number that was counted to [`COUNTED_MAX`] only.
-fn capped(n: i64) -> String {
+pub(super) fn capped(n: i64) -> String {
     if n > COUNTED_MAX { format!("{COUNTED_MAX}+") } else { n.to_string() }
 }
 

@@ -27,7 +27,9 @@ pub(super) fn kinds(visit: &Visit, wanted: impl Fn(&Mention) -> bool) -> Vec<Hol
         let until = days.map_or_else(|| w.t(key), |days| w.t1(key, "days", i64::from(days)));
         HoldingView { holding: one.holding, label: w.token(one.holding), lines: Vec::new(), until }
     };
-    let of_staff = |one: &Mention| matches!(one.holding, Holding::Office | Holding::Standing | Holding::HeldText);
+    let of_staff = |one: &Mention| {
+        matches!(one.holding, Holding::DigestPhone | Holding::Office | Holding::Standing | Holding::HeldText)
+    };
     holdings().into_iter().filter(|one| wanted(one) && (staff || !of_staff(one))).map(view).collect()
 }
 

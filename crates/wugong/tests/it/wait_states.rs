@@ -1,0 +1,168 @@
+//! No state is forgotten: each one in `docs/states` waits for somebody or for a day, is final, or may last for a stated reason.
+
+use civic::build::acceptance::{Acceptance, Defect};
+use civic::build::claim::{Claim, Payment};
+use civic::build::contribution::Contribution;
+use civic::build::final_account::FinalAccount;
+use civic::build::project::Project;
+use civic::decide::conversation::Conversation;
+use civic::decide::matter::{Matter, PlanState};
+use civic::decide::meeting::Meeting;
+use civic::decide::need::Need;
+use civic::decide::objection::Objection;
+use civic::decide::panel::Panel;
+use civic::decide::poll::Poll;
+use civic::decide::posting::Posting;
+use civic::decide::promise::Promise;
+use civic::decide::resolution::Resolution;
+use civic::evaluate::rectification::Rectification;
+use civic::evaluate::survey::Survey;
+use civic::manage::convention::Convention;
+use civic::manage::facility::Facility;
+use civic::manage::inspection::Inspection;
+use civic::manage::roster::{Roster, Slot};
+use civic::people::account::Account;
+use civic::people::activity::Activity;
+use civic::people::card::Card;
+use civic::people::organisation::Organisation;
+use civic::people::practice_base::PracticeBase;
+use civic::programme::announcement::Announcement;
+use civic::programme::disclosure::Disclosure;
+use civic::programme::programme::Programme;
+use civic::programme::question::Question;
+use civic::programme::work_plan::Task;
+use civic::share::case::Case;
+use civic::share::honour::Honour;
+use civic::stage::Stages;
+use civic::token::Token;
+use civic::wait::{Parent, Wait, WorkKind};
+use std::collections::BTreeSet;
+use store::{Kept, args};
+use uuid::Uuid;
+
+/// States in which another noun waits on this one's behalf. Each is `page.state`.
+const THROUGH: &[(&str, &str)] = &[
+    ("facility.faulty", "inspection.open"),
+    ("matter.raised", "need.raised"),
+    ("matter.sorted", "need.sorted"),
+    ("matter.decided", "resolution.certified"),
+    ("matter.posted", "posting.up"),
+];
+
+/// States that can be left, but in which nobody owes a step.
+const LASTING: &[(&str, &str)] = &[
+    ("account.active facility.in_service organisation.running practice_base.running", "it is in use"),
+    ("roster.open", "it is in use; its turns wait"),
+    ("activity.held case.published", "it is finished; only a correction follows"),
+    ("card.issued", "nobody has to sign in, and the card expires without a write"),
+    ("contribution.pledged", "a pledge is not binding, so nobody is reminded"),
+    ("facility.closed", "it is shut for a public reason; its faults wait"),
+    ("matter.answered", "the raiser has the answer; what it promised waits as a promise"),
+    (
+        "organisation.preparing organisation.established organisation.dormant",
+        "a duty to be active would be a target from above",
+    ),
+    ("practice_base.preparing practice_base.paused", "the same"),
+];
+
+fn token<T: Token>(word: &str) -> T {
+    T::parse(word).unwrap_or_else(|| panic!("{word} is no {}", T::NAME))
+}
+
+/// The waits of the demo's rows of a noun, after `set` put each into a state.
+fn ask<K: Kept>(known: &K::Known, set: impl Fn(&mut K)) -> Vec<Wait> {
+    let (town, county) = crate::demo::shared();
+    let sql: &'static str = format!("SELECT id FROM {} WHERE county_id = $1 ORDER BY id LIMIT 50", K::TABLE).leak();
+    let ids: Vec<(Uuid,)> = town.db.read_now(county, move |tx| tx.all(sql, &[])).unwrap();
+    assert!(!ids.is_empty(), "the demo has no {}", K::TABLE);
+    let waits = |(id,): (Uuid,)| {
+        let mut one: K = town.db.read_now(county, move |tx| tx.one::<K>(K::BY_ID, args![id])).unwrap();
+        set(&mut one);
+        one.waits(known)
+    };
+    ids.into_iter().flat_map(waits).collect()
+}
+
+/// Whether the real `waits()` answers anything in a state of the `nth` diagram of a page.
+fn waits_in(page: &str, nth: usize, state: &str) -> bool {
+    let (town, _) = crate::demo::shared();
+    let parent = Parent { place: town.village, title: None, day: None, open: true };
+    let waits = match (page, nth) {
+        ("acceptance", 0) => ask(&parent, |one: &mut Acceptance| one.state = token(state)),
+        ("acceptance", 1) => ask(&parent, |one: &mut Defect| one.state = token(state)),
+        ("account", 0) => ask(&(), |one: &mut Account| one.state = token(state)),
+        ("activity", 0) => ask(&parent, |one: &mut Activity| one.state = token(state)),
+        ("announcement", 0) => ask(&(), |one: &mut Announcement| one.state = token(state)),
+        ("card", 0) => ask(&(), |one: &mut Card| one.state = token(state)),
+        ("case", 0) => ask(&parent, |one: &mut Case| one.state = token(state)),
+        ("claim", 0) => ask(&parent, |one: &mut Claim| one.state = token(state)),
+        ("claim", 1) => ask(&parent, |one: &mut Payment| one.state = token(state)),
+        ("contribution", 0) => ask(&parent, |one: &mut Contribution| one.state = token(state)),
+        ("conversation", 0) => ask(&false, |one: &mut Conversation| one.state = token(state)),
+        ("disclosure", 0) => ask(&(), |one: &mut Disclosure| one.state = token(state)),
+        ("facility", 0) => ask(&(), |one: &mut Facility| one.state = token(state)),
+        ("final_account", 0) => ask(&parent, |one: &mut FinalAccount| one.state = token(state)),
+        ("honour", 0) => ask(&(), |one: &mut Honour| one.state = token(state)),
+        ("inspection", 0) => ask(&parent, |one: &mut Inspection| one.state = token(state)),
+        ("meeting", _) => ask(&(), |one: &mut Meeting| one.state = token(state)),
+        ("need", 0) => ask(&(), |one: &mut Need| one.state = token(state)),
+        ("objection", 0) => ask(&parent, |one: &mut Objection| one.state = token(state)),
+        ("organisation", 0) => ask(&(), |one: &mut Organisation| one.state = token(state)),
+        ("panel", 0) => ask(&(), |one: &mut Panel| one.state = token(state)),
+        ("poll", 0) => ask(&false, |one: &mut Poll| one.state = token(state)),
+        ("posting", 0) => ask(&false, |one: &mut Posting| one.state = token(state)),
+        ("practice_base", 0) => ask(&(), |one: &mut PracticeBase| one.state = token(state)),
+        ("programme", 0) => ask(&(), |one: &mut Programme| one.state = token(state)),
+        ("project", 0) => ask(&false, |one: &mut Project| one.state = token(state)),
+        ("promise", 0) => ask(&(), |one: &mut Promise| one.state = token(state)),
+        ("question", 0) => ask(&parent, |one: &mut Question| one.state = token(state)),
+        ("rectification", 0) => ask(&parent, |one: &mut Rectification| one.state = token(state)),
+        ("resolution", 0) => ask(&true, |one: &mut Resolution| one.state = token(state)),
+        ("roster", 0) => ask(&(), |one: &mut Roster| one.state = token(state)),
+        ("roster", 1) => ask(&parent, |one: &mut Slot| one.state = token(state)),
+        ("survey", 0) => ask(&(), |one: &mut Survey| one.state = token(state)),
+        ("task", 0) => ask(&parent, |one: &mut Task| one.state = token(state)),
+        ("convention", 0) => {
+            ask(&parent, |one: &mut Convention| (one.state, one.terms.until) = (token(state), Some(town.today())))
+        }
+        ("conversation", 1) => {
+            let waits = ask(&(state == "waiting"), |one: &mut Conversation| one.state = token("open"));
+            waits.into_iter().filter(|wait| wait.kind == WorkKind::StatementLook).collect()
+        }
+        ("matter", 0) => ask(&(), |one: &mut Matter| (one.plan, one.stages) = (token(state), Stages::AHEAD)),
+        ("stage", 0) => ask(&(), |one: &mut Matter| {
+            one.plan = PlanState::Disclosed;
+            one.stages = Stages { build: token(state), ..Stages::AHEAD };
+        }),
+        _ => panic!("say here which noun diagram {nth} of docs/states/{page}.md shows"),
+    };
+    !waits.is_empty()
+}
+
+#[test]
+fn every_state_waits_or_is_final() {
+    let (mut waiting, mut silent) = (BTreeSet::new(), BTreeSet::new());
+    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/states")).unwrap() {
+        let path = file.unwrap().path();
+        let (page, text) = (path.file_stem().unwrap().to_str().unwrap(), std::fs::read_to_string(&path).unwrap());
+        for (nth, diagram) in text.split("stateDiagram-v2").skip(1).enumerate() {
+            let arrows = diagram
+                .split("```")
+                .next()
+                .unwrap()
+                .lines()
+                .filter_map(|line| line.split(':').next()?.split_once("-->"));
+            let steps: Vec<(&str, &str)> = arrows.map(|(from, to)| (from.trim(), to.trim())).collect();
+            let states: BTreeSet<&str> = steps.iter().flat_map(|(from, to)| [*from, *to]).collect();
+            for state in states.into_iter().filter(|state| *state != "[*]" && !steps.contains(&(*state, "[*]"))) {
+                let found = if waits_in(page, nth, state) { &mut waiting } else { &mut silent };
+                found.insert(format!("{page}.{state}"));
+            }
+        }
+    }
+    assert!(THROUGH.iter().all(|(_, other)| waiting.contains(*other)), "{waiting:?}");
+    let excused: BTreeSet<String> =
+        THROUGH.iter().chain(LASTING).flat_map(|(states, _)| states.split(' ')).map(str::to_owned).collect();
+    let wrong: Vec<_> = silent.symmetric_difference(&excused).collect();
+    assert!(wrong.is_empty(), "these wait for nobody, or are excused without need: {wrong:?}");
+}
