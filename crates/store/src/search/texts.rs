@@ -48,9 +48,9 @@ pub(super) mod mark {
     pub const COUNTY: char = '\u{e005}';
 }
 
-/// A word with its mark.
+/// A word with its mark. Underscores go, because SQLite would read `final_account` as two words.
 pub(super) fn marked(mark: char, word: impl std::fmt::Display) -> String {
-    format!("{mark}{word}")
+    format!("{mark}{word}").replace('_', "")
 }
 
 /// An id as a word.

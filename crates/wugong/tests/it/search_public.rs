@@ -45,6 +45,7 @@ fn indexed(town: &Town) -> String {
 #[test]
 fn a_hamlet_finds_the_open_ballot_of_its_village_by_everyday_words() {
     on_both(|town| {
+        crate::survey::households(town, 1);
         let poll = crate::poll::made(&committee(town), &town.public_matter(town.village, "今年的钱怎么花"));
         for (asked, marked) in [("路灯", "<mark>路灯</mark>"), ("厕所", "<mark>公厕</mark>")] {
             let found = look(&town.visitor(), &[("q", asked), ("at", "429990101201-H01")]).ok().says("共1条");

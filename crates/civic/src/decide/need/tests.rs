@@ -206,13 +206,13 @@ fn before_sorting_a_slip_shows_state_and_clock_and_nobody_else_anything() {
     let seen = need.by_slip(&matter, today());
     assert_eq!((seen.state, seen.clock), (NeedState::Raised, Clock::Left(5)));
     assert_eq!((seen.reply, seen.matter), (None, None));
-    assert_eq!(need.public(&matter, today()), None);
+    assert_eq!(need.by_anybody(&matter, today()), None);
 }
 
 #[test]
 fn after_sorting_everybody_reads_the_committees_text_and_never_the_raisers() {
     let (need, matter) = sorted(Sorting::Project);
-    let seen = need.public(&matter, today()).unwrap();
+    let seen = need.by_anybody(&matter, today()).unwrap();
     assert_eq!(seen.surname.as_deref(), Some("葛"));
     assert_eq!(seen.text, Some("西巷口雨天积水，影响几户人家。"));
     let shown = format!("{seen:?}");
@@ -220,7 +220,7 @@ fn after_sorting_everybody_reads_the_committees_text_and_never_the_raisers() {
         assert!(!shown.contains(hidden), "{hidden}");
     }
     assert_eq!(need.by_slip(&matter, today()).matter, Some(&matter));
-    assert_eq!(need.without_surname().public(&matter, today()).unwrap().surname, None);
+    assert_eq!(need.without_surname().by_anybody(&matter, today()).unwrap().surname, None);
     assert_eq!(need.pressing, [Pressing::Urgent, Pressing::Worry]);
 }
 
@@ -230,7 +230,7 @@ fn a_dispute_and_a_complaint_never_become_public() {
         let (need, matter) = sorted(sorting);
         assert!(matter.is_private() && matter.title.is_none() && need.public_text.is_none());
         let (need, matter) = answer(&need, &matter, &answer_form(), day("2026-04-05")).unwrap();
-        assert_eq!(need.public(&matter, today()), None);
+        assert_eq!(need.by_anybody(&matter, today()), None);
         let seen = need.by_slip(&matter, today());
         assert_eq!((seen.matter, seen.adoption), (None, None));
         assert!(seen.reply.is_some(), "the answer reaches who holds the slip");
@@ -280,7 +280,7 @@ fn a_merged_need_keeps_its_slip_and_gets_the_answer_of_the_survivor() {
     assert_eq!((need.state, need.code), (NeedState::Merged, survivor_need.code));
     assert!(need.waits());
     assert_eq!(need.by_slip(&survivor, today()).matter, Some(&survivor));
-    assert_eq!(need.public(&survivor, today()).unwrap().surname.as_deref(), Some("葛"), "still credited");
+    assert_eq!(need.by_anybody(&survivor, today()).unwrap().surname.as_deref(), Some("葛"), "still credited");
     let (need, living) = answer(&need, &merge.survivor, &answer_form(), today()).unwrap();
     assert_eq!(living.id, survivor.id);
     assert_eq!(need.by_slip(&living, today()).reply, Some(answer_form().reply));
@@ -341,7 +341,7 @@ proptest! {
                 3 => if let Ok(next) = matter.advance(PlanState::Topic) { matter = next },
                 _ => if let Ok(next) = matter.close(usize::from(need.waits())) { matter = next },
             }
-            prop_assert_eq!(need.public(&matter, today()).is_some(), sorting.is_public());
+            prop_assert_eq!(need.by_anybody(&matter, today()).is_some(), sorting.is_public());
         }
     }
 }

@@ -91,7 +91,7 @@ impl Need {
     }
 
     /// What everybody sees, if anybody may see anything. `matter` is the living matter.
-    pub fn public<'a>(&'a self, matter: &Matter, today: Day) -> Option<ByAnybody<'a>> {
+    pub fn by_anybody<'a>(&'a self, matter: &Matter, today: Day) -> Option<ByAnybody<'a>> {
         (self.is_public() && matter.is_public()).then(|| ByAnybody {
             raised: self.raised,
             surname: self.name.as_deref().filter(|_| self.show_surname).map(surname),

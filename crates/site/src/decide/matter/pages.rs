@@ -482,7 +482,7 @@ fn events(loaded: &Loaded, said: Say<'_>) -> Vec<Event> {
     let (w, today) = (said.w, said.today);
     let mut events = Vec::new();
     for one in &loaded.needs {
-        let Some(public) = one.public(&loaded.matter, today) else { continue };
+        let Some(public) = one.by_anybody(&loaded.matter, today) else { continue };
         let who = match &public.surname {
             Some(surname) => w.t1("matter-raised-by", "name", surname),
             None => w.t("matter-raised-by-somebody"),

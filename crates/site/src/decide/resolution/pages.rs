@@ -222,7 +222,7 @@ fn posting_view(posting: &Posting, w: &W, today: Day) -> PostingView {
 /// The first slip, by its public words: where the whole chain began.
 fn first_view(needs: &[Need], matter: &Matter, number: &str, w: &W, today: Day) -> Option<FirstView> {
     needs.iter().find_map(|need| {
-        let public = need.public(matter, today)?;
+        let public = need.by_anybody(matter, today)?;
         let text = public.text.map(str::to_owned).or_else(|| matter.title.clone())?;
         Some(FirstView {
             href: format!("/m/{number}#need-{}", need.id.alias()),

@@ -148,9 +148,10 @@ fn back(around: &Around, w: &W, today: Day) -> Vec<LinkView> {
             text: title,
             note: w.t1("facility-back-matter", "number", &number),
         });
-        let first = around.needs.iter().filter(|one| one.public(matter, today).is_some()).min_by_key(|one| one.raised);
+        let first =
+            around.needs.iter().filter(|one| one.by_anybody(matter, today).is_some()).min_by_key(|one| one.raised);
         if let Some(first) = first {
-            let text = first.public(matter, today).and_then(|one| one.text.map(str::to_owned)).unwrap_or_default();
+            let text = first.by_anybody(matter, today).and_then(|one| one.text.map(str::to_owned)).unwrap_or_default();
             let href = format!("/m/{number}#need-{}", first.id.alias());
             let note = w.t1("facility-back-need", "day", w.day(&first.raised, &today));
             links.push(LinkView { href, text: if text.is_empty() { w.t("facility-back-first") } else { text }, note });
