@@ -443,7 +443,7 @@ impl Public for Meeting {
         // A draft has no day, and neither has a draft that was cancelled.
         let day = self.held_on.filter(|_| self.state != MeetingState::Draft)?;
         let heading = Heading { title: self.title.clone(), ..Heading::new(kind, day) }.at(self.place);
-        Some(heading.under_any(self.matters.iter().min().copied()).says(&self.venue).says(&self.reason))
+        Some(heading.under_any(self.matters.iter().min().copied()).says(&self.venue))
     }
 }
 

@@ -565,7 +565,10 @@ impl Recorded for Poll {
 
 impl Public for Poll {
     fn public(&self) -> Option<Listing> {
-        let options = self.options.iter().flat_map(|option| std::iter::once(&option.name).chain(&option.note));
+        // The result shows the options without their notes.
+        let open = self.state == PollState::Open;
+        let options =
+            self.options.iter().flat_map(|one| std::iter::once(&one.name).chain(one.note.as_ref().filter(|_| open)));
         Some(Heading::new(Kind::Poll, self.from).titled(&self.title).at(self.place).under(self.matter).says(options))
     }
 }

@@ -119,7 +119,7 @@ impl Clause {
 
     /// Of an answer that names the day `due`. It takes only what the public reads of the need. `matter` is the living matter.
     pub fn of_answer(need: &Need, matter: &Matter, due: Day, today: Day) -> Result<Self, PromiseRefusal> {
-        let public = need.public(matter, today).ok_or(PromiseRefusal::Private)?;
+        let public = need.by_anybody(matter, today).ok_or(PromiseRefusal::Private)?;
         let reply = public.reply.filter(|_| public.adoption == Some(Adoption::Adopted));
         Ok(Self {
             source: Source::Answer,
