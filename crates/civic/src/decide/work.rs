@@ -147,6 +147,8 @@ tokens! {
         Pledge = "pledge",
         /// A turn on a roster is near.
         RosterTurn = "roster_turn",
+        /// A promise was called done, and its raiser is asked whether it is so.
+        PromiseJudge = "promise_judge",
         /// Thanks wait for the consent of the person.
         HonourAgree = "honour_agree",
         /// A held text waits for the consent of the person whom it names.
@@ -228,7 +230,7 @@ impl WorkKind {
             Self::PollCount | Self::PollLot => Action::KeepPoll,
             Self::NotificationDeliver => Action::DeliverNotifications,
             Self::TextClear => Action::ClearText,
-            Self::TextSend | Self::HonourAgree | Self::TextAgree => Action::OwnThings,
+            Self::TextSend | Self::PromiseJudge | Self::HonourAgree | Self::TextAgree => Action::OwnThings,
             Self::RemovalDecide => Action::DecideRemoval,
             Self::AccountAnew | Self::AccountWrite => Action::KeepAccount,
             Self::QuestionAnswer | Self::QuestionTell => Action::Announce,

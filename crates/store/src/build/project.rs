@@ -99,6 +99,7 @@ impl Kept for Project {
     }
 
     fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        crate::decide::promise::waits::touch_works(tx, self)?;
         wait::again_all::<Acceptance>(
             tx,
             sql!(

@@ -47,6 +47,10 @@ impl Kept for Programme {
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
+    fn entail(&self, deed: &mut crate::Deed<'_, '_>, verb: civic::record::Verb) -> Result<()> {
+        crate::decide::promise::source::follow_programme(deed, self, verb)
+    }
+
     fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
         wait::again_all::<Task>(
             tx,

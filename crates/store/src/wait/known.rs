@@ -14,6 +14,7 @@ use civic::decide::objection::{Against, Objection};
 use civic::decide::point::Point;
 use civic::decide::poll::Poll;
 use civic::decide::posting::Posting;
+use civic::decide::promise::source::Source;
 use civic::decide::resolution::Resolution;
 use civic::evaluate::rectification::Rectification;
 use civic::id::{AccountId, FacilityId, MatterId, ProjectId};
@@ -249,11 +250,14 @@ impl Load<Question> for Parent {
 
 impl Load<Task> for Parent {
     fn load(tx: &mut Tx<'_>, one: &Task) -> Result<Self> {
+        // After "not yet" its promise carries the duty. The same deed writes the task again.
+        let disputed = crate::decide::promise::of_source(tx, Source::Task(one.id))?
+            .is_some_and(|promise| promise.disputed.is_some());
         Ok(Self {
             place: tx.get(one.owner)?.place,
             title: None,
             day: None,
-            open: tx.get(one.programme)?.closed.is_none(),
+            open: !disputed && tx.get(one.programme)?.closed.is_none(),
         })
     }
 }

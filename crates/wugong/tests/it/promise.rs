@@ -11,6 +11,7 @@ use civic::people::standing::Post;
 use uuid::Uuid;
 
 const LIST: &str = "/promises?at=429990101201";
+const HOME: &str = "/p/429990101201-H01";
 const GRAVEL: &str = "明天拉两车碎石垫上。";
 
 /// The page of the newest promise.
@@ -75,6 +76,14 @@ fn count(town: &Town, sql: &'static str) -> i64 {
     town.read(move |tx| tx.number(sql, &[]))
 }
 
+/// How often these words stand in the late work of the committee and of the township.
+fn late_work(town: &Town, words: &str) -> [usize; 2] {
+    [committee(town), town.staff(Post::Township, town.township)].map(|who| {
+        let page = who.get("/work?tab=over").ok().html();
+        page.split("<li").flat_map(|part| part.split("<tr")).filter(|line| line.contains(words)).count()
+    })
+}
+
 fn verifies(town: &Town) {
     let report = town.verify();
     assert!(report.problems.is_empty(), "{:?}", report.problems);
@@ -92,6 +101,7 @@ fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
         stale.send().is(422).says("已经有了结果");
         judge(town, code, &promise, "not").says("提的人说还没好");
         anybody.get(LIST).ok().says("晚了1件");
+        assert_eq!(late_work(town, GRAVEL), [1, 1]);
         done(&who, &promise).set("note", "").upload("photo", "a.jpg", "image/jpeg", &photo(3)).send().is(303);
         anybody.get(&format!("{promise}/photo")).ok();
         judge(town, code, &promise, "done").says("提的人说好了").click("巷口的坑").ok().says("答应的事，提的人说好了");
@@ -111,11 +121,15 @@ fn only_a_raiser_judges_and_the_verdict_names_nobody() {
         let forged =
             |who: &Visitor, path: String| who.post(&path, &[("csrf", &who.csrf()), ("form", &key), ("is", "done")]);
         for stranger in [&other, &committee(town)] {
+            stranger.get(HOME).ok().hides("请您看看是不是");
             stranger.get(LIST).ok().hides("是不是好了");
             forged(stranger, format!("{promise}/verdict")).is(403);
         }
         forged(&other, format!("/s/{}{promise}", raised(town, &other).digits())).is(404);
+        assert!(she.get(HOME).ok().says("请您看看是不是").html().contains(&promise));
+        verifies(town);
         she.get(LIST).ok().says("是不是好了").form_ending("/verdict").press("is", "done").is(303);
+        she.get(HOME).ok().hides("请您看看是不是");
         she.get(&promise).ok().form_ending("/verdict").press("is", "not").is(303);
         committee(town).get(&promise).ok().says("提的人说还没好").hides("李秀英");
         assert_eq!(
@@ -232,6 +246,7 @@ fn accepted_works_keep_the_promise_of_their_resolution() {
         let (who, supervision, _, project) = crate::acceptance::finished(town);
         crate::acceptance::said(crate::acceptance::form(&who, &project)).set("verdict", "pass").send().is(303);
         assert_eq!(api(town, &newest(town))["state"], "open");
+        assert!(!who.get("/work?tab=all").ok().html().contains(&newest(town)), "the works have their own line");
         supervision.get(&format!("{project}/acceptance")).ok().form_ending("/confirm").send().is(303);
         assert_eq!(api(town, &newest(town))["state"], "done");
         verifies(town);
@@ -250,7 +265,9 @@ fn a_point_and_its_promise_follow_each_other() {
             assert_eq!(api(town, &newest(town))["state"], state);
         }
         let page = talk("南巷");
-        done(&keeper, &newest(town)).send().is(303);
+        town.at("2026-04-21 9:00");
+        assert_eq!(late_work(town, "路要高出门前沟"), [1, 1]);
+        done(&town.staff(Post::Facilitator, town.village), &newest(town)).send().is(303);
         town.visitor().get(&page).ok().says("碎石垫好了");
         assert_eq!(
             api(town, "/promises")["items"].as_array().unwrap().len(),
@@ -279,6 +296,10 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
             .form_ending("/verdict")
             .press("is", "not")
             .is(303);
+        town.at("2026-07-01 9:00");
+        assert_eq!(late_work(town, "每个乡镇办出一个样子"), [1, 1]);
+        verifies(town);
+        let county = town.staff(Post::County, town.root);
         let show = county.get(&page).ok().click("补上看得到的地方").ok().form_ending("/show");
         show.set("way", "whole").set("evidence", &town.public_matter(town.hamlet, "巷子排水")).send().is(303);
         assert_eq!(api(town, &promise)["state"], "done");
@@ -303,6 +324,8 @@ fn a_long_list_goes_on_without_a_gap() {
         first.click("晚了的还有").ok().hides("任务5号").says("任务6号").says("任务7号").hides("任务8号");
         let next = api(town, "/promises")["next"].as_str().unwrap().replace("/api/v1", "");
         assert_eq!(api(town, &next)["items"][0]["what"], "任务50号");
+        county.get(&format!("{page}/keep")).ok().form_ending("/close").set("outcome", "提前结束").send().is(303);
+        town.visitor().get("/promises").ok().says("不办52件");
     });
 }
 

@@ -14,6 +14,7 @@ use crate::decide::answer::ReplyChannel;
 use crate::decide::code::SlipCode;
 use crate::decide::complaint::Desk;
 use crate::decide::matter::{Matter, MatterRefusal};
+use crate::decide::promise::Promise;
 use crate::id::{AccountId, ConsentId, FileId, MatterId, NeedId, PlaceId, ResidentId};
 use crate::persons::{Holding, Mention, Persons, Until};
 use crate::public::{Listing, Public};
@@ -362,8 +363,16 @@ impl Need {
 }
 
 impl Waits for Need {
-    type Known = ();
-    fn waits(&self, (): &()) -> Vec<Wait> {
+    /// The promises of its matter.
+    type Known = Vec<Promise>;
+    fn waits(&self, promises: &Self::Known) -> Vec<Wait> {
+        let questions = promises.iter().filter_map(|promise| promise.question(self.resident?));
+        self.duties().into_iter().chain(questions).collect()
+    }
+}
+
+impl Need {
+    fn duties(&self) -> Vec<Wait> {
         let kind = match self.state {
             NeedState::Raised => WorkKind::NeedSort,
             NeedState::Sorted | NeedState::Merged => WorkKind::NeedAnswer,
@@ -378,9 +387,7 @@ impl Waits for Need {
             ..duty.since(self.sorted.unwrap_or(self.raised))
         }]
     }
-}
 
-impl Need {
     /// A duty about this need or its answer, hidden as the need is. It holds nothing of the raiser.
     pub(crate) fn duty(&self, kind: WorkKind) -> Wait {
         if self.is_complaint() {

@@ -5,7 +5,7 @@
 pub mod source;
 
 use crate::few::{self, Figure};
-use crate::id::{FileId, MatterId, PlaceId, PromiseId};
+use crate::id::{FileId, MatterId, PlaceId, PromiseId, ResidentId};
 use crate::people::standing::Post;
 use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown, Verb};
@@ -20,6 +20,8 @@ use uuid::Uuid;
 pub const NOTE_MAX: usize = 200;
 /// For so many days after "done" the raisers are asked whether it is so.
 pub const ASKED_DAYS: u16 = 60;
+/// The characters of a promise that a heading or a line of a list shows.
+const TITLE_MAX: usize = 40;
 /// A promised or expected day lies at most so many years ahead.
 const YEARS_MAX: i16 = 3;
 
@@ -124,6 +126,13 @@ pub fn reminders_shown(reminders: i64) -> Option<i64> {
 }
 
 impl Promise {
+    /// The beginning of its words, on one line.
+    pub fn title(&self) -> String {
+        let words = self.what.replace('\n', " ");
+        let short: String = words.chars().take(TITLE_MAX).collect();
+        if short.len() < words.len() { format!("{short}…") } else { short }
+    }
+
     /// Whether it is owed.
     pub fn is_open(&self) -> bool {
         self.state == PromiseState::Open
@@ -152,6 +161,16 @@ impl Promise {
     /// Whether a raiser can answer on `today`.
     pub fn asks(&self, today: Day) -> bool {
         self.asked_until().is_some_and(|last| today <= last)
+    }
+
+    /// The question "is it done?" to one raiser. It is a wait of the raiser's need, so it goes when the need loses its name.
+    pub(crate) fn question(&self, raiser: ResidentId) -> Option<Wait> {
+        let until = self.asked_until().filter(|_| self.state == PromiseState::Done)?;
+        Some(
+            Wait::chance(WorkKind::PromiseJudge, Whom::Person(raiser), self.place, until)
+                .on_page(self.id)
+                .titled(&self.title()),
+        )
     }
 
     /// Whether that post may speak for it. A facilitator keeps talks, and so reports on their points.
@@ -214,17 +233,20 @@ impl Promise {
 }
 
 impl Waits for Promise {
-    type Known = ();
-    fn waits(&self, (): &()) -> Vec<Wait> {
+    /// Whether works carry it out. They have their own line, so the promise shows only once it is late.
+    type Known = bool;
+    fn waits(&self, at_work: &bool) -> Vec<Wait> {
         // A dated point or a task has its own line until it is called done.
         let listed = matches!(self.source.kind(), SourceKind::Point | SourceKind::Task)
             && self.due.is_some()
             && self.disputed.is_none();
-        // "Not yet" makes it late at once.
-        let due = self.due.into_iter().chain(self.disputed.map(|day| day.plus(-1))).min();
-        let duty =
-            Wait::duty(WorkKind::PromiseKeep, self.place).to(Whom::Post(self.post)).of(self.matter).titled(&self.what);
-        duty.by(due).since(self.disputed.unwrap_or(self.made)).when(self.is_open() && !listed)
+        let duty = Wait::duty(WorkKind::PromiseKeep, self.place)
+            .to(Whom::Post(self.post))
+            .of(self.matter)
+            .titled(&self.title());
+        let duty = duty.by(self.in_time_until()).since(self.disputed.unwrap_or(self.made));
+        let duty = if *at_work { self.in_time_until().map(|last| duty.from(last.plus(1))) } else { Some(duty) };
+        duty.filter(|_| self.is_open() && !listed).into_iter().collect()
     }
 }
 

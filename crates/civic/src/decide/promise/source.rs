@@ -11,6 +11,7 @@ use crate::id::{MatterId, PlaceId, PointId, PromiseId, ResolutionId, TaskId};
 use crate::people::organisation::Organisation;
 use crate::people::place::Level;
 use crate::people::standing::{Post, speaks_for};
+use crate::programme::programme::Programme;
 use crate::programme::work_plan::{Task, TaskState};
 use crate::time::Day;
 use crate::tokens;
@@ -157,7 +158,7 @@ impl Clause {
     }
 
     /// Of a task. The post that speaks for the place of its `owner` owes it; `level` is that place's.
-    pub fn of_task(one: &Task, owner: &Organisation, level: Level, today: Day) -> Self {
+    pub fn of_task(one: &Task, programme: &Programme, owner: &Organisation, level: Level, today: Day) -> Self {
         Self {
             source: Source::Task(one.id),
             matter: None,
@@ -168,9 +169,9 @@ impl Clause {
             made: today.min(one.due),
             due: Some(one.due),
             state: match one.state {
-                TaskState::Open => PromiseState::Open,
+                TaskState::Open if programme.closed.is_none() => PromiseState::Open,
                 TaskState::Done => PromiseState::Done,
-                TaskState::Dropped => PromiseState::Void,
+                TaskState::Open | TaskState::Dropped => PromiseState::Void,
             },
             note: one.reason.clone(),
         }

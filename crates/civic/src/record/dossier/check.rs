@@ -258,8 +258,8 @@ fn things(
             continue;
         };
         there.insert((noun, id));
-        // The last entry of a broken facility was written with a fault report, and no dossier holds it.
-        if noun == Noun::Facility
+        // No dossier holds the last entry of a facility after a fault report, or of a promise after a raiser's verdict.
+        if matches!(noun, Noun::Facility | Noun::Promise)
             && value.get("withheld").is_some()
             && value.get("facts").or(value.get("texts")).is_none()
         {

@@ -1,6 +1,6 @@
 //! What promises add to the chain of a matter.
 
-use super::view::{short, standing};
+use super::view::standing;
 use crate::decide::matter::chain::{Detail, Event, Figure};
 use crate::frame::W;
 use civic::decide::promise::Promise;
@@ -20,7 +20,7 @@ pub(crate) fn events(promises: &[Promise], w: &W, today: Day) -> Vec<Event> {
             day,
             when: w.day(&day, &today),
             figure: Figure::default(),
-            say: w.t2("promise-event", "state", state, "what", short(one)),
+            say: w.t2("promise-event", "state", state, "what", one.title()),
             turn: if late { "wait" } else { "" },
             opt: false,
             details,

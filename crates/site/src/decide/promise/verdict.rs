@@ -23,7 +23,11 @@ use store::{Deed, Tx};
 pub(super) fn judge_of(tx: &mut Tx<'_>, one: &Promise, visit: &Visit) -> Result<Option<Actor>> {
     if let Source::Task(task) = one.source {
         let programme = tx.get(task)?.programme;
-        let at = tx.get(programme)?.place;
+        let programme = tx.get(programme)?;
+        if programme.closed.is_some() {
+            return Ok(None);
+        }
+        let at = programme.place;
         return Ok(
             match permit(&visit.asker(), Action::KeepProgramme, &place::path(tx, at)?, Visibility::Public, visit.today)
             {

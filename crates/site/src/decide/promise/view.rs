@@ -7,16 +7,6 @@ use civic::id::PlaceId;
 use civic::people::standing::{Action, Post};
 use civic::time::Day;
 
-/// The characters of a promise that a line of a list shows.
-const SHORT_MAX: usize = 40;
-
-/// The beginning of its words, on one line.
-pub(crate) fn short(one: &Promise) -> String {
-    let words = one.what.replace('\n', " ");
-    let short: String = words.chars().take(SHORT_MAX).collect();
-    if short.len() < words.len() { format!("{short}…") } else { short }
-}
-
 /// The body that acts.
 pub(super) fn who(one: &Promise, w: &W) -> String {
     one.who.clone().unwrap_or_else(|| w.token(one.post))
@@ -92,7 +82,7 @@ impl PromiseView {
         };
         Self {
             href: format!("/promises/{}", one.id),
-            what: short(one),
+            what: one.title(),
             standing: standing(one, &w, |day| w.day(day, &today)),
             days,
             late: one.late(today),

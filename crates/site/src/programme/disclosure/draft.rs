@@ -1,7 +1,7 @@
 //! The sheet as the books tell it. The committee reads it over, adds what stands in no book here, and hangs it out.
 
 use super::title;
-use crate::decide::promise::view::{short, standing};
+use crate::decide::promise::view::standing;
 use crate::frame::{Lang, W};
 use civic::build::workday::Workdays;
 use civic::money::Fen;
@@ -129,7 +129,7 @@ pub fn draft(w: &W, kind: DisclosureKind, period: Period, told: &Told) -> Draft 
         for one in &told.promises {
             let late = if one.late(period.until.plus(1)) { w.t("disclosure-promise-late") } else { String::new() };
             let text = w.list(&[&standing(one, w, |day| w.full_day(day)), &late]);
-            lines.push(&w.t2("disclosure-promise", "what", short(one), "text", text));
+            lines.push(&w.t2("disclosure-promise", "what", one.title(), "text", text));
         }
     }
     let mut details = lines.text.trim_end().to_owned();

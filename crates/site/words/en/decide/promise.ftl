@@ -54,6 +54,7 @@ promise-give-up = It cannot be done
 promise-give-up-why = Why it cannot be done
 promise-give-up-hint = It will stand as "not kept", in the village's disclosure too. This cannot be undone.
 promise-give-up-send = Mark it as not kept
+work-kind-promise_judge = They say it is done. Is it?
 promise-ask = You raised this. Is it done?
 promise-ask-again = If it is not done after all, you can still say so.
 promise-ask-hint = The page will say "the raiser" and give no name. People who already know that you raised it can guess.

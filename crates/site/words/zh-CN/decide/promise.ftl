@@ -51,6 +51,7 @@ promise-give-up = 办不成了
 promise-give-up-why = 为什么办不成
 promise-give-up-hint = 会写明“没做到”，村务公开里也有。记下就不能改回来。
 promise-give-up-send = 记为没做到
+work-kind-promise_judge = 说是做好了，请您看看是不是
 promise-ask = 这是您提的事。您看是不是好了？
 promise-ask-again = 要是其实还没好，您还可以说。
 promise-ask-hint = 页面上只写“提的人说”，不写名字。本来就知道是您提的人，猜得到是您。

@@ -2,6 +2,7 @@
 
 pub mod list;
 pub mod source;
+pub(crate) mod waits;
 
 use crate::kept::{self, Field, Kept, fixed, open};
 use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
@@ -68,6 +69,10 @@ impl Kept for Promise {
 
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
         kept::insert_at(tx, self, self.place)
+    }
+
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        self.matter.map_or(Ok(()), |matter| waits::touch_raisers(tx, matter))
     }
 
     fn entail(&self, deed: &mut Deed<'_, '_>, _: Verb) -> Result<()> {

@@ -3,6 +3,7 @@
 use super::{of_matter, of_source};
 use crate::build::project;
 use crate::decide::{matter, point};
+use crate::programme::work_plan;
 use crate::{Deed, Result, args, sql};
 use civic::build::project::{Project, ProjectState};
 use civic::decide::meeting::{Meeting, MeetingState};
@@ -12,6 +13,7 @@ use civic::decide::promise::source::{self as law, Clause, Source};
 use civic::decide::promise::{Promise, PromiseState};
 use civic::decide::resolution::Resolution;
 use civic::id::{MatterId, PointId, ResolutionId, TaskId};
+use civic::programme::programme::Programme;
 use civic::programme::work_plan::Task;
 use civic::record::Verb;
 use civic::stage::Condition;
@@ -90,7 +92,12 @@ pub(crate) fn follow_meeting(deed: &mut Deed<'_, '_>, one: &Meeting, verb: Verb)
 pub(crate) fn follow_task(deed: &mut Deed<'_, '_>, one: &Task, verb: Verb) -> Result<()> {
     let owner = deed.get(one.owner)?;
     let level = deed.get(owner.place)?.kind.level();
-    follow(deed, &Clause::of_task(one, &owner, level, deed.today), verb)
+    let programme = deed.get(one.programme)?;
+    follow(deed, &Clause::of_task(one, &programme, &owner, level, deed.today), verb)
+}
+
+pub(crate) fn follow_programme(deed: &mut Deed<'_, '_>, one: &Programme, verb: Verb) -> Result<()> {
+    work_plan::of_programme(deed.tx, one.id)?.iter().try_for_each(|task| follow_task(deed, task, verb))
 }
 
 /// The way back: a point or a task follows its promise, so nobody reports the same thing twice.
