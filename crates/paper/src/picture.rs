@@ -71,7 +71,20 @@ fn recode_unguarded(bytes: &[u8]) -> Result<Picture, PaperError> {
         image = image.resize(SIDE_MAX, SIDE_MAX, FilterType::Triangle);
     }
     image.apply_orientation(orientation);
-    encode(image)
+    encode(image, QUALITY)
+}
+
+/// A light JPEG copy of a picture that [`recode`] made, at most `side` pixels wide and high.
+///
+/// # Errors
+/// [`PaperError::Broken`] if it cannot be decoded.
+pub fn preview(recoded: &[u8], side: u32) -> Result<Picture, PaperError> {
+    const PREVIEW_QUALITY: u8 = 55;
+    let mut image = image::load_from_memory(recoded).map_err(|_| PaperError::Broken)?;
+    if image.width().max(image.height()) > side {
+        image = image.thumbnail(side, side);
+    }
+    encode(image.into_rgb8().into(), PREVIEW_QUALITY)
 }
 
 fn limits() -> Limits {
@@ -95,7 +108,7 @@ fn decode(decoder: image::ImageResult<impl ImageDecoder>) -> Result<(DynamicImag
     Ok((image, orientation))
 }
 
-fn encode(image: DynamicImage) -> Result<Picture, PaperError> {
+fn encode(image: DynamicImage, quality: u8) -> Result<Picture, PaperError> {
     let (width, height) = (image.width(), image.height());
     let mut bytes = Vec::new();
     let see_through = image.color().has_alpha() && image.to_rgba8().pixels().any(|pixel| pixel.0[3] < 255);
@@ -106,7 +119,7 @@ fn encode(image: DynamicImage) -> Result<Picture, PaperError> {
             .map_err(|_| PaperError::Broken)?;
         "image/png"
     } else {
-        let encoder = JpegEncoder::new_with_quality(&mut bytes, QUALITY);
+        let encoder = JpegEncoder::new_with_quality(&mut bytes, quality);
         DynamicImage::from(image.into_rgb8()).write_with_encoder(encoder).map_err(|_| PaperError::Broken)?;
         "image/jpeg"
     };

@@ -9,6 +9,7 @@
 //!    by itself and fails when the handler answers without having asked `may`.
 //! 3. `templates/<stage>/<noun>/x.html` extends `frame/layout.html`; every word is a key in `words/zh-CN/` and `words/en/`.
 
+mod agenda;
 pub mod build;
 pub mod decide;
 pub mod evaluate;

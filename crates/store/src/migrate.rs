@@ -79,6 +79,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     155 "0155_rounded_times"
     160 "0160_wait"
     161 "0161_digest_phone"
+    165 "0165_announcement_day"
     170 "0170_promise"
     175 "0175_listing"
     180 "0180_persons"

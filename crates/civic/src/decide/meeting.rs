@@ -372,6 +372,11 @@ fn because(meeting: &Meeting, state: MeetingState, reason: String) -> Result<Mee
     Ok(Meeting { state, reason: Some(reason), ..meeting.clone() })
 }
 
+/// A minute of the day as `19:30`.
+pub fn clock(minute: u16) -> String {
+    format!("{}:{:02}", minute / 60, minute % 60)
+}
+
 impl Waits for Meeting {
     type Known = ();
     fn waits(&self, (): &()) -> Vec<Wait> {
@@ -381,11 +386,17 @@ impl Waits for Meeting {
             MeetingState::Draft => vec![duty(WorkKind::MeetingCall).seen_by(Audience::Committee)],
             MeetingState::Postponed => vec![duty(WorkKind::MeetingCall)],
             MeetingState::Convened | MeetingState::Open => {
+                let hour_and_venue = self
+                    .minute
+                    .map(clock)
+                    .into_iter()
+                    .chain(self.venue.clone())
+                    .reduce(|hour, venue| format!("{hour} {venue}"));
                 let come = self.held_on.map(|day| {
                     Wait::chance(WorkKind::MeetingCome, Whom::Everybody, self.place, day)
                         .of(matter)
                         .titled(&self.title)
-                        .about(&self.venue)
+                        .about(&hour_and_venue)
                 });
                 come.into_iter().chain([duty(WorkKind::MeetingKeep).by(self.held_on).since(self.held_on)]).collect()
             }

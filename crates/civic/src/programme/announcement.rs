@@ -56,6 +56,8 @@ pub struct Announcement {
     pub published: Day,
     /// The last day on which it holds.
     pub until: Day,
+    /// The day on which the announced thing happens or begins, from `published` to `until`.
+    pub happens: Option<Day>,
     pub state: AnnouncementState,
     /// The day on which it was ended early.
     pub ended: Option<Day>,
@@ -82,6 +84,8 @@ pub struct AnnouncementCorrection {
     pub until_before: Day,
     /// The last day after.
     pub until_after: Day,
+    /// [`Announcement::happens`] before and after.
+    pub happens: (Option<Day>, Option<Day>),
     pub reason: String,
     /// The day of the correction.
     pub corrected: Day,
@@ -100,6 +104,8 @@ refusals! {
         EndsBefore { from: Day } => Invalid("refusal-announcement-ends-before").field("until").values(from),
         /// Its last day is too far away.
         TooLong { until: Day } => Invalid("refusal-announcement-too-long").field("until").values(until),
+        /// The announced thing would happen on a day on which the announcement is not shown.
+        HappensOutside { from: Day, until: Day } => Invalid("refusal-announcement-happens-outside").field("happens").values(from, until),
         /// A correction that changes nothing.
         Same => Invalid("refusal-announcement-same").field("plain"),
         /// Its last day is over.
@@ -130,6 +136,7 @@ pub struct Announced {
     pub document: String,
     /// The last day.
     pub until: Day,
+    pub happens: Option<Day>,
 }
 
 /// Announces.
@@ -148,6 +155,7 @@ pub fn announce(
     let original = faults.take(text::block_or_none(&said.original, ORIGINAL_MAX).map_err(TextFault::at("original")));
     let document = faults.take(text::line_or_none(&said.document, DOCUMENT_MAX).map_err(TextFault::at("document")));
     let until = faults.take(last_day(said.until, today, today));
+    let happens = faults.take(within(said.happens, today, said.until));
     let announcement = (|| {
         Some(Announcement {
             id,
@@ -158,6 +166,7 @@ pub fn announce(
             document: document?,
             published: today,
             until: until?,
+            happens: happens?,
             state: AnnouncementState::Standing,
             ended: None,
             reason: None,
@@ -189,6 +198,13 @@ fn last_day(until: Day, published: Day, today: Day) -> Result<Day, AnnouncementR
     Ok(until)
 }
 
+fn within(happens: Option<Day>, from: Day, until: Day) -> Result<Option<Day>, AnnouncementRefusal> {
+    match happens {
+        Some(day) if day < from || until < day => Err(AnnouncementRefusal::HappensOutside { from, until }),
+        _ => Ok(happens),
+    }
+}
+
 /// The sentences of a text, as they are read aloud one by one.
 pub fn sentences(plain: &str) -> Vec<&str> {
     let ends = |c: char| matches!(c, '。' | '！' | '？' | '!' | '?' | '；' | ';' | '\n');
@@ -217,6 +233,12 @@ impl Announcement {
         self.state == AnnouncementState::Standing && today <= self.until
     }
 
+    /// The last day on which an answer is still of use, seen from the day `asked`: the day before the thing happens, or that day itself
+    /// for a question of that day. `None` afterwards, and where the announcement names no day or was ended.
+    pub fn answer_by(&self, asked: Day) -> Option<Day> {
+        self.happens.filter(|day| asked <= *day && self.holds_on(asked)).map(|day| day.plus(-1).max(asked))
+    }
+
     /// Refuses what is over or ended.
     fn alive(&self, today: Day) -> Result<(), AnnouncementRefusal> {
         match self.ended {
@@ -226,7 +248,7 @@ impl Announcement {
         }
     }
 
-    /// Corrects what it says or its last day, and keeps what it said.
+    /// Corrects what it says or its days, and keeps what it said.
     pub fn correct(
         &self,
         typed: &Correct,
@@ -239,7 +261,8 @@ impl Announcement {
         let after = faults.take(plain(&typed.plain));
         let until = faults.take(last_day(typed.until, self.published, today));
         let reason = faults.take(text::line(&typed.reason, REASON_MAX).map_err(TextFault::at("reason")));
-        if after.as_ref() == Some(&self.plain) && until == Some(self.until) {
+        let happens = faults.take(within(typed.happens, self.published, typed.until));
+        if after.as_ref() == Some(&self.plain) && until == Some(self.until) && typed.happens == self.happens {
             faults.add(AnnouncementRefusal::Same);
         }
         let corrected = (|| {
@@ -247,6 +270,7 @@ impl Announcement {
             let next = Self {
                 plain: after.clone(),
                 until: until_after,
+                happens: happens?,
                 corrections: self.corrections.saturating_add(1),
                 ..self.clone()
             };
@@ -258,6 +282,7 @@ impl Announcement {
                 after,
                 until_before: self.until,
                 until_after,
+                happens: (self.happens, next.happens),
                 reason: reason?,
                 corrected: today,
                 recorded_at: now,
@@ -282,6 +307,7 @@ pub struct Correct {
     pub plain: String,
     /// The last day as it should be.
     pub until: Day,
+    pub happens: Option<Day>,
     pub reason: String,
 }
 
@@ -289,6 +315,7 @@ impl Waits for Announcement {
     type Known = ();
     fn waits(&self, (): &()) -> Vec<Wait> {
         Wait::chance(WorkKind::AnnouncementRead, Whom::Everybody, self.place, self.until)
+            .by(self.happens)
             .titled(&self.title)
             .from(self.published)
             .since(self.published)
@@ -312,6 +339,10 @@ impl Recorded for Announcement {
         sheet.text_or_none("document", self.document.as_deref());
         sheet.day("published", self.published);
         sheet.day("until", self.until);
+        // Left out where there is none, so that older rows match their entries.
+        if let Some(day) = self.happens {
+            sheet.day("happens", day);
+        }
         sheet.token("state", self.state);
         sheet.day_or_none("ended", self.ended);
         sheet.text_or_none("reason", self.reason.as_deref());
@@ -344,6 +375,10 @@ impl Recorded for AnnouncementCorrection {
         sheet.text("after", &self.after);
         sheet.day("until_before", self.until_before);
         sheet.day("until_after", self.until_after);
+        if self.happens != (None, None) {
+            sheet.day_or_none("happens_before", self.happens.0);
+            sheet.day_or_none("happens_after", self.happens.1);
+        }
         sheet.text("reason", &self.reason);
         sheet.day("corrected", self.corrected);
         sheet.at("recorded_at", self.recorded_at);
@@ -378,6 +413,7 @@ pub(super) mod tests {
             original: String::new(),
             document: " 水务函2026年12号 ".into(),
             until: day("2026-04-15"),
+            happens: None,
         }
     }
     pub(in crate::programme) fn announced() -> Announcement {
@@ -392,7 +428,7 @@ pub(super) mod tests {
         until: &str,
         today: &str,
     ) -> Option<AnnouncementCorrection> {
-        let typed = Correct { plain: plain.into(), until: day(until), reason: "改到周四".into() };
+        let typed = Correct { plain: plain.into(), until: day(until), happens: None, reason: "改到周四".into() };
         let id = AnnouncementCorrectionId::from(Uuid::from_u128(3));
         announcement.correct(&typed, id, day(today), now()).ok().map(|(_, correction)| correction)
     }

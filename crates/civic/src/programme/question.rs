@@ -63,9 +63,9 @@ pub struct Question {
     pub text: String,
     /// A number to call back, gone once the answer was told.
     pub phone: Option<String>,
-    /// The last day for its answer, where a rule sets one.
+    /// The last day for its answer, see [`owed`].
     pub due: Option<Day>,
-    /// The rule that does.
+    /// The rule that set that day.
     pub answer_rule: Option<RuleRef>,
     pub state: QuestionState,
     /// The question as everybody reads it, without the person.
@@ -129,10 +129,11 @@ pub struct Asked {
     pub phone: String,
 }
 
-/// By when a question that came on that day is owed its answer: as long as a need is; `None` where no rule says it.
-pub fn owed(rules: &InForce<'_>, received: Day) -> Option<(Day, RuleRef)> {
-    let owed = rules.reply()?;
-    Some((rules.owed_by(received, owed.value), owed.rule))
+/// The last day for the answer to a question of that day: as for a need, but before the announced thing happens. The rule comes with
+/// the day only where the rule set it.
+pub fn owed(about: &Announcement, rules: &InForce<'_>, received: Day) -> Option<(Day, Option<RuleRef>)> {
+    let by_rule = rules.reply().map(|owed| (rules.owed_by(received, owed.value), Some(owed.rule)));
+    by_rule.into_iter().chain(about.answer_by(received).map(|day| (day, None))).min_by_key(|(day, _)| *day)
 }
 
 /// Takes a question. One may ask as long as the announcement's page stands, also after its last day. `rules` are those in force at the
@@ -157,7 +158,7 @@ pub fn ask(
     } else if asked.received < announcement.published {
         faults.add(QuestionRefusal::TooEarly { published: announcement.published });
     }
-    let (due, answer_rule) = owed(rules, asked.received).unzip();
+    let (due, answer_rule) = owed(announcement, rules, asked.received).unzip();
     let question = (|| {
         Some(Question {
             id,
@@ -168,7 +169,7 @@ pub fn ask(
             text: text?,
             phone: phone?,
             due,
-            answer_rule,
+            answer_rule: answer_rule.flatten(),
             state: QuestionState::Waiting,
             public_text: None,
             answer: None,
@@ -206,6 +207,12 @@ impl Question {
             })
         })();
         faults.finish(answered)
+    }
+
+    /// The question with an earlier last day, after a correction brought the announced day forward. A last day is never put off.
+    pub fn hastened(&self, about: &Announcement, today: Day) -> Option<Self> {
+        let day = about.answer_by(today).filter(|day| self.due.is_none_or(|due| *day < due))?;
+        (self.state == QuestionState::Waiting).then(|| Self { due: Some(day), answer_rule: None, ..self.clone() })
     }
 
     /// Notes that the answer was told by telephone. The number goes.

@@ -123,6 +123,12 @@ impl Stages {
         }
     }
 
+    /// The stage that says where a matter stands: the furthest one at work, else the furthest one done. `None` while it is only in the first.
+    pub fn present(self) -> Option<Stage> {
+        let furthest = |state| Stage::GATED.into_iter().rfind(|stage| self.get(*stage) == state);
+        furthest(StageState::Open).or_else(|| furthest(StageState::Done))
+    }
+
     const fn with(self, stage: Stage, state: StageState) -> Self {
         match stage {
             Stage::Decide => self,

@@ -228,7 +228,11 @@ async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Res
         number: loaded.about.number(),
         title: loaded.about.title(),
         place: whole_name(&loaded.about.line),
-        said: shown_words(one, &w),
+        said: match one.state {
+            SurveyState::Open if one.until < today => w.t1("door-count", "day", w.day(&one.until, &today)),
+            SurveyState::Open if today < one.from => w.t1("door-not-yet", "day", w.day(&one.from, &today)),
+            _ => shown_words(one, &w),
+        },
         facts,
         items: item_names(one, &w),
         rows: rows(one, &w),
@@ -347,6 +351,9 @@ fn answer_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<AnswerPage> {
 
 async fn answer_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = loaded(&visit, &id).await?;
+    if loaded.survey.takes(visit.today).is_err() {
+        return Ok(see_other(&format!("/surveys/{}", loaded.survey.id)));
+    }
     let f = Fields::empty(&visit.app);
     answer_page(&visit, &loaded, f).ok()
 }

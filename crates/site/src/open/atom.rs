@@ -2,6 +2,7 @@
 
 use super::answer::marked;
 use super::json::read;
+use crate::decide::matter::present;
 use crate::decide::matter::told;
 use crate::frame::{Error, Fields, Result, Route, Visit, address, see_other};
 use crate::search::hit;
@@ -90,7 +91,7 @@ async fn of_place(visit: Visit, Path(code): Path<String>) -> Result<Response> {
                 id: href.clone(),
                 title: row.matter.title.clone().unwrap_or_default(),
                 updated: row.moved_at.rfc3339(),
-                text: w.list(&[&row.place_name, &number, &w.token(row.matter.plan)]),
+                text: w.list(&[&row.place_name, &number, &present::word(row.matter.plan, row.matter.stages, &w)]),
                 href,
             }
         })

@@ -1,5 +1,6 @@
 //! Links to what is public here already, typed as people have them: the number of a matter, or the address of a page.
 
+use crate::decide::matter::present;
 use crate::frame::{Fields, Result, Visit, W};
 use civic::decide::code::PublicNumber;
 use civic::decide::meeting::MeetingState;
@@ -112,7 +113,10 @@ fn view(one: &Linked, w: &W, today: Day) -> LinkView {
     let when = one.day.map(|day| w.day(&day, &today)).unwrap_or_default();
     let (href, text, met) = match (one.to, &one.matter) {
         (Evidence::Matter(_), matter) => {
-            let (number, plan) = matter.as_ref().map(|(n, plan)| (n.as_str(), w.token(*plan))).unwrap_or_default();
+            let (number, plan) = matter
+                .as_ref()
+                .map(|(n, plan, stages)| (n.as_str(), present::word(*plan, *stages, w)))
+                .unwrap_or_default();
             (format!("/m/{number}"), w.list(&[number, &plan]), false)
         }
         (Evidence::Meeting(id), _) => (format!("/meetings/{id}"), w.list(&[&w.t("link-meeting"), &when]), true),

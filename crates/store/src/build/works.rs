@@ -100,6 +100,23 @@ pub fn of_project(tx: &mut Tx<'_>, project: ProjectId, before: Option<WorksId>, 
     Ok(notes)
 }
 
+/// The first and the latest note with a photo for each of up to six matters, oldest first. `photos` stays empty.
+pub fn pictured(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Vec<Works>> {
+    let nth = |n: usize| matters.get(n).copied();
+    tx.all(
+        sql!(Works, "SELECT {w} FROM works w WHERE w.county_id = $1 AND w.id IN (
+                 SELECT (SELECT x.id FROM works x WHERE x.county_id = $1 AND x.matter_id = m.id
+                     AND EXISTS (SELECT 1 FROM works_photo p WHERE p.county_id = $1 AND p.works_id = x.id) ORDER BY x.worked_on, x.id LIMIT 1)
+                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7)
+                 UNION ALL SELECT (SELECT x.id FROM works x WHERE x.county_id = $1 AND x.matter_id = m.id
+                     AND EXISTS (SELECT 1 FROM works_photo p WHERE p.county_id = $1 AND p.works_id = x.id) ORDER BY x.worked_on DESC, x.id DESC LIMIT 1)
+                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7))
+             ORDER BY w.worked_on, w.id LIMIT 12"
+        ),
+        args![nth(0), nth(1), nth(2), nth(3), nth(4), nth(5)],
+    )
+}
+
 /// How many notes the projects of a matter and of those merged into it have, each with its last day: for its chain.
 pub fn of_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<(ProjectId, i64, civic::time::Day)>> {
     tx.all(

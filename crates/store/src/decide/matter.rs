@@ -12,7 +12,7 @@ use civic::time::Timestamp;
 use civic::token::{self, Token};
 use uuid::Uuid;
 
-fn stages(row: &mut Reader<'_>) -> Result<Stages> {
+pub(crate) fn stages(row: &mut Reader<'_>) -> Result<Stages> {
     Ok(Stages { build: row.token()?, manage: row.token()?, evaluate: row.token()?, share: row.token()? })
 }
 

@@ -1,9 +1,11 @@
 //! What links lead to, for many links in a few statements.
 
+use crate::decide::matter::stages;
 use crate::{FromRow, Reader, Result, Tx, Value, sql};
 use civic::decide::matter::PlanState;
 use civic::id::{MeetingId, PostingId};
 use civic::programme::evidence::Evidence;
+use civic::stage::Stages;
 use civic::time::Day;
 use uuid::Uuid;
 
@@ -17,8 +19,8 @@ pub struct Linked {
     pub to: Evidence,
     /// The title of the matter, or of the first matter of a meeting without one.
     pub title: String,
-    /// The public number of a matter and how far its plan came.
-    pub matter: Option<(String, PlanState)>,
+    /// The public number of a matter and how far it is.
+    pub matter: Option<(String, PlanState, Stages)>,
     /// The day of a meeting or a posting.
     pub day: Option<Day>,
 }
@@ -28,7 +30,7 @@ impl FromRow for OfMatter {
     const TABLE: &'static str = "matter";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let (to, title) = (Evidence::Matter(row.get()?), row.get::<Option<String>>()?.unwrap_or_default());
-        Ok(Self(Linked { to, title, matter: Some((row.get()?, row.token()?)), day: None }))
+        Ok(Self(Linked { to, title, matter: Some((row.get()?, row.token()?, stages(row)?)), day: None }))
     }
 }
 
@@ -46,7 +48,7 @@ pub fn behind(tx: &mut Tx<'_>, links: &[Evidence]) -> Result<Vec<Linked>> {
     for ids in together(&mut matters) {
         let rows: Vec<OfMatter> = tx.all(
             sql!(
-                "SELECT m.id, s.title, s.number, s.plan
+                "SELECT m.id, s.title, s.number, s.plan, s.build, s.manage, s.evaluate, s.share
                  FROM matter m JOIN matter s ON s.county_id = m.county_id AND s.id = COALESCE(m.merged_into, m.id)
                  WHERE m.county_id = $1 AND s.number IS NOT NULL AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10,
                      $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28, $29, $30, $31, $32, $33, $34, $35,

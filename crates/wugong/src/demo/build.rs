@@ -299,6 +299,7 @@ pub(super) fn lane_is_built(book: &mut Book, course: &mut Course<'_>, resolution
     book.put(&order, Verb::Create, course.committee(), at);
     book.change_by(&mut project, course.committee(), at, store::build::project::extend);
     course.moved(book, at);
+    super::lane::diary(book, course, &project, [project.begun_on.unwrap_or(today), today])?;
 
     // Something that a visitor of the demo can do: one entry waits for its second person, one promise has not arrived.
     let cash = ContributionForm { kind: ContributionKind::Cash, amount: "500", ..BLANK };

@@ -97,6 +97,7 @@ impl Ground {
                 original: made.details,
                 document: String::new(),
                 until: hung.period_end(days.value),
+                happens: None,
             };
             let mut deed = Deed::new(tx, committee, at, hung, draw);
             let sheet = announce(deed.id(), &said, hung, at).map_err(|faults| Error::faults(&faults))?;

@@ -93,7 +93,17 @@ pub(super) fn lay(book: &mut Book, when: When, size: Size) -> Result<(World, Vec
             hamlets: hamlets.iter().enumerate().map(hamlet).collect::<Result<_>>()?,
         });
     }
-    let world = World { when, county, root, rules, officer, townships, organisations: Vec::new(), voices: Vec::new() };
+    let world = World {
+        when,
+        county,
+        root,
+        rules,
+        officer,
+        townships,
+        organisations: Vec::new(),
+        voices: Vec::new(),
+        pictures: Vec::new(),
+    };
     Ok((world, sites))
 }
 

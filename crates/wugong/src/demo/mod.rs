@@ -17,6 +17,7 @@ mod disclosure;
 mod draw;
 mod gathering;
 mod ground;
+mod lane;
 mod manage;
 mod matters;
 mod network;
@@ -135,6 +136,7 @@ fn compose(
     let mut book = Book::new(seed);
     let (mut world, sites) = ground::lay(&mut book, when, size)?;
     world.voices = voice::hum(&mut book, files)?;
+    world.pictures = lane::pictures(files)?;
     let scans = sheet::draw(&mut book, files)?;
     let mut teller = Teller::new(size);
     let all: usize = sites.iter().map(Site::households).sum();

@@ -69,13 +69,19 @@ fn announce_one(book: &mut Book, world: &World, one: &Announced) -> Result<()> {
         original: one.original.to_owned(),
         document: one.document.to_owned(),
         until: until.plus(later.saturating_neg()),
+        happens: Some(about.plus(later.saturating_neg())),
     };
     let mut announced = announcement::announce(book.id(at), &typed, day, at).allowed("an announcement")?;
     book.put(&announced, Verb::Create, actor, at);
     if let Some((ago, _, reason)) = one.corrected {
         let day = when.ago(ago);
         let at = when.at(day, 8, 40);
-        let typed = Correct { plain: one.plain.replace("{day}", &said(about)), until, reason: reason.to_owned() };
+        let typed = Correct {
+            plain: one.plain.replace("{day}", &said(about)),
+            until,
+            happens: Some(about),
+            reason: reason.to_owned(),
+        };
         let (next, correction) =
             announced.correct(&typed, book.id(at), day, at).allowed("a correction of an announcement")?;
         announced = next;

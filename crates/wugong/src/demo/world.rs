@@ -30,6 +30,8 @@ pub(super) struct World {
     pub(super) organisations: Vec<Organisation>,
     /// Voice notes.
     pub(super) voices: Vec<Scan>,
+    /// Pictures of the lane of the tour.
+    pub(super) pictures: Vec<Scan>,
 }
 
 /// A town or township.

@@ -79,6 +79,7 @@ const TABLE: &[Row] = &[
     get("/", Who::Anybody),
     get("/p/{code}", Who::Anybody),
     get("/p/{code}/matters", Who::Anybody),
+    get("/p/{code}/week", Who::Anybody),
     get("/p/{code}/overview", Who::Anybody),
     get("/m/{number}", Who::Anybody),
     // For programs
@@ -938,6 +939,7 @@ impl Scene {
             ("/p/{code}", false) => "/p/429990101201-H01".to_owned(),
             ("/p/{code}/stages/{stage}", false) => "/p/429990101201/stages/build".to_owned(),
             ("/p/{code}/matters", false) => "/p/429990101201/matters".to_owned(),
+            ("/p/{code}/week", false) => "/p/429990101201/week".to_owned(),
             ("/p/{code}/overview", false) => "/p/429990101201/overview".to_owned(),
             ("/m/{number}", false) => format!("/m/{}", self.number),
             ("/m/{number}/option/{id}/withdraw", false) => self.option.clone(),

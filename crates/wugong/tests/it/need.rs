@@ -81,8 +81,8 @@ fn anybody_raises_something_without_account_or_script_and_sees_it_by_the_slip() 
         slip.clone().says(&code.to_string()).says("收到了").says("还有5天").says("演示");
         slip.leads(&format!("/s/{}", code.digits()));
         assert!(slip.html().contains("data-done"));
-        // Who finds the slip learns nothing else.
-        slip.clone().hides("巷子").hides("西巷口").hides("柳塆");
+        // The slip repeats the first words, but not the spot or the hamlet.
+        slip.clone().says("一下雨巷子就淹").hides("西巷口").hides("柳塆");
 
         let need = row(town, code);
         assert_eq!((need.who, need.name, need.resident, need.phone), (Who::Anonymous, None, None, None));
@@ -90,7 +90,13 @@ fn anybody_raises_something_without_account_or_script_and_sees_it_by_the_slip() 
         assert_eq!(need.due.unwrap().day.to_string(), "2026-04-17");
 
         let paper = slip.click("打印查询条").ok();
-        paper.clone().says(&code.to_string()).says("竹溪村").says("0715-6300000").hides("巷子");
+        paper
+            .clone()
+            .says(&code.to_string())
+            .says("竹溪村")
+            .says("0715-6300000")
+            .says("一下雨巷子就淹")
+            .hides("西巷口");
         assert!(paper.html().contains("sheet ticket"));
         assert!(town.verify().problems.is_empty());
     });

@@ -88,6 +88,7 @@ const ALONE: &[(&str, &[&str])] = &[
             "/postings/{id}/print",
             "/announcements/{id}/print",
             "/announcements/{id}/loud",
+            "/p/{code}/week",
         ],
     ),
     (

@@ -186,7 +186,7 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         who.post(&format!("{poll}/close"), &hand).is(422).says("不能提前数");
         town.at("2026-05-01 9:00");
         let who = committee(town);
-        vote(&people[9], &poll, &[1]).is(422).says("已经截止了");
+        open_form.send().is(422).hides("可以改").says("已经截止了");
         who.get(&format!("{poll}/keep")).ok().form_ending("/close").send().is(303);
         let shown = town.visitor().get(&poll).ok().says("要办").says("东头路灯").says("塆会定了才算数");
         shown.says("户交了票").says("没成");

@@ -117,6 +117,7 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
         town.visitor().get(&format!("{survey}/answer")).is(303);
         let first = &people[0];
         first.get(&format!("{survey}/answer")).ok().form_ending("/answer").send().is(422).says("一道题都没有选");
+        let left_open = people[9].get(&format!("{survey}/answer")).ok().form_ending("/answer");
         for one in &people[..8] {
             answer(one, &survey, [5, 4, 4, 2]).is(303);
         }
@@ -138,7 +139,7 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
 
         town.at("2026-05-01 9:00");
         who.get(&format!("{survey}/keep")).ok().hides("路灯还暗");
-        answer(&people[9], &survey, [5, 5, 5, 5]).is(422).says("已经截止了");
+        left_open.set("pick-1", "5").send().is(422).says("已经截止了");
         who.get(&format!("{survey}/keep")).ok().form_ending("/close").send().is(303);
         let shown = town.visitor().get(&survey).ok().says("收回10份").says("9人满意，一共10人答了这题");
         let page = shown.says("答的不到10人").hides("一共9人").hides("路灯还暗").html();

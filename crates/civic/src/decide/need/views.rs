@@ -20,8 +20,10 @@ pub enum Clock {
     Withdrawn,
 }
 
-/// What who holds the slip sees. Before sorting only the state, the clock and the answer; of a need that is never public nothing
-/// more afterwards.
+/// The characters of the sender's words that a slip repeats: enough to tell slips apart, and little for a stranger who finds one.
+const FIRST_WORDS_MAX: usize = 14;
+
+/// The view of a slip's holder. A need that is never public shows only its state, its clock and its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BySlip<'a> {
     pub state: NeedState,
@@ -76,6 +78,14 @@ impl Need {
             (None, Some(due)) if today <= due.day => Clock::Left(today.until(due.day)),
             (None, Some(due)) => Clock::Overdue(due.day.until(today)),
         }
+    }
+
+    /// The first words of the sender, for the slip. A complaint, a dispute and a recording have none.
+    pub fn first_words(&self) -> Option<String> {
+        let line = self.what.as_deref().filter(|_| !self.is_private())?.lines().next()?;
+        // Two Latin letters take the room of one character.
+        let max = if line.is_ascii() { 2 * FIRST_WORDS_MAX } else { FIRST_WORDS_MAX };
+        Some(line.chars().take(max).chain(line.chars().nth(max).map(|_| '…')).collect())
     }
 
     /// What the slip shows. `matter` is the living matter.

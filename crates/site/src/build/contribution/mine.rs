@@ -1,17 +1,17 @@
 //! What somebody gave, for that person: a promise is taken back and a name is hidden again with one press.
 
 use super::words::{amount, note, what};
-use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, cut, once};
+use crate::frame::{Error, Fields, ItemView, OrRefuse, Page, Result, View, Visit, cut, once};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::contribution::{Contribution, ContributionState, Giver};
-use civic::id::ContributionId;
+use civic::id::{ContributionId, ResidentId};
 use civic::people::standing::Visibility;
 use civic::record::Verb;
-use store::Beside;
 use store::build::contribution;
 use store::decide::matter;
+use store::{Beside, Tx};
 
 /// Contributions on the page.
 const ROWS_MAX: u32 = 100;
@@ -33,6 +33,17 @@ struct MinePage {
     f: Fields,
     contributions: Vec<ContributionView>,
     full: bool,
+}
+
+/// A resident's contributions, at most `rows_max`, as lines of "my things".
+pub fn own_lines(tx: &mut Tx<'_>, visit: &Visit, who: ResidentId, rows_max: u32) -> Result<Vec<ItemView>> {
+    let w = visit.w();
+    let line = |Beside(one, project): Beside<Contribution, String>| ItemView {
+        href: format!("/projects/{}/book", one.project),
+        name: w.list(&[&project, &amount(&one.contributed, &w)]),
+        text: w.list(&[&one.day().map(|day| w.day(&day, &visit.today)).unwrap_or_default(), &w.token(one.state)]),
+    };
+    Ok(contribution::of_resident(tx, who, None, rows_max)?.into_iter().map(line).collect())
 }
 
 async fn page(visit: &Visit, f: Fields) -> Result<Page<MinePage>> {

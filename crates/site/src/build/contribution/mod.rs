@@ -8,6 +8,7 @@ mod mine;
 mod pledge;
 mod words;
 
+pub use mine::own_lines;
 pub use words::in_words;
 
 use crate::frame::Route;

@@ -2,7 +2,8 @@
 
 use crate::build::project::{Loaded, entered, id_of, load};
 use crate::frame::{
-    Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, once, photo_file, photos, rows_to_read,
+    Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, once, photo_file, photos, preview,
+    rows_to_read,
 };
 use crate::revision::{self, HistoryLink};
 use askama::Template;
@@ -224,8 +225,8 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
     new_page(&visit, &loaded, f).again()
 }
 
-/// A photo of the work: as public as its project.
-pub(super) async fn photo(visit: Visit, Path((id, n)): Path<(String, usize)>) -> Result<Response> {
+/// A photo of the work: as public as its project. `size=small` asks for a light copy.
+pub(super) async fn photo(visit: Visit, Path((id, n)): Path<(String, usize)>, asked: Fields) -> Result<Response> {
     let id = WorksId::parse(&id).ok_or(Error::Hidden)?;
     let (loaded, file) = visit
         .read(move |tx| {
@@ -239,5 +240,6 @@ pub(super) async fn photo(visit: Visit, Path((id, n)): Path<(String, usize)>) ->
         })
         .await?;
     visit.may(&loaded.path(), loaded.visibility())?;
-    photo_file(&visit, file.ok_or(Error::Hidden)?).await
+    let file = file.ok_or(Error::Hidden)?;
+    if asked.is("size", "small") { preview(&visit, file).await } else { photo_file(&visit, file).await }
 }

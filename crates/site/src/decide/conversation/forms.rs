@@ -122,6 +122,9 @@ fn from(f: &Fields) -> usize {
 /// Statements with what the same sign-in said before.
 pub(super) async fn answer_form(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let (loaded, _) = loaded(&visit, &id).await?;
+    if loaded.one.takes(visit.today).is_err() {
+        return Ok(see_other(&loaded.here()));
+    }
     let (who, own) = (visit.resident()?, loaded.one.id);
     let (reader, subject) = (visit.clone(), (own.uuid(), visit.zone.day(loaded.one.created_at)));
     let read = move |tx: &mut Tx<'_>| {

@@ -55,6 +55,7 @@ struct ShowPage {
 /// Where a conversation stands, in a sentence.
 pub(super) fn said(one: &Conversation, w: &W, today: Day) -> String {
     match (&one.outcome, one.shown()) {
+        (None, _) if one.until < today => w.t1("door-count", "day", w.day(&one.until, &today)),
         (None, _) => w.t1("conversation-say-open", "day", w.day(&one.until, &today)),
         (Some(_), Some(outcome)) => w.t1("conversation-say-closed", "n", outcome.people),
         (Some(_), None) => w.t1("conversation-say-few", "least", civic::few::Figure::Answers.least()),
@@ -142,7 +143,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         declined: civic::token::Token::ALL.iter().filter_map(declined).collect(),
         answer: (open && visit.offers(Action::JoinConversation, &path)).then(|| format!("{here}/answer")),
         keep: visit.could(Action::KeepConversation, &path).then(|| format!("{here}/keep")),
-        thanks: asked.is("said", "1"),
+        thanks: open && asked.is("said", "1"),
         added: asked.is("added", "1"),
         v: View::of(&visit, &loaded.about.line),
     };

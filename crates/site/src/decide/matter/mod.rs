@@ -1,7 +1,9 @@
 //! Matters: lists, and the page that shows the whole chain.
 
 pub mod chain;
+mod next;
 mod pages;
+pub mod present;
 mod progress;
 
 pub use pages::{LineView, line_views, matter_file, routes};

@@ -1,6 +1,8 @@
 //! The list of matters and the page of one.
 
-use super::chain::{Detail, Event, Figure, ordered};
+use super::chain::{Detail, Event, Figure, fold, ordered};
+use super::next::{self, Steps};
+use super::present::{self, PictureView};
 use crate::build::chain as built;
 use crate::decide::meeting::chain::{self as formal, Hung, Say};
 use crate::decide::resolution::chain::{self as resolved, After};
@@ -33,7 +35,7 @@ use civic::id::{CountyId, MatterId};
 use civic::people::place::{Place, PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
 use civic::revision::PageKind;
-use civic::stage::{Stage, StageState, Waiver};
+use civic::stage::{MatterKind, Stage, StageState, Waiver};
 use civic::time::Timestamp;
 use civic::token::Token;
 use store::decide::matter::{Far, Within};
@@ -79,7 +81,7 @@ pub fn line_views(lines: &[matter::ListedMatter], visit: &Visit) -> Vec<LineView
                 href: format!("/m/{number}"),
                 title: line.matter.title.clone().unwrap_or_default(),
                 number,
-                state: w.token(line.matter.plan),
+                state: present::word(line.matter.plan, line.matter.stages, &w),
                 place: line.place_name.clone(),
                 moved: w.day(&visit.zone.day(line.moved_at), &visit.today),
             }
@@ -92,9 +94,10 @@ pub async fn matter_file(visit: &Visit, file: ListFile, lines: Vec<matter::Liste
     let w = visit.w();
     let head = ["list-number", "list-title", "list-state", "list-place", "list-moved"];
     let rows = lines.into_iter().map(|line| {
-        let (number, plan) = (line.matter.number.map(|number| number.to_string()), line.matter.plan);
+        let state = present::word(line.matter.plan, line.matter.stages, &w);
+        let number = line.matter.number.map(|number| number.to_string());
         let moved = visit.zone.day(line.moved_at).to_string();
-        [number.unwrap_or_default(), line.matter.title.unwrap_or_default(), w.token(plan), line.place_name, moved]
+        [number.unwrap_or_default(), line.matter.title.unwrap_or_default(), state, line.place_name, moved]
     });
     list_file(&w, file, "matters", head, rows).await
 }
@@ -220,6 +223,9 @@ struct StageView {
     state: &'static str,
     href: String,
     span: String,
+    /// The sentence that stands for the folded events.
+    summary: String,
+    folded: Vec<Event>,
     events: Vec<Event>,
 }
 
@@ -233,6 +239,9 @@ struct MatterPage {
     place: String,
     stages: Vec<StageView>,
     merged_note: Option<String>,
+    lead: String,
+    pictures: Vec<PictureView>,
+    steps: Steps,
     next: String,
     owed: Option<(String, String, bool)>,
     prepare: Option<String>,
@@ -372,12 +381,19 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
         .ok()
         .filter(|from| loaded.under.iter().any(|merged| merged.number.as_ref() == Some(from)))
         .map(|from| w.t1("matter-merged-note", "number", from.to_string()));
+    let (reader, id, own) = (visit.clone(), loaded.matter.id, number.clone());
+    let (waits, pictured) = visit
+        .read(move |tx| Ok((next::load(tx, &reader, id, &own)?, store::build::works::pictured(tx, &[id])?)))
+        .await?;
     let page = MatterPage {
+        lead: present::sentence(&loaded.matter, &loaded.built, &w, visit.today),
+        pictures: pictured.iter().map(|note| PictureView::of(note, &w, visit.today)).collect(),
+        steps: Steps::of(&waits, &number, &visit),
         history: revision::link(&visit, PageKind::Matter, &number, &path, loaded.revised),
         title: loaded.matter.title.clone().unwrap_or_default(),
         place: whole_name(&loaded.line),
         stages,
-        next: w.t(&format!("matter-next-{}", next(&loaded.matter, &loaded.built, &loaded.after.objections))),
+        next: w.t(&format!("matter-next-{}", outlook(&loaded.matter, &loaded.built, &loaded.after.objections))),
         prepare: visit.could(Action::PrepareTopic, &path).then(|| format!("/m/{number}/prepare")),
         project: (visit.could(Action::PlanProject, &path) && !loaded.after.resolutions.is_empty())
             .then(|| format!("/m/{number}/project")),
@@ -398,11 +414,15 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
 
 /// What comes next: of the stages at work the one furthest on says it, else the first stage; between building and what follows it is the
 /// final account, as long as there is none.
-fn next(matter: &Matter, built: &built::Built, objections: &[Objection]) -> &'static str {
+fn outlook(matter: &Matter, built: &built::Built, objections: &[Objection]) -> &'static str {
     let at_work = Stage::GATED.iter().rev().find(|stage| matter.stages.get(**stage) == StageState::Open);
     match at_work {
+        Some(Stage::Build) if built.projects.is_empty() => "doing",
+        Some(Stage::Manage) if matter.kind != MatterKind::Works => "keeping",
         Some(stage) => stage.as_str(),
-        None if matter.stages.get(Stage::Build) != StageState::Done => matter.plan.as_str(),
+        None if matter.stages.present().is_none() => matter.plan.as_str(),
+        None if matter.stages.share == StageState::Done => "nothing",
+        None if matter.kind != MatterKind::Works || matter.stages.present() != Some(Stage::Build) => "stage",
         None if accounted(&built.projects, &built.accounts, objections) => "built",
         None => "account",
     }
@@ -456,7 +476,7 @@ fn stage_events(loaded: &Loaded, stage: Stage, said: Say<'_>) -> Vec<Event> {
 
 fn stage_view(loaded: &Loaded, stage: Stage, number: &str, said: Say<'_>) -> StageView {
     let w = said.w;
-    let events = stage_events(loaded, stage, said);
+    let mut events = stage_events(loaded, stage, said);
     let span = match (events.first(), events.last()) {
         (Some(first), Some(last)) if first.day != last.day => {
             w.t2("matter-span", "from", &first.when, "until", &last.when)
@@ -464,8 +484,9 @@ fn stage_view(loaded: &Loaded, stage: Stage, number: &str, said: Say<'_>) -> Sta
         (Some(first), _) => first.when.clone(),
         _ => String::new(),
     };
-    let own = loaded.matter.stages.get(stage);
+    let (own, present) = (loaded.matter.stages.get(stage), loaded.matter.stages.present());
     let (text, state) = match (stage, loaded.matter.plan) {
+        (Stage::Decide, PlanState::Disclosed) if present.is_some() => (w.token(PlanState::Decided), "done"),
         (Stage::Decide, plan @ (PlanState::Disclosed | PlanState::Closed)) => (w.token(plan), "done"),
         (Stage::Decide, plan) => (w.token(plan), "now"),
         _ if own == StageState::Ahead => (w.t("stage-later"), "todo"),
@@ -475,7 +496,15 @@ fn stage_view(loaded: &Loaded, stage: Stage, number: &str, said: Say<'_>) -> Sta
     // What has not begun leads to the page that says what must be there before, and where it is opened.
     let ahead = stage != Stage::Decide && (events.is_empty() || own == StageState::Ahead);
     let href = if ahead { stages::href(number, stage) } else { format!("#{key}") };
-    StageView { key, name: w.token(stage), text, state, href, span, events }
+    let folded = fold(&mut events, state == "done" && present.is_some_and(|present| present != stage));
+    let summary = match folded.last().filter(|_| events.is_empty()) {
+        None => w.t1("matter-fold-earlier", "n", folded.len()),
+        Some(_) if stage == Stage::Decide && loaded.matter.plan == PlanState::Disclosed => {
+            w.t1("matter-fold-decided", "n", folded.len())
+        }
+        Some(last) => last.say.clone(),
+    };
+    StageView { key, name: w.token(stage), text, state, href, span, summary, folded, events }
 }
 
 fn events(loaded: &Loaded, said: Say<'_>) -> Vec<Event> {

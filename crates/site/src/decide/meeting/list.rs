@@ -10,15 +10,12 @@ use civic::id::{MeetingId, PlaceId};
 use civic::people::place::{PlaceCode, village_of};
 use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
-use store::Tx;
 use store::decide::matter::Within;
 use store::decide::meeting::{self, ListedMeeting, When};
 use store::people::place;
 
 /// Meetings on one page of the list.
 const LINES_MAX: u32 = 20;
-/// Meetings to come on the page of a place.
-const NEAR_MAX: u32 = 3;
 
 /// One line of a list.
 #[derive(Clone, Debug)]
@@ -63,11 +60,6 @@ pub fn line_view(line: &ListedMeeting, w: &W, today: &Day) -> LineView {
         },
         today: meeting.held_on == Some(*today),
     }
-}
-
-/// The next meetings of a place, for its page.
-pub fn near(tx: &mut Tx<'_>, within: Within, today: Day) -> Result<Vec<ListedMeeting>> {
-    Ok(meeting::list(tx, within, When::ToCome(today), None, NEAR_MAX)?)
 }
 
 #[derive(Template)]

@@ -6,6 +6,7 @@ use axum::response::Response;
 use civic::decide::attendance::{Attendance, AttendanceState, Headcount};
 use civic::decide::convocation::Convocation;
 use civic::decide::matter::Matter;
+pub(super) use civic::decide::meeting::clock;
 use civic::decide::meeting::{Meeting, MeetingState, Sort};
 use civic::decide::motion::{Count, Motion};
 use civic::decide::roll::Roll;
@@ -176,11 +177,6 @@ pub(super) fn listed(mut names: Vec<Named>) -> Vec<Named> {
 /// The units that are there, for the choice of who stands back.
 pub(super) fn there(attendances: &[Attendance]) -> BTreeSet<Uuid> {
     attendances.iter().filter(|a| a.state == AttendanceState::There).map(|a| a.unit).collect()
-}
-
-/// A minute of a day as a clock shows it.
-pub(super) fn clock(minute: u16) -> String {
-    format!("{}:{:02}", minute / 60, minute % 60)
 }
 
 /// Reads `19:30`, also with full-width digits or a Chinese point of the clock.

@@ -13,7 +13,6 @@ mod roll_freeze;
 mod room;
 mod sheets;
 
-pub use list::{LineView, line_view, near};
 pub(crate) use load::when;
 
 use crate::frame::Route;

@@ -2,6 +2,7 @@
 
 use super::ground::PLACES_MAX;
 use super::ground::fits;
+use crate::decide::matter::present;
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, Visit, W};
 use askama::Template;
 use axum::response::Response;
@@ -42,7 +43,7 @@ impl Alike {
         Some(Self {
             number: matter.number.as_ref()?.to_string(),
             title: matter.title.clone().unwrap_or_default(),
-            state: w.token(matter.plan),
+            state: present::word(matter.plan, matter.stages, w),
             on,
         })
     }

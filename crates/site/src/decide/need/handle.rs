@@ -6,6 +6,7 @@ use super::slip::{AnswerView, ClockView, answer_view, clock_view, rule_view};
 use super::voice;
 use crate::decide::complaint::hand_over;
 use crate::decide::complaint::pass::{self, DeskView};
+use crate::decide::matter::present;
 use crate::frame::{Answer as Refused, Error, Fields, Lang, OrRefuse, Page, Result, View, Visit, W, address, once};
 use crate::stage::kind_options;
 use askama::Template;
@@ -253,7 +254,7 @@ fn page(visit: &Visit, loaded: &Loaded, shown: Option<(Part, Fields)>, note: Opt
     let matter = living.number.as_ref().map(|number| MatterView {
         href: format!("/m/{number}"),
         title: living.title.clone().unwrap_or_default(),
-        state: w.token(living.plan),
+        state: present::word(living.plan, living.stages, &w),
         prepare: visit.could(Action::PrepareTopic, &path).then(|| format!("/m/{number}/prepare")),
         number: number.to_string(),
     });

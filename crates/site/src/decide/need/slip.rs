@@ -1,8 +1,10 @@
 //! What who holds a slip sees and may do, and the way there by typing its code.
 
 use super::alike::{Alike, living_by_number};
+use crate::build::chain::{self, Built};
 use crate::decide::complaint::pass::{self, DeskView};
 use crate::decide::complaint::{hand_over, held, office};
+use crate::decide::matter::present;
 use crate::decide::promise::{self, PromiseView};
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, address, once, see_other};
 use crate::people::place::brand;
@@ -40,6 +42,7 @@ struct Loaded {
     need: Need,
     /// The matter that goes on.
     living: Matter,
+    built: Built,
     line: Vec<Place>,
     answer: Option<Answer>,
     same: Option<Matter>,
@@ -107,6 +110,7 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
             let need = need::by_code(tx, code)?;
             let living = matter::living(tx, need.matter)?;
             let line = place::line(tx, need.place)?;
+            let built = chain::load(tx, living.id)?;
             let answer = answer::of_need(tx, need.id)?;
             let same = match need.same_as {
                 Some(id) => Some(tx.get(id)?),
@@ -118,7 +122,16 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
                     like.extend(living_by_number(tx, number)?);
                 }
             }
-            Ok(Loaded { receipt_only: receipt_only(tx, &own, &need)?, need, living, line, answer, same, alikes: like })
+            Ok(Loaded {
+                receipt_only: receipt_only(tx, &own, &need)?,
+                need,
+                living,
+                built,
+                line,
+                answer,
+                same,
+                alikes: like,
+            })
         })
         .await?;
     Ok(Some(loaded))
@@ -224,6 +237,7 @@ struct MatterView {
 struct SlipPage {
     v: View,
     sent: bool,
+    words: Option<String>,
     note: Option<String>,
     code: String,
     digits: String,
@@ -270,14 +284,14 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
     };
     let rules = visit.app.rules(visit.county.id).await?;
     let today = visit.today;
-    let Loaded { need, living, line, answer, same, alikes, receipt_only } = loaded;
+    let Loaded { need, living, built, line, answer, same, alikes, receipt_only } = loaded;
     let seen = need.by_slip(&living, today);
     let matter = seen.matter.and_then(|matter| {
         let number = matter.number.as_ref()?.to_string();
         Some(MatterView {
             href: format!("/m/{number}"),
             title: matter.title.clone().unwrap_or_default(),
-            state: w.token(matter.plan),
+            state: present::sentence(matter, &built, &w, today),
             number,
         })
     });
@@ -302,11 +316,12 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
         w.t(&format!("need-slip-{}", civic::token::Token::as_str(need.state)))
     };
     let promises = promise::on_slip(visit, code).await?;
-    // Who finds a slip learns from it which village it is of, and no more than that.
+    // A stranger who finds a slip learns the village, but not the hamlet or the spot.
     let status = if back.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let page = SlipPage {
         sent: fields.is("sent", "1"),
         note,
+        words: need.first_words(),
         qr: qr(visit, code, &w)?,
         digits: code.digits(),
         code: code.to_string(),
@@ -351,6 +366,7 @@ struct PaperPage {
     code: String,
     qr: String,
     village: String,
+    words: Option<String>,
     raised: String,
     due: Option<String>,
     how: String,
@@ -381,6 +397,7 @@ pub(super) async fn paper(visit: Visit, Path(code): Path<String>) -> Result<Resp
         raised: w.full_day(&need.raised),
         due: need.due.as_ref().map(|due| owed(&need, w.full_day(&due.day), &w)),
         how,
+        words: need.first_words(),
         v,
     };
     Page(page).ok()

@@ -59,6 +59,7 @@ struct ShowPage {
 pub(super) fn said(one: &Panel, w: &W, today: Day) -> String {
     let seats = i64::from(one.seats);
     match (one.state, one.drawn) {
+        (PanelState::Open, _) if one.until < today => w.t1("door-draw", "day", w.day(&one.until, &today)),
         (PanelState::Open, _) => w.t2("panel-say-open", "n", seats, "day", w.day(&one.until, &today)),
         (PanelState::Booked, _) => w.t2("panel-say-booked", "day", w.day(&one.draw_on, &today), "how", &one.draw_by),
         (_, drawn) => {

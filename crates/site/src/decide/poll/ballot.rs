@@ -1,6 +1,6 @@
 //! A voter's ballot: cast, changed, withdrawn, and kept against paper.
 
-use super::pages::{OptionView, options};
+use super::pages::{OptionView, options, said};
 use super::{Loaded, loaded};
 use crate::decide::caster::Casting;
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, see_other};
@@ -25,6 +25,8 @@ struct Before {
     withdraw: bool,
     /// Whether a new ballot would be refused.
     locked: bool,
+    /// Whether a sheet of paper was handed out in its place.
+    paper: bool,
 }
 
 #[derive(Template)]
@@ -40,6 +42,7 @@ struct BallotPage {
     here: String,
     before: Before,
     person: bool,
+    open: bool,
 }
 
 impl BallotPage {
@@ -52,14 +55,20 @@ impl BallotPage {
 fn ballot_page(visit: &Visit, loaded: &Loaded, before: Before, f: Fields) -> Page<BallotPage> {
     let w = visit.w();
     let one = &loaded.poll;
+    let open = one.takes(visit.today).is_ok();
     Page(BallotPage {
         title: one.title.clone(),
-        said: w.t1("poll-until-day", "day", w.day(&one.until, &visit.today)),
+        said: if open {
+            w.t1("poll-until-day", "day", w.day(&one.until, &visit.today))
+        } else {
+            said(one, &w, visit.today)
+        },
         lead: w.t1("poll-money", "money", w.money(&one.budget)),
         decided: w.t1("poll-decided", "who", &one.decided_by),
         options: options(one, &w),
         here: loaded.here(),
         before,
+        open,
         person: one.frame == Frame::Person,
         f,
         v: View::of(visit, &loaded.about.line),
@@ -78,7 +87,7 @@ fn before(tx: &mut Tx<'_>, visit: &Visit, one: &Poll) -> Result<Before> {
     match part {
         Part::None => {}
         Part::Paper => {
-            before.locked = true;
+            (before.locked, before.paper) = (true, true);
             before.notes.push(if request.objected { "poll-denied" } else { "refusal-poll-on-paper" });
             before.object = (!request.objected).then_some("poll-deny");
         }
@@ -108,6 +117,10 @@ pub(super) async fn form(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let (loaded, _) = loaded(&visit, &id).await?;
     let (reader, one) = (visit.clone(), loaded.poll.clone());
     let mut before = visit.read(move |tx| before(tx, &reader, &one)).await?;
+    // A voter can still say that a sheet in their name never reached them. Nothing else is left to do outside the days of the vote.
+    if loaded.poll.takes(visit.today).is_err() && !before.paper {
+        return Ok(see_other(&loaded.here()));
+    }
     if before.notes.is_empty() && asked.is("done", "1") {
         before.notes.push("poll-withdrawn");
     }

@@ -109,6 +109,7 @@ struct ShowPage {
     keep: Option<String>,
     sheet: Option<String>,
     thanks: bool,
+    over: bool,
     person: bool,
 }
 
@@ -120,6 +121,7 @@ fn voters(w: &W, poll: &Poll, n: i64) -> String {
 /// What is said of a whole vote: until when, or how many took part.
 pub(super) fn said(poll: &Poll, w: &W, today: civic::time::Day) -> String {
     match (&poll.outcome, poll.shown().and_then(|outcome| outcome.ballots)) {
+        (None, _) if poll.until < today => w.t1("door-count", "day", w.day(&poll.until, &today)),
         (None, _) => w.t2("poll-until-is", "from", w.day(&poll.from, &today), "until", w.day(&poll.until, &today)),
         (Some(_), Some(ballots)) => w.t3(
             "poll-n-of",
@@ -303,7 +305,8 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         keep: visit.could(Action::KeepPoll, &path).then(|| format!("{here}/keep")),
         sheet: open.then(|| format!("{here}/sheet")),
         here,
-        thanks: asked.is("voted", "1"),
+        over: one.state != PollState::Open || one.until < today,
+        thanks: open && asked.is("voted", "1"),
         person: one.frame == Frame::Person,
         v: View::of(&visit, &loaded.about.line),
     };

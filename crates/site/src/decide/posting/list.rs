@@ -16,32 +16,6 @@ use store::people::place;
 /// Postings on one page of the list.
 const LINES_MAX: u32 = 20;
 
-/// A posting that one may object to, as the page of a place shows it.
-#[derive(Clone, Debug)]
-pub struct Near {
-    pub href: String,
-    /// The matter's title.
-    pub title: String,
-    /// Until when.
-    pub text: String,
-    /// How many days are left, in words.
-    pub left: String,
-}
-
-/// The postings of a place that still take objections, the one that ends first at the head: what waits for the reader.
-pub fn near(lines: &[ListedPosting], w: &W, today: Day) -> Vec<Near> {
-    lines
-        .iter()
-        .filter(|line| line.posting.takes_objections_on(today))
-        .map(|line| Near {
-            href: format!("/postings/{}", line.posting.id),
-            title: line.title.clone().unwrap_or_default(),
-            text: w.t1("posting-near", "day", w.day(&line.posting.objections_until, &today)),
-            left: w.t1("days-left", "n", today.until(line.posting.objections_until).saturating_add(1)),
-        })
-        .collect()
-}
-
 /// Where in the list a page begins: among the open ones or among those that are over.
 #[derive(Clone, Copy)]
 struct After {

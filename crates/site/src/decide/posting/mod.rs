@@ -7,7 +7,6 @@ mod pages;
 mod sheet;
 mod sweep;
 
-pub use list::{Near, near};
 pub(crate) use pages::load_posting;
 pub use sweep::sweep;
 

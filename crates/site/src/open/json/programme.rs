@@ -120,6 +120,7 @@ fn announcement_line(one: &Told, place: String) -> AnnouncementLine {
         title: one.title.clone(),
         place,
         published_on: one.published.to_string(),
+        happens_on: day(one.happens),
         until: one.until.to_string(),
         state: one.state.as_str().to_owned(),
         href: href("announcements", one.id),

@@ -100,6 +100,9 @@ pub struct AnnouncementLine {
     pub published_on: String,
     /// The last day on which it holds.
     pub until: String,
+    /// The day on which the announced thing happens.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub happens_on: Option<String>,
     /// Where it stands: `standing`, or `ended` before its last day.
     pub state: String,
     /// Where more of it stands.

@@ -3,19 +3,16 @@
 
 mod data;
 mod openings;
+mod things;
 
-use crate::decide::complaint::author;
 use crate::frame::{Error, Fields, Page, Result, Route, View, Visit, post_name};
 use askama::Template;
 use axum::response::Response;
-use civic::decide::need::NeedState;
 use civic::people::account::{AccountKind, AccountState};
 use civic::people::standing::{Action, Visibility};
 use store::decide::poll_paper;
 use store::people::{account, notification, place};
 
-/// Needs on the page.
-const NEEDS_MAX: u32 = 20;
 /// Notifications on the page; all of them stand under "my data".
 const TOLD_MAX: u32 = 20;
 
@@ -31,13 +28,6 @@ pub fn routes() -> Vec<Route> {
         Route::get("/mine/erase", Action::OwnThings, data::ask_erase),
         Route::post("/mine/erase", Action::OwnThings, data::erase),
     ]
-}
-
-struct NeedView {
-    href: String,
-    what: String,
-    state: String,
-    turn_wait: bool,
 }
 
 struct PostView {
@@ -62,8 +52,7 @@ struct MinePage {
     staff: bool,
     login: Option<String>,
     posts: Vec<PostView>,
-    needs: Vec<NeedView>,
-    more: bool,
+    things: things::Things,
     told: Vec<String>,
     /// Votes in which a keeper asks to replace the ballot by paper.
     asking: Vec<(civic::id::PollId, String)>,
@@ -78,8 +67,8 @@ fn done(visit: &Visit, fields: &Fields) -> Option<String> {
 async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let signed = visit.signed.clone().ok_or(Error::SignIn)?;
-    let (own, today) = (signed.clone(), visit.today);
-    let (account, serves, home, posts, needs, told, asking) = visit
+    let (own, reader, today) = (signed.clone(), visit.clone(), visit.today);
+    let (account, serves, home, posts, things, told, asking) = visit
         .read(move |tx| {
             let account = tx.get(own.account)?;
             let serves = account::serves(tx, own.account, today)?;
@@ -91,38 +80,17 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
             for standing in &own.standings {
                 posts.push((standing.clone(), tx.get(standing.place)?.name));
             }
-            let (needs, _) = author::needs(tx, &own, NEEDS_MAX + 1)?;
+            let things = things::load(tx, &reader, &own)?;
             let (told, asking) = match &own.resident {
                 Some(resident) => {
                     (notification::of_resident(tx, resident.id, TOLD_MAX)?, poll_paper::asking(tx, resident.id, today)?)
                 }
                 None => (Vec::new(), Vec::new()),
             };
-            Ok((account, serves, home, posts, needs, told, asking))
+            Ok((account, serves, home, posts, things, told, asking))
         })
         .await?;
     let w = visit.w();
-    let more = needs.len() > usize::try_from(NEEDS_MAX).unwrap_or(usize::MAX);
-    let needs = needs
-        .iter()
-        .take(usize::try_from(NEEDS_MAX).unwrap_or(usize::MAX))
-        .map(|n| {
-            let state = match n.state {
-                NeedState::Raised => "mine-need-raised",
-                NeedState::Sorted => "mine-need-sorted",
-                NeedState::Merged => "mine-need-merged",
-                NeedState::Answered => "mine-need-answered",
-                NeedState::Withdrawn => "mine-need-withdrawn",
-            };
-            let what: String = n.what.as_deref().unwrap_or_default().chars().take(30).collect();
-            NeedView {
-                href: format!("/s/{}", n.code.digits()),
-                what: if what.is_empty() { w.t("mine-need-voice") } else { what },
-                state: w.t2("mine-need", "day", w.day(&n.raised, &today), "state", w.t(state)),
-                turn_wait: n.waits(),
-            }
-        })
-        .collect();
     let helping = signed.helped.is_some();
     let texts_n = crate::wording::waiting(&visit).await?;
     let page = MinePage {
@@ -150,8 +118,7 @@ async fn mine(visit: Visit, fields: Fields) -> Result<Response> {
                 until: standing.until.map(|d| w.t1("mine-post-until", "day", w.full_day(&d))).unwrap_or_default(),
             })
             .collect(),
-        needs,
-        more,
+        things,
         told: told.iter().map(|one| super::notification::sentence(&w, one)).collect(),
         asking,
         v: View::new(&visit),

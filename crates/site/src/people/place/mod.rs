@@ -1,9 +1,11 @@
 //! Places: the home page by hamlet, and the way down to it.
 
 mod arrange;
+mod home;
 mod pages;
 mod placed;
 mod reach;
+mod week;
 
 pub use pages::{Brand, asked_at, brand, organ, own_places, read_at, routes};
 pub use placed::{Placed, entered};

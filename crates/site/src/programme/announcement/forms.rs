@@ -11,10 +11,12 @@ use civic::people::standing::{Visibility, speaks_for};
 use civic::programme::announcement::{self as law, Announced, Correct, PLAIN_MAX};
 use civic::record::Verb;
 use store::people::place;
-use store::programme::disclosure;
+use store::programme::{disclosure, question};
 
 /// For how many days something is announced, where nobody says otherwise.
 const DAYS: i32 = 15;
+/// Questions whose last day one correction brings forward.
+const QUESTIONS_MAX: u32 = 1000;
 
 #[derive(Template)]
 #[template(path = "programme/announcement/new.html")]
@@ -61,9 +63,9 @@ pub(super) async fn new(visit: Visit, mut f: Fields) -> Result<Response> {
             None
         }
     };
-    let until = f.day("until", &w);
+    let (happens, until) = (f.day_or_none("happens", &w), f.day("until", &w));
     // Everything that is wrong is said at once, also where no place was chosen yet.
-    if let (Some(place), Some(until)) = (chosen, until) {
+    if let (Some(place), Some(happens), Some(until)) = (chosen, happens, until) {
         let level = place.kind.level();
         let holds = |s: &&civic::people::standing::Standing| s.place == place.id && Some(s.post) == speaks_for(level);
         let post = visit.asker().standings.iter().find(holds).map(|s| s.post);
@@ -76,6 +78,7 @@ pub(super) async fn new(visit: Visit, mut f: Fields) -> Result<Response> {
             original: f.value("original").to_owned(),
             document: f.value("document").to_owned(),
             until,
+            happens,
         };
         let written = once(&visit, post, &f, move |deed| {
             let id = deed.id();
@@ -119,6 +122,7 @@ pub(super) async fn correct_form(visit: Visit, Path(id): Path<String>) -> Result
     let (loaded, _) = entered(&visit, id_of(&id)?, load).await?;
     let one = &loaded.noun;
     let f = Fields::empty(&visit.app).with("plain", one.plain.as_str()).with("until", one.until.to_string());
+    let f = f.with("happens", one.happens.map(|day| day.to_string()).unwrap_or_default());
     correct_page(&visit, &loaded, f).ok()
 }
 
@@ -126,8 +130,12 @@ pub(super) async fn correct_form(visit: Visit, Path(id): Path<String>) -> Result
 pub(super) async fn correct(visit: Visit, Path(id): Path<String>, mut f: Fields) -> Result<Response> {
     let (loaded, post) = entered(&visit, id_of(&id)?, load).await?;
     let w = visit.w();
-    if let Some(until) = f.day("until", &w) {
-        let typed = Correct { plain: f.value("plain").to_owned(), until, reason: f.value("reason").to_owned() };
+    // A form without the field keeps the day.
+    let sent = f.all("happens").next().is_some();
+    let happens = if sent { f.day_or_none("happens", &w) } else { Some(loaded.noun.happens) };
+    if let (Some(happens), Some(until)) = (happens, f.day("until", &w)) {
+        let typed =
+            Correct { plain: f.value("plain").to_owned(), until, happens, reason: f.value("reason").to_owned() };
         let id = loaded.noun.id;
         let written = once(&visit, post, &f, move |deed| {
             let old = deed.get(id)?;
@@ -137,6 +145,11 @@ pub(super) async fn correct(visit: Visit, Path(id): Path<String>, mut f: Fields)
             }
             deed.change(&next, Verb::Correct)?;
             deed.put(&correction, Verb::Create)?;
+            for asked in question::of_announcement(deed.tx, id, None, QUESTIONS_MAX)? {
+                if let Some(sooner) = asked.hastened(&next, deed.today) {
+                    deed.change(&sooner, Verb::Change)?;
+                }
+            }
             Ok(format!("/announcements/{id}"))
         })
         .await;

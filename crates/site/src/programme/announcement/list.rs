@@ -6,6 +6,7 @@ use askama::Template;
 use axum::response::Response;
 use civic::id::{AnnouncementId, PlaceId};
 use civic::people::standing::{Action, Visibility};
+use civic::programme::announcement::Announcement;
 use civic::time::Day;
 use store::Tx;
 use store::people::place;
@@ -36,6 +37,12 @@ pub(crate) fn near(tx: &mut Tx<'_>, path: &[PlaceId], today: Day) -> store::Resu
     announcement::of_path(tx, path, Holding::Now, today, None, NEAR_MAX)
 }
 
+/// The day on which the announced thing happens, with its weekday. An announcement that was ended has none.
+pub(super) fn happens(one: &Announcement, w: &W, today: Day) -> Option<String> {
+    let day = one.happens.filter(|_| one.ended.is_none())?;
+    Some(w.t2("announcement-happens-on", "day", w.day(&day, &today), "week", w.weekday(&day)))
+}
+
 impl Near {
     /// A line in the reader's words.
     pub(crate) fn new(line: &ListedAnnouncement, w: &W, today: Day) -> Self {
@@ -47,7 +54,10 @@ impl Near {
         Self {
             href: format!("/announcements/{}", one.id),
             title: one.title.clone(),
-            text: w.list(&[line.place_name.as_str(), &w.day(&one.published, &today), &until]),
+            text: match happens(one, w, today) {
+                Some(day) => w.list(&[day.as_str(), &line.place_name]),
+                None => w.list(&[line.place_name.as_str(), &w.day(&one.published, &today), &until]),
+            },
             waits: match (line.overdue, line.waiting) {
                 (0, 0) => String::new(),
                 (0, n) => w.t1("announcement-waiting", "n", n),

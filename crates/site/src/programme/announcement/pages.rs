@@ -38,19 +38,26 @@ struct CorrectionView {
     when: String,
     reason: String,
     pieces: Vec<Piece>,
-    until: Option<String>,
+    /// The days that moved, a sentence each.
+    moved: Vec<String>,
 }
 
 fn correction_view(one: &AnnouncementCorrection, w: &W, today: Day) -> CorrectionView {
+    let said = |day: Option<Day>| day.map_or_else(|| w.t("announcement-no-day"), |day| w.day(&day, &today));
+    let days = [
+        ("announcement-happens-moved", one.happens),
+        ("announcement-until-moved", (Some(one.until_before), Some(one.until_after))),
+    ];
     CorrectionView {
         day: one.corrected,
         when: w.day(&one.corrected, &today),
         reason: one.reason.clone(),
         pieces: if one.before == one.after { Vec::new() } else { pieces(&one.before, &one.after) },
-        until: (one.until_before != one.until_after).then(|| {
-            let (before, after) = (w.day(&one.until_before, &today), w.day(&one.until_after, &today));
-            w.t2("announcement-until-moved", "before", before, "after", after)
-        }),
+        moved: days
+            .into_iter()
+            .filter(|(_, (before, after))| before != after)
+            .map(|(key, (before, after))| w.t2(key, "before", said(before), "after", said(after)))
+            .collect(),
     }
 }
 
@@ -97,6 +104,7 @@ struct AnnouncementPage {
     v: View,
     title: String,
     meta: String,
+    happens: Option<String>,
     plain: String,
     original: Option<String>,
     original_title: String,
@@ -168,6 +176,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
             &w.day(&one.published, &today),
             &w.t1("announcement-until", "day", w.day(&one.until, &today)),
         ]),
+        happens: super::list::happens(one, &w, today),
         plain: one.plain.clone(),
         original: one.original.clone(),
         document: one.document.as_ref().map(|text| w.t1("announcement-document-is", "text", text)),

@@ -47,7 +47,7 @@ fn helped(visit: &Visit) -> bool {
 async fn ask_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Result<Page<AskPage>> {
     let rules = visit.app.rules(visit.county.id).await?;
     let w = visit.w();
-    let owed = law::owed(&rules.on(&loaded.path(), visit.today), visit.today);
+    let owed = law::owed(&loaded.noun, &rules.on(&loaded.path(), visit.today), visit.today);
     let one = &loaded.noun;
     Ok(Page(AskPage {
         about: one.title.clone(),

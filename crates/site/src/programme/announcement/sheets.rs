@@ -27,6 +27,7 @@ struct BoardPage {
     document: Option<String>,
     published: String,
     until: String,
+    happens: Option<String>,
     qr: String,
 }
 
@@ -53,6 +54,7 @@ pub(super) async fn board(visit: Visit, Path(id): Path<String>) -> Result<Respon
         document: one.document.clone(),
         published: w.full_day(&one.published),
         until: w.full_day(&one.until),
+        happens: one.happens.map(|day| w.list(&[&w.full_day(&day), &w.weekday(&day)])),
         qr,
         v: View::new(&visit).sheet("sheet"),
     };

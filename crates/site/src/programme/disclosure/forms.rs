@@ -88,6 +88,7 @@ fn said(w: &W, one: &Disclosure, post: Option<Post>, f: &Fields, until: civic::t
         original: f.value("original").to_owned(),
         document: String::new(),
         until,
+        happens: None,
     }
 }
 

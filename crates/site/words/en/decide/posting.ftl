@@ -30,7 +30,6 @@ posting-taken-down = The posting period is over; the sheet was taken down on { $
 posting-rules = Rules of the posting
 posting-about-days = Length of the posting
 posting-about-objections = Time to object
-posting-near = A resolution is posted; you can object until { $day }
 postings-title = Postings
 postings-none = Nothing has been posted here yet.
 postings-open = Posted now

@@ -27,7 +27,6 @@ posting-taken-down = 公示的天数满了，{ $day }揭下。这一页留着。
 posting-rules = 公示按哪些规定
 posting-about-days = 张贴天数
 posting-about-objections = 提异议的时间
-posting-near = 决议正在公示，有异议{ $day }前提
 postings-title = 公示
 postings-none = 这里还没有公示。
 postings-open = 正在公示

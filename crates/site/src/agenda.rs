@@ -1,0 +1,169 @@
+//! Sorts waits into the lists that residents read: at home, under "my things", on a matter and on the notice board.
+
+use crate::frame::{View, Visit, W};
+use crate::wait;
+use civic::id::PlaceId;
+use civic::time::Day;
+use civic::wait::{Audience, WorkKind};
+use store::Tx;
+use store::wait::ListedWait;
+
+/// Something is near if its day is fewer than this many days away. Within that time a weekday names it.
+pub const NEAR_DAYS: i32 = 7;
+
+impl View {
+    /// The number of waits that a list shows before its fold.
+    pub(crate) const fn unfolded(&self) -> usize {
+        if self.elder { 1 } else { 3 }
+    }
+}
+
+/// One wait in the reader's words.
+pub struct WaitView {
+    /// Empty if the reader has no page to go to.
+    pub href: String,
+    pub title: String,
+    /// The step, who owes it, and its day.
+    pub text: String,
+    /// The days left or overdue; empty for an event or a far day.
+    pub left: String,
+    pub late: bool,
+    pub button: String,
+    pub due: Option<Day>,
+}
+
+/// Whether the wait's day is the day of an event, not a deadline.
+const fn is_event(kind: WorkKind) -> bool {
+    matches!(kind, WorkKind::AnnouncementRead | WorkKind::MeetingCome | WorkKind::ActivityCome | WorkKind::RosterTurn)
+}
+
+/// The second line of a wait: `step`, its details, who owes it, and its day.
+pub fn facts(one: &ListedWait, step: &str, w: &W, today: Day) -> String {
+    let (about, event) = (one.about.as_deref().unwrap_or_default(), is_event(one.kind));
+    let step =
+        if one.took_part { w.t(if event { "agenda-your-turn" } else { "agenda-took-part" }) } else { step.to_owned() };
+    let when = match (one.post, one.due.map(|due| w.day(&due, &today))) {
+        (Some(_), Some(day)) => w.t2("agenda-owes-by", "who", wait::who(one, w), "day", day),
+        (Some(_), None) => w.t1("agenda-owes", "who", wait::who(one, w)),
+        (None, Some(day)) if event => return w.list(&[step.as_str(), &day, about]),
+        (None, Some(day)) => w.t1("agenda-until", "day", day),
+        (None, None) => String::new(),
+    };
+    w.list(&[step.as_str(), about, &when])
+}
+
+impl WaitView {
+    /// Puts a wait into words.
+    pub fn of(one: &ListedWait, visit: &Visit) -> Self {
+        let (w, today) = (visit.w(), visit.today);
+        let left = match one.due.filter(|_| !is_event(one.kind)).map(|due| today.until(due)) {
+            Some(0) => w.t("need-clock-today"),
+            Some(days) if days < 0 => w.t1("days-over", "n", days.abs()),
+            Some(days) if days <= 2 * NEAR_DAYS => w.t1("days-left", "n", days),
+            _ => String::new(),
+        };
+        Self {
+            href: wait::href(one, visit).unwrap_or_default(),
+            title: wait::title(one, &w),
+            text: facts(one, &wait::what(one, &w), &w, today),
+            left,
+            late: one.is_late(today),
+            button: wait::button(one, visit),
+            due: one.due,
+        }
+    }
+}
+
+/// The events of one day, or all those that are not near.
+pub struct DayView {
+    pub stamp: String,
+    pub lines: Vec<WaitView>,
+}
+
+fn stamp(day: Day, w: &W, today: Day) -> String {
+    match today.until(day) {
+        ..=0 => w.t("agenda-today"),
+        1 => w.t("agenda-tomorrow"),
+        2..NEAR_DAYS => w.weekday(&day),
+        _ => w.t("agenda-later"),
+    }
+}
+
+/// The waits of a place, nearest day first in each list.
+#[derive(Default)]
+pub struct Agenda {
+    /// Meetings, announced events and the reader's own turns.
+    pub soon: Vec<DayView>,
+    /// The reader or the reader's household is asked.
+    pub asked: Vec<WaitView>,
+    /// Open to anybody who likes. Giving and turns are voluntary, so they never count as asked.
+    pub open: Vec<WaitView>,
+    /// The reader took part, and it still runs.
+    pub answered: Vec<WaitView>,
+    /// Public duties that are late or near, and answers that are owed.
+    pub owed: Vec<WaitView>,
+}
+
+/// Reads the waits of a place in one statement. A helper gets those of a visitor, and so never learns whether the resident took part.
+pub fn load(tx: &mut Tx<'_>, visit: &Visit, place: PlaceId) -> store::Result<Vec<ListedWait>> {
+    let resident = visit.signed.as_deref().and_then(|signed| signed.resident.as_ref());
+    store::wait::home(tx, place, resident.filter(|one| one.own).map(|one| one.id), visit.today)
+}
+
+/// The waits that tell a resident something new: one free turn of each roster, one answer for each matter, no mere dates of the office.
+pub fn distinct(waits: &[ListedWait], today: Day) -> Vec<&ListedWait> {
+    let mut kept: Vec<&ListedWait> = Vec::new();
+    for one in waits {
+        let same = |other: &&ListedWait| match one.kind {
+            _ if other.kind != one.kind => false,
+            WorkKind::RosterTurn => other.of == one.of && !other.took_part && !one.took_part,
+            _ => {
+                one.post.is_some()
+                    && (&other.number, &other.title, &other.about) == (&one.number, &one.title, &one.about)
+            }
+        };
+        let date =
+            matches!(one.kind, WorkKind::PostingEnd | WorkKind::MeetingKeep) && one.due.is_some_and(|due| today <= due);
+        if !date && !kept.iter().any(same) {
+            kept.push(one);
+        }
+    }
+    kept
+}
+
+impl Agenda {
+    /// Sorts waits that come in the order of their days. `home` is the reader's place with those above it; empty for everybody.
+    pub fn of(waits: &[ListedWait], home: &[PlaceId], visit: &Visit) -> Self {
+        let (w, today) = (visit.w(), visit.today);
+        let mut agenda = Self::default();
+        for one in distinct(waits, today) {
+            let near = one.due.is_some_and(|due| (0..NEAR_DAYS).contains(&today.until(due)));
+            let elsewhere = !home.is_empty() && one.path.first().is_some_and(|place| !home.contains(place));
+            let list = match one.kind {
+                kind if one.post.is_some() && (near || one.is_late(today) || kind.owes_an_answer()) => &mut agenda.owed,
+                _ if one.post.is_some() => continue,
+                _ if one.audience == Audience::Addressee => &mut agenda.asked,
+                WorkKind::AnnouncementRead if !near => continue,
+                WorkKind::Pledge => &mut agenda.open,
+                WorkKind::ActivityCome if !near => &mut agenda.open,
+                WorkKind::RosterTurn if !one.took_part => &mut agenda.open,
+                kind if is_event(kind) => {
+                    agenda.happens(stamp(one.due.unwrap_or(today), &w, today), WaitView::of(one, visit));
+                    continue;
+                }
+                _ if one.took_part => &mut agenda.answered,
+                _ if elsewhere => &mut agenda.open,
+                _ => &mut agenda.asked,
+            };
+            list.push(WaitView::of(one, visit));
+        }
+        agenda
+    }
+
+    fn happens(&mut self, stamp: String, line: WaitView) {
+        match self.soon.last_mut() {
+            Some(day) if day.stamp == stamp => day.lines.push(line),
+            _ => self.soon.push(DayView { stamp, lines: vec![line] }),
+        }
+    }
+}

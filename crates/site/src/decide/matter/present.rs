@@ -1,0 +1,75 @@
+//! Says where a matter stands now: a word for lists, a sentence for its page and its slips, and pictures.
+
+use crate::build::chain::Built;
+use crate::frame::W;
+use civic::build::claim::{Payment, paid};
+use civic::build::project::{Project, ProjectState};
+use civic::build::works::Works;
+use civic::decide::matter::{Matter, PlanState};
+use civic::stage::{Stage, StageState, Stages};
+use civic::time::Day;
+use civic::token::Token;
+
+/// The end of the keys for the present stage, such as `build-open`; `None` in the first stage.
+fn key(stages: Stages) -> Option<String> {
+    stages.present().map(|stage| format!("{}-{}", stage.as_str(), stages.get(stage).as_str()))
+}
+
+/// The state in a word or two. Use it wherever a matter is listed: `plan` alone describes only the first stage.
+pub fn word(plan: PlanState, stages: Stages, w: &W) -> String {
+    key(stages).map_or_else(|| w.token(plan), |key| w.t(&format!("matter-word-{key}")))
+}
+
+/// The state in one sentence. Unfinished works speak for the matter.
+pub fn sentence(matter: &Matter, built: &Built, w: &W, today: Day) -> String {
+    let in_state = |state| built.projects.iter().filter(|one| one.state == state).max_by_key(|one| one.plan.until);
+    let running = [ProjectState::Building, ProjectState::Built, ProjectState::Planned].into_iter().find_map(in_state);
+    let begun = matter.plan == PlanState::Disclosed || matter.stages.build != StageState::Ahead;
+    if let Some(project) = running.filter(|_| begun) {
+        return works(project, &built.payments, w, today);
+    }
+    let stopped =
+        in_state(ProjectState::Stopped).is_some_and(Project::is_public) && in_state(ProjectState::Accepted).is_none();
+    if stopped && matter.stages.present() == Some(Stage::Build) {
+        return w.t("matter-works-stopped");
+    }
+    w.t(&format!("matter-now-{}", key(matter.stages).as_deref().unwrap_or(matter.plan.as_str())))
+}
+
+fn works(project: &Project, payments: &[Payment], w: &W, today: Day) -> String {
+    let (key, day) = match project.state {
+        ProjectState::Built => return w.t("matter-works-built"),
+        ProjectState::Building if project.plan.until < today => ("matter-works-late", project.plan.until),
+        ProjectState::Building => ("matter-works-building", project.plan.until),
+        _ if project.plan.from < today => ("matter-works-not-begun", project.plan.from),
+        _ => ("matter-works-planned", project.plan.from),
+    };
+    let own: Vec<Payment> = payments.iter().filter(|one| one.project == project.id).cloned().collect();
+    let funding = project.budget.funding().with_award(&project.budget, paid(&own));
+    let money =
+        w.t(if funding.money_there >= funding.money_needed { "matter-money-whole" } else { "matter-money-short" });
+    w.t2(key, "day", w.day(&day, &today), "money", money)
+}
+
+/// The first photo of a note in the works diary.
+pub struct PictureView {
+    /// The address of its small copy.
+    pub src: String,
+    /// The address of the diary.
+    pub href: String,
+    pub day: String,
+    /// The note's words about the progress.
+    pub text: String,
+}
+
+impl PictureView {
+    /// The picture of a note that has a photo.
+    pub fn of(note: &Works, w: &W, today: Day) -> Self {
+        Self {
+            src: format!("/works/{}/photo/1?size=small", note.id),
+            href: format!("/projects/{}/works", note.project),
+            day: w.day(&note.on, &today),
+            text: note.progress.clone(),
+        }
+    }
+}

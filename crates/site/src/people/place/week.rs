@@ -1,0 +1,65 @@
+//! The sheet for the notice board. It shows the public waits of a place, no matter who prints it.
+
+use crate::agenda::{Agenda, NEAR_DAYS, WaitView};
+use crate::frame::{Error, Page, Result, View, Visit, address};
+use askama::Template;
+use axum::extract::Path;
+use axum::response::Response;
+use civic::people::place::{PlaceCode, whole_name};
+use civic::people::standing::Visibility;
+use store::people::place;
+
+/// With more lines than this, the sheet is set smaller.
+const LARGE_MAX: usize = 4;
+
+/// A table of the sheet. Each line begins with its day.
+struct PartView {
+    title: String,
+    lines: Vec<(String, WaitView)>,
+}
+
+#[derive(Template)]
+#[template(path = "people/place/week.html")]
+struct WeekPage {
+    v: View,
+    head: String,
+    parts: Vec<PartView>,
+    much: bool,
+    replace: String,
+    qr: String,
+}
+
+pub(super) async fn sheet(visit: Visit, Path(code): Path<String>) -> Result<Response> {
+    visit.may(&[], Visibility::Public)?;
+    let (code, today) = (PlaceCode::parse(&code).ok_or(Error::Hidden)?, visit.today);
+    let (line, waits) = visit
+        .read(move |tx| {
+            let own = place::by_code(tx, code, today)?;
+            Ok((place::line(tx, own.id)?, store::wait::of_place(tx, own.id, today)?))
+        })
+        .await?;
+    let w = visit.w();
+    let Agenda { soon, mut asked, open, owed, .. } = Agenda::of(&waits, &[], &visit);
+    asked.extend(open);
+    asked.sort_by_key(|one| one.due);
+    let soon: Vec<WaitView> = soon.into_iter().flat_map(|day| day.lines).collect();
+    let dated = |one: WaitView| {
+        (one.due.map(|day| format!("{} {}", w.day(&day, &today), w.weekday(&day))).unwrap_or_default(), one)
+    };
+    let parts: Vec<PartView> = [("week-soon", soon), ("week-asked", asked), ("agenda-owed-label", owed)]
+        .into_iter()
+        .filter(|(_, lines)| !lines.is_empty())
+        .map(|(key, lines)| PartView { title: w.t(key), lines: lines.into_iter().map(dated).collect() })
+        .collect();
+    let span = w.t2("matter-span", "from", w.full_day(&today), "until", w.day(&today.plus(NEAR_DAYS - 1), &today));
+    let qr = paper::qr::svg(&address(&visit.app, &format!("/p/{code}")), &w.t("week-qr"));
+    let page = WeekPage {
+        head: w.list(&[&whole_name(&line), &span]),
+        much: parts.iter().map(|part| part.lines.len()).sum::<usize>() > LARGE_MAX,
+        parts,
+        replace: w.t1("week-replace", "day", w.day(&today.plus(NEAR_DAYS), &today)),
+        qr: qr.map_err(|error| Error::Broken(error.to_string()))?,
+        v: View::of(&visit, &line).sheet("sheet"),
+    };
+    Page(page).ok()
+}

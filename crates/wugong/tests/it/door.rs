@@ -1,0 +1,57 @@
+//! A form whose time is over says so when it is opened, not after it was filled in.
+
+use crate::page::{Page, Visitor};
+use crate::resolution::{committee, post, resolve};
+use crate::survey::households;
+use crate::town::on_both;
+use crate::{conversation, manage, panel, poll, survey};
+use civic::rules::Body;
+
+const DAY_MINUTES: i64 = 24 * 60;
+
+fn opened(who: &Visitor, path: &str) -> Page {
+    let page = who.get(path);
+    if page.status == 303 { page.follow().ok() } else { page.ok() }
+}
+
+fn has_form(page: &Page) -> bool {
+    page.html().split_once("<main").unwrap().1.split_once("</main>").unwrap().0.contains("method=\"post\"")
+}
+
+#[test]
+fn no_form_of_residents_opens_after_its_last_day() {
+    on_both(|town| {
+        households(town, 12);
+        let person = town.villager(town.hamlet, town.household(town.hamlet, "南巷1号"), "葛长山");
+        let (keeper, facility) = manage::old(town);
+        let number = town.public_matter(town.hamlet, "塆里的水塘");
+        let resolution = resolve(&keeper, &town.passed(Body::GroupMeeting, "2026-04-12", 35));
+        let doors = [
+            (format!("{}/ballot", poll::made(&keeper, &number)), "正等着数"),
+            (format!("{}/answer", conversation::made(&keeper, &number)), "正等着数"),
+            (format!("{}/answer", survey::made(town, &keeper, &number)), "正等着数"),
+            (panel::made(&keeper, &number), "正等着抽签"),
+            (format!("{}/object", post(&keeper, &resolution, "2026-04-12")), "反映一件事"),
+            (manage::roster(town, &keeper, &facility, "2"), "没有"),
+        ];
+        let reader = town.resident(person);
+        for (path, _) in &doors {
+            assert!(has_form(&opened(&reader, path)), "{path}");
+        }
+        town.wait_minutes(100 * DAY_MINUTES);
+        let reader = town.resident(person);
+        for (path, words) in &doors {
+            assert!(!has_form(&opened(&reader, path).says(words).hides("可以改")), "{path}");
+        }
+    });
+}
+
+#[test]
+fn a_counted_vote_opens_its_result() {
+    on_both(|town| {
+        let people = households(town, 12);
+        let vote = poll::counted(town, &committee(town), &town.public_matter(town.hamlet, "剩的钱"));
+        assert_eq!(people[0].get(&format!("{vote}/ballot")).is(303).location(), vote);
+        people[0].get(&format!("{vote}?voted=1")).ok().says("路灯").hides("想改").hides("可以改");
+    });
+}
