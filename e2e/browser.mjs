@@ -30,9 +30,16 @@ async function pressWhole(browser) {
   await page.close();
   const { click } = locator;
   locator.click = async function (...how) {
+    await openFold(this);
     await click.apply(this, how);
     await this.page().waitForLoadState();
   };
+}
+
+/** Opens the folded stage or list that hides an element, as a reader would. */
+export async function openFold(element) {
+  const summary = element.locator("xpath=ancestor::*[self::ol or self::ul]/parent::details[@class='fold' and not(@open)]/summary");
+  if (await summary.count()) await summary.first().click();
 }
 
 /**

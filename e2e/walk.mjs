@@ -1,6 +1,7 @@
 // What the stories of people do on the pages: press and type by the words that stand there, sign in as somebody, let days pass.
 import assert from "node:assert/strict";
 import { deflateSync } from "node:zlib";
+import { openFold } from "./browser.mjs";
 import { words } from "./words.mjs";
 
 /** What the browser of a page would send along. Its cookie is for an encrypted way alone; only a browser sends it to its own machine as well. */
@@ -13,11 +14,17 @@ export function walk({ anybody, mode, open, axe, noSideways, bigEnough }) {
   const link = (on, key, values) => on.getByRole("link", { name: t(key, values), exact: true });
   const field = (on, key) => on.getByLabel(t(key), { exact: true });
   const pick = (on, text) => on.locator("label.pick", { hasText: text }).click();
-  /** The page says it, where it can be seen. */
-  const says = (on, text) =>
-    on.locator("main").getByText(text).first().waitFor({ timeout: 8000 }).catch(async () => {
+  /** The page says it, in sight or behind the fold of a stage or a list. */
+  const says = async (on, text) => {
+    const found = on.locator("main").getByText(text).first();
+    try {
+      await found.waitFor({ state: "attached", timeout: 8000 });
+      await openFold(found);
+      await found.waitFor({ timeout: 8000 });
+    } catch {
       throw new Error(`${on.url()} does not say ${text}:\n${(await on.locator("main").innerText()).slice(0, 1500)}`);
-    });
+    }
+  };
   /** Opens every part of the chain that lies folded. */
   const unfold = async (on) => {
     await on.locator("main .chain").first().waitFor();
