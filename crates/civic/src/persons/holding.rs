@@ -75,6 +75,8 @@ tokens! {
         Minutes = "minutes",
         /// Names and numbers that only the code of a slip finds.
         Slip = "slip",
+        /// Steps that wait for one person. They are derived from the other kinds.
+        Wait = "wait",
         /// The log of openings.
         Opening = "opening",
         /// Ids and digests in the record.

@@ -33,7 +33,14 @@ pub fn private() -> Vec<Mention> {
         Mention::new(Holding::DigestPhone, "digest_phone.account_id", Until::Closed, "to send the digest of late work")
             .described()
             .erasure(Erasure::WithAccount),
-        technical("wait.whom_id", "to show thanks or a held text to the person who has to answer"),
+        Mention::new(
+            Holding::Wait,
+            "wait.whom_id, noun_id, page_id",
+            Until::Files,
+            "to show a step to the person who has to answer",
+        )
+        .described()
+        .erasure(Erasure::OnRequest),
         Mention::office("wait.barred_id", "who cannot be the second person, until the step is confirmed"),
         Mention::office("notification.staff_id", "who acted in a resident's name"),
         Mention::new(

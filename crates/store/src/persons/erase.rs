@@ -26,17 +26,44 @@ fn rows(deed: &mut Deed<'_, '_>, holding: Holding, who: ResidentId) -> Result<()
         Holding::Turn => roster::erase(deed.tx, who),
         Holding::HonourPause => honour_pause::erase(deed.tx, who),
         Holding::Clearance => clearance::erase_resident(deed, who),
-        Holding::Need => need::of_resident(deed.tx, who, None, ROWS_MAX)?.iter().try_for_each(|one| need::erase(deed, one)),
-        Holding::Objection => objection::of_resident(deed.tx, who, None, ROWS_MAX)?.iter().try_for_each(|one| objection::erase(deed, one).map(drop)),
-        Holding::Contribution => contribution::of_resident(deed.tx, who, None, ROWS_MAX)?.iter().try_for_each(|Beside(one, _)| contribution::erase(deed, one).map(drop)),
-        Holding::Inspection => inspection::of_resident(deed.tx, who)?.iter().try_for_each(|one| inspection::erase(deed, one).map(drop)),
-        Holding::Honour => honour::of_resident(deed.tx, who)?.iter().filter_map(|one| one.honour.removed().ok()).try_for_each(|gone| deed.erase(&gone).map(drop)),
-        Holding::Statement => deed.tx.run(sql!("UPDATE statement SET writer_id = NULL WHERE county_id = $1 AND writer_id = $2"), args![who]).map(drop),
-        Holding::Volunteer => deed.tx.run(sql!("DELETE FROM panel_volunteer WHERE county_id = $1 AND resident_id = $2 AND number IS NULL"), args![who]).map(drop),
-        Holding::Session => deed.tx.run(sql!(
-                    "DELETE FROM session WHERE county_id = $1 AND resident_id = $2
-                     AND account_id IN (SELECT account_id FROM account_resident WHERE county_id = $1 AND resident_id = $2)"
-        ), args![who]).map(drop),
+        Holding::Need => {
+            need::of_resident(deed.tx, who, None, ROWS_MAX)?.iter().try_for_each(|one| need::erase(deed, one))
+        }
+        Holding::Objection => objection::of_resident(deed.tx, who, None, ROWS_MAX)?
+            .iter()
+            .try_for_each(|one| objection::erase(deed, one).map(drop)),
+        Holding::Contribution => contribution::of_resident(deed.tx, who, None, ROWS_MAX)?
+            .iter()
+            .try_for_each(|Beside(one, _)| contribution::erase(deed, one).map(drop)),
+        Holding::Inspection => {
+            inspection::of_resident(deed.tx, who)?.iter().try_for_each(|one| inspection::erase(deed, one).map(drop))
+        }
+        Holding::Honour => honour::of_resident(deed.tx, who)?
+            .iter()
+            .filter_map(|one| one.honour.removed().ok())
+            .try_for_each(|gone| deed.erase(&gone).map(drop)),
+        Holding::Statement => {
+            run(deed, sql!("UPDATE statement SET writer_id = NULL WHERE county_id = $1 AND writer_id = $2"), who)
+        }
+        Holding::Volunteer => run(
+            deed,
+            sql!("DELETE FROM panel_volunteer WHERE county_id = $1 AND resident_id = $2 AND number IS NULL"),
+            who,
+        ),
+        Holding::Session => run(
+            deed,
+            sql!(
+                "DELETE FROM session WHERE county_id = $1 AND resident_id = $2 AND account_id IN
+                 (SELECT account_id FROM account_resident WHERE county_id = $1 AND resident_id = $2 LIMIT 200)"
+            ),
+            who,
+        ),
+        // The deed derives the waits of each erased noun again.
+        Holding::Wait => Ok(()),
         other => Err(super::unwritten(other)),
     }
+}
+
+fn run(deed: &mut Deed<'_, '_>, statement: &'static str, who: ResidentId) -> Result<()> {
+    deed.tx.run(statement, args![who]).map(drop)
 }

@@ -32,6 +32,7 @@ holding-held_text = Your texts that were held for a check
 holding-office = Work done in a post carries the account that did it
 holding-minutes = Minutes and papers name those who chaired, recorded, moved, counted, checked or were in charge
 holding-slip = A name or number left without signing in is found only by the code on its slip
+holding-wait = Which things wait for your answer
 holding-opening = The days on which officers opened your data
 holding-record = The record that guards against tampering holds serial numbers, but no names
 holding-technical = Sign-in codes, messages not yet sent, and marks against guessing or sending twice

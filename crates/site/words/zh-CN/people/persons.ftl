@@ -32,6 +32,7 @@ holding-held_text = 您写的、送去核对的文字
 holding-office = 在任时经手的事，记着是哪个账户办的
 holding-minutes = 主持、记录、提议、计票、验收和负责的人，名字写在那份记录上
 holding-slip = 没登录时留的名字和电话，要凭回执上的查询号查
+holding-wait = 哪件事在等您回话
 holding-opening = 干部哪天打开过您的资料
 holding-record = 防止改账的记录里有编号，没有名字
 holding-technical = 验证码、待发的短信，还有防止乱试和重复提交的记号
