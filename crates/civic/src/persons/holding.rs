@@ -89,8 +89,10 @@ tokens! {
 /// How long a person stays in a field. Numbers are days; pass the constant that the sweep uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Until {
-    /// As long as the minutes, book or other file that it belongs to.
+    /// With the minutes, books or roll, as proof. The program never deletes it.
     Files,
+    /// As long as the row that it describes.
+    Row,
     /// Until the person erases it; otherwise with its file.
     Request,
     /// Until the office has answered.
@@ -118,6 +120,7 @@ impl Until {
     pub const fn words(self) -> (&'static str, Option<i32>) {
         match self {
             Self::Files => ("kept-until-files", None),
+            Self::Row => ("kept-until-row", None),
             Self::Request => ("kept-until-request", None),
             Self::Answered => ("kept-until-answered", None),
             Self::Closed => ("kept-until-closed", None),

@@ -64,7 +64,7 @@ impl Mention {
 
     /// Accounts of staff who answer for a row. Nobody gets a list by officer.
     pub const fn office(fields: &'static str, purpose: &'static str) -> Self {
-        Self::new(Holding::Office, fields, Until::Files, purpose).described()
+        Self::new(Holding::Office, fields, Until::Row, purpose).described()
     }
 
     /// Names typed into minutes or a public paper.

@@ -36,7 +36,7 @@ pub fn private() -> Vec<Mention> {
         Mention::new(
             Holding::Wait,
             "wait.whom_id, noun_id, page_id",
-            Until::Files,
+            Until::Row,
             "to show a step to the person who has to answer",
         )
         .described()

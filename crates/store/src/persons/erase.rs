@@ -20,7 +20,7 @@ pub(crate) fn erase(deed: &mut Deed<'_, '_>, who: ResidentId, erasure: Erasure) 
 
 fn rows(deed: &mut Deed<'_, '_>, holding: Holding, who: ResidentId) -> Result<()> {
     match holding {
-        Holding::NameRequest => name_request::end(deed.tx, who).map(drop),
+        Holding::NameRequest => name_request::end(deed.tx, who),
         Holding::Notification => notification::erase(deed.tx, who),
         Holding::Caster => caster::erase(deed.tx, who),
         Holding::Turn => roster::erase(deed.tx, who),

@@ -30,14 +30,15 @@ holding-honour_pause = Pause in asking about thanks
 holding-clearance = Sentences that would name you
 holding-held_text = Your texts that were held for a check
 holding-office = Work done in a post carries the account that did it
-holding-minutes = Minutes and papers name those who chaired, recorded, moved, counted, checked or were in charge
+holding-minutes = Minutes and papers name those who chaired, recorded, moved, counted, checked or were in charge; signed sheets are kept as photos
 holding-slip = A name or number left without signing in is found only by the code on its slip
 holding-wait = Which things wait for your answer
 holding-opening = The days on which officers opened your data
 holding-record = The record that guards against tampering holds serial numbers, but no names
 holding-technical = Sign-in codes, messages not yet sent, and marks against guessing or sending twice
 
-kept-until-files = Kept as long as the record it belongs to
+kept-until-files = Kept with the files as proof, with no end date
+kept-until-row = Kept as long as the record it belongs to
 kept-until-request = Kept until you erase it; otherwise with the files of the matter
 kept-until-answered = Deleted once it is answered
 kept-until-closed = Kept until the sign-in is closed
@@ -49,6 +50,7 @@ kept-until-counted = Deleted when it is over and counted
 kept-until-after-draw = Kept for { $days } days after the draw
 kept-until-after-yes = You can remove it at any time; kept for at most { $days } days after your yes
 
+data-lines = Show each entry
 data-more = { $n } more in the download
 data-also = Also kept
 data-choice-unseen = Neither this page nor the download shows what you chose or answered.

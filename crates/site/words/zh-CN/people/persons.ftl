@@ -30,14 +30,15 @@ holding-honour_pause = 暂时不问感谢的事
 holding-clearance = 想写上您名字的话
 holding-held_text = 您写的、送去核对的文字
 holding-office = 在任时经手的事，记着是哪个账户办的
-holding-minutes = 主持、记录、提议、计票、验收和负责的人，名字写在那份记录上
+holding-minutes = 主持、记录、提议、计票、验收和负责的人，名字写在那份记录上；签了字的单子存着照片
 holding-slip = 没登录时留的名字和电话，要凭回执上的查询号查
 holding-wait = 哪件事在等您回话
 holding-opening = 干部哪天打开过您的资料
 holding-record = 防止改账的记录里有编号，没有名字
 holding-technical = 验证码、待发的短信，还有防止乱试和重复提交的记号
 
-kept-until-files = 跟所在的记录一起保存
+kept-until-files = 作为凭据，跟档案一起长期保存
+kept-until-row = 跟所在的记录一起保存
 kept-until-request = 留到您要求删除；不删就跟这件事的档案一起保存
 kept-until-answered = 答复以后就删
 kept-until-closed = 留到注销登录
@@ -49,6 +50,7 @@ kept-until-counted = 结束后一数完就删
 kept-until-after-draw = 抽签后再留{ $days }天
 kept-until-after-yes = 随时可以撤下；同意以后最多留{ $days }天
 
+data-lines = 一条一条看
 data-more = 还有{ $n }条，在下载的那一份里
 data-also = 另外还存着
 data-choice-unseen = 选了什么、怎么答的，这里不显示，下载的那一份里也没有。

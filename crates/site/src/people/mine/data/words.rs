@@ -65,8 +65,10 @@ impl Overview {
 }
 
 fn line(w: &W, first: &str, rest: &[&Option<String>]) -> String {
-    let parts: Vec<&str> = std::iter::once(first).chain(rest.iter().filter_map(|part| part.as_deref())).collect();
-    w.list(&parts)
+    let add = |text: String, part: &str| {
+        if text.ends_with(['。', '！', '？']) { text + part } else { w.list(&[&text, part]) }
+    };
+    rest.iter().filter_map(|part| part.as_deref()).fold(first.to_owned(), add)
 }
 
 fn each<T>(rows: &[T], say: impl Fn(&T) -> String) -> Vec<String> {
