@@ -156,7 +156,7 @@ fn plan(f: &mut Fields, w: &W, today: &Day) -> Option<Plan> {
 /// The form for a new project.
 pub(super) async fn new_form(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let (about, _) = about(&visit, &number).await?;
-    let last = about.resolutions.iter().rev().find(|one| one.state != ResolutionState::Void);
+    let last = about.resolutions.last();
     let mut f = Fields::empty(&visit.app).with("purpose", Purpose::Public.as_str());
     if let Some(last) = last {
         f = f.with("resolution", last.id.to_string()).with("what", &last.text).with("lead", &last.who_acts);
