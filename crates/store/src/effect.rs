@@ -5,13 +5,15 @@ use crate::decide::{matter, need, objection, posting, promise, resolution};
 use crate::evaluate::{rectification, survey};
 use crate::manage::facility;
 use crate::share::case;
+use crate::wait::{self, Load};
 use crate::{Deed, Result, Tx};
 use civic::build::claim::paid;
+use civic::decide::matter::Matter;
 use civic::decide::resolution::Resolution;
 use civic::effect::{self as law, Effects};
 use civic::id::MatterId;
 use civic::record::Verb;
-use civic::stage::{Condition, Progress};
+use civic::stage::{Condition, MatterKind, Progress};
 
 impl Deed<'_, '_> {
     /// Writes each noun that a rule changed, in the order of the fields of [`Effects`].
@@ -68,4 +70,19 @@ pub fn progress(tx: &mut Tx<'_>, id: MatterId) -> Result<Progress> {
         all.defects.extend(acceptance::defects(tx, one.id)?);
     }
     Ok(all)
+}
+
+impl Load<Matter> for Progress {
+    fn load(tx: &mut Tx<'_>, one: &Matter) -> Result<Self> {
+        if one.kind == MatterKind::Works {
+            return Ok(Self::default());
+        }
+        Ok(Self { resolutions: standing(tx, one.id)?, facilities: facility::of_matter(tx, one.id)?, ..Self::default() })
+    }
+}
+
+/// Derives a matter's next step again after its facilities or its standing resolutions changed.
+pub(crate) fn touch_matter(tx: &mut Tx<'_>, id: MatterId) -> Result<()> {
+    let living = matter::living(tx, id)?;
+    if living.kind == MatterKind::Works { Ok(()) } else { wait::replace(tx, &living) }
 }

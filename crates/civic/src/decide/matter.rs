@@ -8,7 +8,7 @@ use crate::public::{Heading, Kind, Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
-use crate::stage::{MatterKind, Stage, StageState, Stages};
+use crate::stage::{Condition, MatterKind, Progress, Stage, StageState, Stages};
 use crate::text;
 use crate::time::Day;
 use crate::token::{self};
@@ -316,8 +316,12 @@ pub fn merge(from: &Matter, into: &Matter, under: &[Matter]) -> Result<Merge, Ma
 }
 
 impl Waits for Matter {
-    type Known = ();
-    fn waits(&self, (): &()) -> Vec<Wait> {
+    /// Only the facilities and the resolutions are read, and only for a matter that is not works.
+    type Known = Progress;
+    fn waits(&self, progress: &Progress) -> Vec<Wait> {
+        let asks = |condition| {
+            self.stages.evaluate == StageState::Ahead && self.kind.opens(Stage::Evaluate).contains(&condition)
+        };
         let furthest = Stage::GATED
             .iter()
             .rev()
@@ -329,12 +333,16 @@ impl Waits for Matter {
             (PlanState::Closed, _) => return Vec::new(),
             (PlanState::Disclosed, None) | (_, Some((Stage::Build, StageState::Open))) => WorkKind::MatterBuild,
             (_, Some((Stage::Build, _))) => WorkKind::MatterManage,
+            (_, Some((Stage::Manage, _))) if asks(Condition::Keeper) && !progress.has_keeper() => {
+                WorkKind::MatterManage
+            }
             (_, Some((Stage::Manage, _) | (Stage::Evaluate, StageState::Open))) => WorkKind::MatterEvaluate,
             (_, Some((Stage::Evaluate, _) | (Stage::Share, StageState::Open))) => WorkKind::MatterShare,
             // It is finished, or its need, resolution or posting waits for it.
             _ => return Vec::new(),
         };
-        Wait::duty(kind, self.place).of(self.id).when(self.is_public() && self.merged_into.is_none())
+        let from = progress.tried_from(self).filter(|_| kind == WorkKind::MatterEvaluate && asks(Condition::Tried));
+        Wait { from, ..Wait::duty(kind, self.place) }.of(self.id).when(self.is_public() && self.merged_into.is_none())
     }
 }
 

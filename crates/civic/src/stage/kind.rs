@@ -83,6 +83,13 @@ impl MatterKind {
         Some(&self.rules(stage)?.ends.as_ref()?.0)
     }
 
+    /// Whether any of its stages opens or ends with `condition`.
+    pub fn asks(self, condition: Condition) -> bool {
+        Stage::GATED.into_iter().any(|stage| {
+            self.opens(stage).contains(&condition) || self.ends(stage).unwrap_or_default().contains(&condition)
+        })
+    }
+
     /// The days of [`Condition::Tried`].
     pub fn trial_days(self) -> u16 {
         RULES.get(self.as_str()).map_or(0, |rules| rules.trial_days)

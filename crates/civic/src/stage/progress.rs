@@ -49,6 +49,15 @@ impl Progress {
         self.resolutions.iter().map(|one| one.effective_on.period_end(matter.kind.trial_days()).plus(1)).max()
     }
 
+    /// The promises that its resolutions made.
+    pub fn resolved_promises(&self) -> impl Iterator<Item = &Promise> {
+        self.promises.iter().filter(|one| one.source.kind() == SourceKind::Resolution)
+    }
+
+    pub(crate) fn has_keeper(&self) -> bool {
+        self.facilities.iter().any(|one| one.state != FacilityState::Removed)
+    }
+
     fn holds(&self, condition: Condition, matter: &Matter, today: Day) -> bool {
         match condition {
             Condition::Resolution => self.resolutions.iter().any(|one| one.effective_on <= today),
@@ -59,10 +68,9 @@ impl Progress {
             Condition::Mended => self.defects.iter().all(|one| one.state == DefectState::Rechecked),
             Condition::Begun => matter.stages.build != StageState::Ahead,
             Condition::Promises => {
-                let resolved = || self.promises.iter().filter(|one| one.source.kind() == SourceKind::Resolution);
-                resolved().any(Promise::is_kept) && !resolved().any(Promise::is_open)
+                self.resolved_promises().any(Promise::is_kept) && !self.resolved_promises().any(Promise::is_open)
             }
-            Condition::Keeper => self.facilities.iter().any(|one| one.state != FacilityState::Removed),
+            Condition::Keeper => self.has_keeper(),
             Condition::Tried => self.tried_from(matter).is_some_and(|from| from <= today),
             Condition::Answered => {
                 !self.needs.iter().any(Need::waits)

@@ -98,6 +98,32 @@ struct GatePage {
     kinds: Vec<(String, String)>,
     /// Whether the reader must ask the township for some kind.
     ask_township: bool,
+    /// Address and label of the forms that meet a missing condition.
+    ways: Vec<(String, String)>,
+}
+
+/// The forms of the open stages with which the reader can meet a condition now.
+fn ways(visit: &Visit, loaded: &Loaded, met: &[Condition], number: &str) -> Vec<(String, String)> {
+    let (w, path, own) = (visit.w(), loaded.path(), &loaded.matter);
+    let at = |tail: &str| format!("/m/{number}/{tail}");
+    let owed =
+        loaded.progress.resolved_promises().find(|one| one.is_open()).map(|one| format!("/promises/{}/done", one.id));
+    let survey = loaded.progress.surveys.is_empty().then(|| at("survey"));
+    let all = [
+        (Condition::Promises, Stage::Build, Action::OpenStage, owed, "gate-way-promise"),
+        (Condition::Keeper, Stage::Manage, Action::KeepFacility, Some(at("facility")), "gate-way-keeper"),
+        (Condition::Survey, Stage::Evaluate, Action::KeepSurvey, survey, "survey-make"),
+        (Condition::Case, Stage::Share, Action::WriteCase, Some(at("case")), "case-write"),
+    ];
+    let mut ways = Vec::new();
+    for (condition, stage, action, href, key) in all {
+        let missing = own.kind.asks(condition) && !met.contains(&condition) && own.is_open(stage).is_ok();
+        ways.extend(
+            href.filter(|href| missing && visit.could(action, &path) && visit.leads_on(href))
+                .map(|href| (href, w.t(key))),
+        );
+    }
+    ways
 }
 
 async fn show(visit: Visit, Path((number, stage)): Path<(String, String)>) -> Result<Response> {
@@ -148,6 +174,7 @@ async fn page(visit: &Visit, number: &str, stage: &str, f: Fields) -> Result<Res
         kind: w.t1("kind-is", "kind", w.token(kind)),
         ends: kind.ends(stage).unwrap_or_default().iter().map(|one| w.token(*one)).collect(),
         kinds,
+        ways: ways(visit, &loaded, &met, &number),
         ask_township: changes && MatterKind::ALL.iter().any(|to| changed(*to) == Err(KindRefusal::Decided)),
         title: loaded.matter.title.clone().unwrap_or_default(),
         place: whole_name(&loaded.line),

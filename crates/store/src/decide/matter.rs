@@ -89,6 +89,7 @@ impl Kept for Matter {
     fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
         if let Some(survivor) = self.merged_into {
             super::promise::waits::touch_raisers(tx, survivor)?;
+            crate::effect::touch_matter(tx, survivor)?;
         }
         if self.plan < PlanState::Topic {
             return Ok(());

@@ -57,6 +57,10 @@ impl Kept for Objection {
     ];
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
+    fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        crate::effect::touch_matter(tx, self.matter)
+    }
+
     fn entail(&self, deed: &mut Deed<'_, '_>, verb: civic::record::Verb) -> Result<()> {
         crate::decide::promise::source::follow_objection(deed, self, verb)
     }

@@ -71,6 +71,7 @@ impl Kept for Resolution {
     }
 
     fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        crate::effect::touch_matter(tx, self.matter)?;
         wait::again(tx, self.motion)?;
         wait::again_all::<Posting>(
             tx,

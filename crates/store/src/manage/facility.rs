@@ -87,6 +87,7 @@ impl Kept for Facility {
     }
 
     fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
+        self.matter.map_or(Ok(()), |id| crate::effect::touch_matter(tx, id))?;
         wait::again_all::<Convention>(
             tx,
             sql!(

@@ -58,6 +58,14 @@ impl<'t> Walk<'t> {
         committee(self.town).get(&format!("/m/{}{tail}", self.passed.number)).ok()
     }
 
+    /// The kinds of the matter's own waits that have begun.
+    fn next(&self) -> Vec<String> {
+        let (id, today) = (self.passed.matter, self.town.today());
+        let sql = "SELECT kind FROM wait WHERE county_id = $1 AND noun_id = $2 AND from_on <= $3";
+        let kinds: Vec<(String,)> = self.town.read(move |tx| tx.all(sql, store::args![id, today]));
+        kinds.into_iter().map(|(kind,)| kind).collect()
+    }
+
     fn keep_promise(&self) {
         let id = self.passed.matter;
         let promise = self.town.read(move |tx| store::decide::promise::of_matter(tx, id))[0].id;
@@ -99,6 +107,7 @@ impl<'t> Walk<'t> {
     }
 
     fn surveyed(&self) {
+        assert_eq!(self.next(), ["matter_evaluate"]);
         self.open("evaluate");
         let path = survey::begun(&committee(self.town), &self.passed.number);
         self.shut("share", "问过大家");
@@ -122,7 +131,9 @@ fn a_service_gets_a_keeper_and_is_shared_without_a_waiver() {
     on_both(|town| {
         let walk = Walk::managed(town, "service");
         walk.shut("evaluate", "登记了谁来管");
-        let form = walk.page("/facility").hides("项目").hides("保修").form_ending("/facility");
+        assert_eq!(walk.next(), ["matter_manage"]);
+        let form =
+            walk.page("/stages/manage").click("登记谁来管").ok().hides("项目").hides("保修").form_ending("/facility");
         let form = form
             .set("name", "课后照看")
             .set("kind", "venue")
@@ -143,6 +154,8 @@ fn a_rule_is_tried_for_thirty_days_and_shared_without_a_waiver() {
         town.at("2026-05-12 23:00");
         walk.shut("evaluate", "试行期满了");
         walk.page("/stages/evaluate").says("要等到5月13日");
+        walk.page("").says("规矩立下了");
+        assert!(walk.next().is_empty());
         town.at("2026-05-13 0:10");
         walk.surveyed();
         walk.shared(StageState::Open);

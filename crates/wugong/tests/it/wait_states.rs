@@ -129,8 +129,10 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
             let waits = ask(&(state == "waiting"), |one: &mut Conversation| one.state = token("open"));
             waits.into_iter().filter(|wait| wait.kind == WorkKind::StatementLook).collect()
         }
-        ("matter", 0) => ask(&(), |one: &mut Matter| (one.plan, one.stages) = (token(state), Stages::AHEAD)),
-        ("stage", 0) => ask(&(), |one: &mut Matter| {
+        ("matter", 0) => ask(&civic::stage::Progress::default(), |one: &mut Matter| {
+            (one.plan, one.stages) = (token(state), Stages::AHEAD)
+        }),
+        ("stage", 0) => ask(&civic::stage::Progress::default(), |one: &mut Matter| {
             one.plan = PlanState::Disclosed;
             one.stages = Stages { build: token(state), ..Stages::AHEAD };
         }),

@@ -239,6 +239,7 @@ struct MatterPage {
     place: String,
     stages: Vec<StageView>,
     merged_note: Option<String>,
+    kind: String,
     lead: String,
     pictures: Vec<PictureView>,
     steps: Steps,
@@ -395,8 +396,11 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
         stages,
         next: w.t(&format!("matter-next-{}", outlook(&loaded.matter, &loaded.built, &loaded.after.objections))),
         prepare: visit.could(Action::PrepareTopic, &path).then(|| format!("/m/{number}/prepare")),
-        project: (visit.could(Action::PlanProject, &path) && !loaded.after.resolutions.is_empty())
-            .then(|| format!("/m/{number}/project")),
+        kind: w.t1("kind-is", "kind", w.token(loaded.matter.kind)),
+        project: (loaded.matter.kind == MatterKind::Works
+            && visit.could(Action::PlanProject, &path)
+            && !loaded.after.resolutions.is_empty())
+        .then(|| format!("/m/{number}/project")),
         talk: (!visit.could(Action::PrepareTopic, &path) && visit.could(Action::HoldTalk, &path))
             .then(|| format!("/talks/new?matter={number}")),
         dossier: visit.could(Action::ReadRecord, &path).then(|| format!("/m/{number}/dossier")),
@@ -417,6 +421,7 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
 fn outlook(matter: &Matter, built: &built::Built, objections: &[Objection]) -> &'static str {
     let at_work = Stage::GATED.iter().rev().find(|stage| matter.stages.get(**stage) == StageState::Open);
     match at_work {
+        _ if matter.stages.share == StageState::Done && matter.kind != MatterKind::Works => "nothing",
         Some(Stage::Build) if built.projects.is_empty() => "doing",
         Some(Stage::Manage) if matter.kind != MatterKind::Works => "keeping",
         Some(stage) => stage.as_str(),
@@ -437,7 +442,8 @@ fn later(matter: &Matter, number: &str, w: &W, could: impl Fn(Action) -> bool) -
         ways.push((format!("/m/{number}/poll"), w.t("poll-make")));
         ways.push((format!("/m/{number}/panel"), w.t("panel-make")));
     }
-    if matter.stages.manage == StageState::Open && could(Action::KeepFacility) {
+    let registered = matches!(matter.kind, MatterKind::Works | MatterKind::Service);
+    if registered && matter.stages.manage == StageState::Open && could(Action::KeepFacility) {
         ways.push((format!("/m/{number}/facility"), w.t("facility-enter")));
     }
     if begun(Stage::Evaluate) && could(Action::KeepSurvey) {

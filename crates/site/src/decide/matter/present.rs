@@ -6,7 +6,7 @@ use civic::build::claim::{Payment, paid};
 use civic::build::project::{Project, ProjectState};
 use civic::build::works::Works;
 use civic::decide::matter::{Matter, PlanState};
-use civic::stage::{Stage, StageState, Stages};
+use civic::stage::{MatterKind, Stage, StageState, Stages};
 use civic::time::Day;
 use civic::token::Token;
 
@@ -22,6 +22,10 @@ pub fn word(plan: PlanState, stages: Stages, w: &W) -> String {
 
 /// The state in one sentence. Unfinished works speak for the matter.
 pub fn sentence(matter: &Matter, built: &Built, w: &W, today: Day) -> String {
+    let open = matter.stages.present().filter(|stage| matter.stages.get(*stage) == StageState::Open);
+    if let Some(stage @ (Stage::Manage | Stage::Evaluate)) = open.filter(|_| matter.kind != MatterKind::Works) {
+        return w.t(&format!("matter-now-{}-{}", matter.kind.as_str(), stage.as_str()));
+    }
     let in_state = |state| built.projects.iter().filter(|one| one.state == state).max_by_key(|one| one.plan.until);
     let running = [ProjectState::Building, ProjectState::Built, ProjectState::Planned].into_iter().find_map(in_state);
     let begun = matter.plan == PlanState::Disclosed || matter.stages.build != StageState::Ahead;

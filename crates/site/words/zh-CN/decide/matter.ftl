@@ -108,5 +108,5 @@ option-title = 办法
 option-cost = 花多少
 option-benefits = 谁得好处
 option-pays = 谁出钱
-option-upkeep = 建好谁管
+option-upkeep = 以后谁管
 option-feasibility = 行不行得通
