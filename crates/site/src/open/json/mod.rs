@@ -175,7 +175,7 @@ fn links(known: &[Linked], wanted: &[Evidence]) -> Vec<Link> {
             title: one.title.clone(),
             href: match one.to {
                 Evidence::Matter(_) => {
-                    href("matters", one.matter.as_ref().map(|(number, _)| number.as_str()).unwrap_or_default())
+                    href("matters", one.matter.as_ref().map(|(number, ..)| number.as_str()).unwrap_or_default())
                 }
                 Evidence::Meeting(id) => href("meetings", id),
                 Evidence::Posting(id) => href("postings", id),
