@@ -14,7 +14,7 @@ use crate::{Result, Tx};
 ///
 /// The numbers are rows of the index, then rows that share a value of its first column, of its first two, and so on
 /// (<https://www.sqlite.org/fileformat2.html#the_sqlite_stat1_table>): all of them share the county, a unique index leads to one row,
-/// and a partial index holds few rows.
+/// and a partial index holds few rows. A place has many duties; told of few, SQLite would sort them all for each page.
 pub(crate) fn tell(tx: &mut Tx<'_>) -> Result<()> {
     tx.batch(
         "ANALYZE sqlite_schema;
@@ -23,6 +23,7 @@ pub(crate) fn tell(tx: &mut Tx<'_>) -> Result<()> {
              SELECT m.name, l.name, (
                  SELECT rows || ' ' || group_concat(
                      CASE WHEN seqno = 0 THEN rows WHEN l.\"unique\" AND seqno = last THEN 1
+                          WHEN seqno = 1 AND l.name IN ('wait_township', 'wait_village', 'wait_office') THEN 3000
                           WHEN seqno = 1 THEN 50 WHEN seqno = 2 THEN 10 ELSE 2 END, ' ')
                  FROM (SELECT seqno, CASE WHEN l.partial THEN 50000 ELSE 1000000 END AS rows,
                               (SELECT MAX(seqno) FROM pragma_index_info(l.name)) AS last

@@ -211,7 +211,8 @@ impl Load<Posting> for bool {
     fn load(tx: &mut Tx<'_>, one: &Posting) -> Result<Self> {
         Ok(tx.number(sql!("SELECT COUNT(*) FROM resolution r JOIN motion_count c ON c.county_id = r.county_id AND c.id = r.count_id
                  WHERE r.county_id = $1 AND r.id = $3 AND c.corrects_id IS NOT NULL AND c.recorded_at > $4 AND NOT EXISTS
-                     (SELECT 1 FROM posting_correction k WHERE k.county_id = $1 AND k.posting_id = $2 AND k.substantial AND k.recorded_at >= c.recorded_at)"), args![one.id, one.resolution, one.created_at])? > 0)
+                     (SELECT 1 FROM posting_correction k WHERE k.county_id = $1 AND k.posting_id = $2
+                         AND k.substantial AND k.recorded_at >= c.recorded_at)"), args![one.id, one.resolution, one.created_at])? > 0)
     }
 }
 
@@ -235,7 +236,8 @@ impl Load<Slot> for Parent {
 
 impl Load<Activity> for Parent {
     fn load(tx: &mut Tx<'_>, one: &Activity) -> Result<Self> {
-        tx.one(sql!("SELECT place_id, CAST(NULL AS TEXT), CAST(NULL AS TEXT), state <> 'dissolved' FROM organisation WHERE county_id = $1 AND id = $2"), args![one.organisation])
+        tx.one(sql!("SELECT place_id, CAST(NULL AS TEXT), CAST(NULL AS TEXT), state <> 'dissolved'
+                 FROM organisation WHERE county_id = $1 AND id = $2"), args![one.organisation])
     }
 }
 

@@ -109,18 +109,21 @@ macro_rules! may_know {
 }
 
 /// The duties of a work list. `decide::work` binds the parameters and names them.
+///
+/// The filters stand in one CASE. PostgreSQL would else multiply their selectivities, expect one row, and sort all instead of walking the index.
 macro_rules! duties {
     ($scope:literal) => {
         concat!(
-            " FROM wait w WHERE ", $scope, " AND", current!(), "AND COALESCE($4, w.place_id) IN (w.place_id, w.village_id, w.township_id)
-            AND w.due_on >= $7 AND w.due_on <= $8 AND (w.due_on <= $9 OR w.due_on = '9999-12-31' OR w.urgent)
+            " FROM wait w WHERE ", $scope, " AND", current!(), "AND w.due_on >= $7 AND w.due_on <= $8
+            AND CASE WHEN COALESCE($4, w.place_id) IN (w.place_id, w.village_id, w.township_id) AND (w.due_on <= $9 OR w.due_on = '9999-12-31' OR w.urgent)
             AND CAST($10 AS TEXT) IN ('', w.kind) AND", may_know!(), "
             AND (CAST($11 AS TEXT) = '' OR REPLACE(w.title, $11, '') <> w.title
                 OR EXISTS (SELECT 1 FROM matter a JOIN matter b ON b.county_id = $1 AND b.id = COALESCE(a.merged_into, a.id)
                     WHERE a.county_id = $1 AND a.id = w.matter_id AND (REPLACE(b.title, $11, '') <> b.title OR REPLACE(b.number, $12, '') <> b.number)))
             AND (CAST($13 AS TEXT) = '' OR $13 = CASE WHEN w.barred_id = $5 THEN 'others'
                 WHEN w.whom_id = $5 OR REPLACE($14, w.post, '') <> $14 THEN 'mine'
-                WHEN w.post IN ('committee', 'supervision') AND REPLACE($15, ',' || w.kind || ',', '') <> $15 THEN 'mine' ELSE 'others' END) "
+                WHEN w.post IN ('committee', 'supervision') AND REPLACE($15, ',' || w.kind || ',', '') <> $15 THEN 'mine' ELSE 'others' END)
+            THEN TRUE ELSE FALSE END "
         )
     };
 }

@@ -20,6 +20,8 @@ const NOT_SHOWN: &[(&str, &str)] = &[
     ("rule-unit", "rules say it in a sentence"),
     ("session-lasting", "sign-in says it in a sentence"),
     ("membership-basis", "kept with the roll; the roll's page says it in a sentence"),
+    ("wait-audience", "decides who may know of a wait"),
+    ("work-bearing", "decides whether a matter shows its own next step"),
     ("item", "rules say it in a sentence"),
 ];
 
