@@ -370,7 +370,7 @@ impl Acceptance {
     pub fn shown_opinion(&self) -> Option<(u32, u32)> {
         self.opinion.and_then(few::share)
     }
-    fn waits(&self, by: Option<AccountId>) -> Result<(), AcceptanceRefusal> {
+    fn pending(&self, by: Option<AccountId>) -> Result<(), AcceptanceRefusal> {
         if self.state != AcceptanceState::Entered {
             return Err(AcceptanceRefusal::State { state: self.state });
         }
@@ -381,14 +381,14 @@ impl Acceptance {
     }
     /// A second person found it so.
     pub fn confirmed(&self, by: Option<AccountId>, today: Day) -> Result<Self, AcceptanceRefusal> {
-        self.waits(by)?;
+        self.pending(by)?;
         let passed_on = (self.verdict == Verdict::Pass).then_some(today);
         Ok(Self { state: AcceptanceState::Confirmed, passed_on, ..self.clone() })
     }
     /// A second person did not find it so.
     pub fn refused(&self, by: Option<AccountId>, reason: &str) -> Result<Self, AcceptanceRefusal> {
         let reason = text::block(reason, TEXT_MAX).map_err(TextFault::at("reason"))?;
-        self.waits(by)?;
+        self.pending(by)?;
         Ok(Self { state: AcceptanceState::Refused, refused_because: Some(reason), ..self.clone() })
     }
     /// A conditional one passes with its last defect; anything else stays as it is.

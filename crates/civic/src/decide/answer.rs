@@ -115,7 +115,7 @@ impl Answer {
             (self.channel, self.state),
             (ReplyChannel::Phone, AnswerState::Waiting) | (_, AnswerState::Failed)
         );
-        need.phone.as_deref().filter(|_| due && !need.waits())
+        need.phone.as_deref().filter(|_| due && !need.is_open())
     }
 
     /// The network took the message.

@@ -95,7 +95,7 @@ pub fn pass(need: &Need, to: Desk, due: Option<Due>, today: Day) -> Result<Need,
     if !need.desks_above().contains(&to) {
         return Err(NeedRefusal::NotPassed);
     }
-    let (state, due) = if need.waits() { (need.state, need.due.clone()) } else { (NeedState::Sorted, due) };
+    let (state, due) = if need.is_open() { (need.state, need.due.clone()) } else { (NeedState::Sorted, due) };
     Ok(Need {
         desk: to,
         passed: Some(today),

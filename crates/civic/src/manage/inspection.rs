@@ -179,12 +179,12 @@ pub fn note(
 
 impl Inspection {
     /// Whether it waits for something.
-    pub fn waits(&self) -> bool {
+    pub fn is_open(&self) -> bool {
         matches!(self.state, InspectionState::Open | InspectionState::Answered)
     }
 
     fn waiting(&self) -> Result<(), InspectionRefusal> {
-        if self.waits() { Ok(()) } else { Err(InspectionRefusal::State { state: self.state }) }
+        if self.is_open() { Ok(()) } else { Err(InspectionRefusal::State { state: self.state }) }
     }
 
     /// Answers: how it is mended, and by which day. A second answer takes the place of the first, which stays in the record.
@@ -236,7 +236,7 @@ impl Inspection {
 
     /// Whether its last day is over: the side of who looks after the facility turns amber.
     pub fn overdue(&self, today: Day) -> bool {
-        self.waits() && self.due_on.is_some_and(|due| due < today)
+        self.is_open() && self.due_on.is_some_and(|due| due < today)
     }
 
     /// Without who it was and what was said.
@@ -367,7 +367,7 @@ mod tests {
         assert_eq!(said.mended("换好了", day("2026-07-22"), day("2026-07-21")), Err(InspectionRefusal::DayToCome));
         let done = said.mended("换好了", day("2026-07-19"), day("2026-07-21")).unwrap();
         assert_eq!((done.answered_on, done.settled_on), (Some(day(TODAY)), Some(day("2026-07-19"))));
-        assert!(!done.waits() && !done.overdue(day("2027-01-01")));
+        assert!(!done.is_open() && !done.overdue(day("2027-01-01")));
     }
 
     #[test]

@@ -183,7 +183,7 @@ pub fn ask(
 }
 
 impl Question {
-    fn waits(&self) -> Result<(), QuestionRefusal> {
+    fn pending(&self) -> Result<(), QuestionRefusal> {
         match self.state {
             QuestionState::Waiting => Ok(()),
             QuestionState::Answered => Err(QuestionRefusal::Answered),
@@ -193,7 +193,7 @@ impl Question {
 
     /// Answers it in public. `public_text` is the question as everybody reads it. A late answer is taken too; that it was late is seen.
     pub fn answer(&self, public_text: &str, answer: &str, today: Day) -> Result<Self, Vec<QuestionRefusal>> {
-        self.waits().map_err(|refusal| vec![refusal])?;
+        self.pending().map_err(|refusal| vec![refusal])?;
         let mut faults = Faults::<QuestionRefusal>::default();
         let public_text = faults.take(text::block(public_text, QUESTION_MAX).map_err(TextFault::at("public_text")));
         let answer = faults.take(text::block(answer, ANSWER_MAX).map_err(TextFault::at("answer")));
@@ -225,7 +225,7 @@ impl Question {
 
     /// Takes it back: words and number go. Whoever holds the slip may do it as long as nobody has answered.
     pub fn withdrawn(&self) -> Result<Self, QuestionRefusal> {
-        self.waits()?;
+        self.pending()?;
         Ok(Self { state: QuestionState::Withdrawn, text: String::new(), phone: None, ..self.clone() })
     }
 

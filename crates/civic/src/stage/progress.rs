@@ -73,7 +73,7 @@ impl Progress {
             Condition::Keeper => self.has_keeper(),
             Condition::Tried => self.tried_from(matter).is_some_and(|from| from <= today),
             Condition::Answered => {
-                !self.needs.iter().any(Need::waits)
+                !self.needs.iter().any(Need::is_open)
                     && self.objections.iter().all(|one| one.state != ObjectionState::Waiting)
             }
             Condition::Survey => {

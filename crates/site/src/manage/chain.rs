@@ -70,7 +70,7 @@ pub fn events(managed: &Managed, w: &W, today: Day) -> Vec<Event> {
             add(format!("convention-{}", agreed.id), on, w.t1(key, "name", &one.sheet.name), "", details);
         }
         for fault in managed.faults.iter().filter(|fault| fault.facility == one.id) {
-            let turn = if fault.waits() { "wait" } else { "" };
+            let turn = if fault.is_open() { "wait" } else { "" };
             let mut details: Vec<Detail> = fault.answer.iter().map(|text| Detail::Text(text.clone())).collect();
             details.push(Detail::Link {
                 href: format!("/f/{}#fault-{}", one.number, fault.id.alias()),

@@ -236,8 +236,13 @@ impl Load<Slot> for Parent {
 
 impl Load<Activity> for Parent {
     fn load(tx: &mut Tx<'_>, one: &Activity) -> Result<Self> {
-        tx.one(sql!("SELECT place_id, CAST(NULL AS TEXT), CAST(NULL AS TEXT), state <> 'dissolved'
-                 FROM organisation WHERE county_id = $1 AND id = $2"), args![one.organisation])
+        tx.one(
+            sql!(
+                "SELECT place_id, CAST(NULL AS TEXT), CAST(NULL AS TEXT), state <> 'dissolved'
+                 FROM organisation WHERE county_id = $1 AND id = $2"
+            ),
+            args![one.organisation],
+        )
     }
 }
 

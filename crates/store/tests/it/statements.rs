@@ -209,9 +209,9 @@ fn lists_of_waits_use_the_index_of_their_level_and_count_without_sorting() {
             let plan = steps.join("\n");
             assert!(plan.contains(index) && !plan.contains("(county_id=?)"), "{mark}:\n{plan}");
             // A page by day sorts only the lines that it chose.
-let sorts = plan.matches("ORDER BY").count();
-assert!(!text.starts_with("SELECT COUNT") || sorts == 0, "{mark}: {plan}");
-assert!(!text.contains("w.due_on > $16") || sorts <= 1, "{mark}: {plan}");
+            let sorts = plan.matches("ORDER BY").count();
+            assert!(!text.starts_with("SELECT COUNT") || sorts == 0, "{mark}: {plan}");
+            assert!(!text.contains("w.due_on > $16") || sorts <= 1, "{mark}: {plan}");
         }
     }
 }

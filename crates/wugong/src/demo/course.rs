@@ -437,7 +437,7 @@ impl<'w> Course<'w> {
         let (text, adoption, reason) = reply.words(book, self.story)?;
         let actor = self.village.committee.actor();
         for (need, _) in &mut self.needs {
-            if !need.waits() {
+            if !need.is_open() {
                 continue;
             }
             let form = AnswerForm { reply: text, adoption, reason };
@@ -464,7 +464,7 @@ impl<'w> Course<'w> {
     /// Nothing more is to come of it.
     pub(super) fn close(&mut self, book: &mut Book, on: Day) -> Result<()> {
         let (at, _) = self.tick(on, 17, 10);
-        let unanswered = self.needs.iter().filter(|(need, _)| need.waits()).count();
+        let unanswered = self.needs.iter().filter(|(need, _)| need.is_open()).count();
         self.matter = self.matter.close(unanswered).allowed("closing a matter")?;
         let actor = self.committee();
         book.change(&mut self.matter, Verb::Close, actor, at);

@@ -286,7 +286,7 @@ refusals! {
 
 impl Need {
     /// Whether somebody waits for an answer.
-    pub fn waits(&self) -> bool {
+    pub fn is_open(&self) -> bool {
         matches!(self.state, NeedState::Raised | NeedState::Sorted | NeedState::Merged)
     }
 

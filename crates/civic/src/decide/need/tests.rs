@@ -278,7 +278,7 @@ fn a_merged_need_keeps_its_slip_and_gets_the_answer_of_the_survivor() {
     let merge = matter::merge(&raised_matter(1), &survivor, &[]).unwrap();
     let need = need().merged().unwrap();
     assert_eq!((need.state, need.code), (NeedState::Merged, survivor_need.code));
-    assert!(need.waits());
+    assert!(need.is_open());
     assert_eq!(need.by_slip(&survivor, today()).matter, Some(&survivor));
     assert_eq!(need.by_anybody(&survivor, today()).unwrap().surname.as_deref(), Some("葛"), "still credited");
     let (need, living) = answer(&need, &merge.survivor, &answer_form(), today()).unwrap();
@@ -293,7 +293,7 @@ fn erasing_leaves_what_the_committee_wrote_and_nothing_of_the_person() {
     assert!(erased.what.is_none() && erased.name.is_none() && erased.resident.is_none() && erased.phone.is_none());
     assert!(erased.reply.is_some() && erased.public_text.is_some());
     assert_eq!(need().erased().state, NeedState::Withdrawn);
-    assert!(!need().erased().waits());
+    assert!(!need().erased().is_open());
 }
 
 #[test]
@@ -339,7 +339,7 @@ proptest! {
                 1 => if let Ok(next) = need.merged() { need = next },
                 2 => need = need.without_phone(),
                 3 => if let Ok(next) = matter.advance(PlanState::Topic) { matter = next },
-                _ => if let Ok(next) = matter.close(usize::from(need.waits())) { matter = next },
+                _ => if let Ok(next) = matter.close(usize::from(need.is_open())) { matter = next },
             }
             prop_assert_eq!(need.by_anybody(&matter, today()).is_some(), sorting.is_public());
         }

@@ -90,7 +90,7 @@ fn page(visit: &Visit, loaded: &Loaded, f: Fields, note: Option<String>) -> Page
         ("needs-helper", need.slip_is_receipt().then(|| w.t("complaint-helped"))),
         ("needs-channel", Some(w.token(need.reply_channel))),
         ("complaint-passed-on", need.passed.map(|day| w.day(&day, &today))),
-        ("complaint-earlier-answer", need.reply.clone().filter(|_| need.waits())),
+        ("complaint-earlier-answer", need.reply.clone().filter(|_| need.is_open())),
     ];
     Page(CasePage {
         f,
@@ -103,7 +103,7 @@ fn page(visit: &Visit, loaded: &Loaded, f: Fields, note: Option<String>) -> Page
         facts: facts.into_iter().filter_map(|(key, value)| Some((w.t(key), value?))).collect(),
         answer: answer_view(need, loaded.answer.as_ref(), &w, today),
         phone: loaded.answer.as_ref().and_then(|one| one.number_to_call(need)).map(str::to_owned),
-        waits: need.waits(),
+        waits: need.is_open(),
         withdrawn: need.state == NeedState::Withdrawn,
         handed: hand_over::said(need, &w, today),
         prints: need.handed.is_some(),
@@ -203,7 +203,7 @@ pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) 
 /// Notes that the officer told the answer today. The telephone number is erased.
 pub(super) async fn arrive(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
     act(&visit, &id, fields, |deed, visit, need, _| {
-        let one = answer::of_need(deed.tx, need.id)?.filter(|_| !need.waits()).ok_or(Error::Hidden)?;
+        let one = answer::of_need(deed.tx, need.id)?.filter(|_| !need.is_open()).ok_or(Error::Hidden)?;
         brought(deed, &one, false, visit.account()?, deed.today)?;
         Ok(format!("/complaints/{}?done=arrived", need.id))
     })

@@ -370,7 +370,7 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
     let owed = loaded
         .needs
         .iter()
-        .filter(|n| n.waits())
+        .filter(|n| n.is_open())
         .filter_map(|n| match n.clock(visit.today) {
             Clock::Left(days) => n.due.as_ref().map(|d| (d.day, w.t1("days-left", "n", days), false)),
             Clock::Overdue(days) => n.due.as_ref().map(|d| (d.day, w.t1("days-over", "n", days), true)),
@@ -541,7 +541,7 @@ fn events(loaded: &Loaded, said: Say<'_>) -> Vec<Event> {
             when: w.day(&one.raised, &today),
             figure: Figure { n: "1".to_owned(), unit: w.t("matter-unit-raised") },
             say: w.t2("matter-said", "who", who, "text", text),
-            turn: if one.waits() { "wait" } else { "" },
+            turn: if one.is_open() { "wait" } else { "" },
             opt: merged,
             details,
         });

@@ -310,7 +310,7 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
     let case = if need.is_complaint() { visit.read(move |tx| held(tx, &own, id)).await? } else { None };
     let text = if !open {
         w.t1("complaint-slip-receipt", "office", office(need.desk, &line, &w))
-    } else if need.is_complaint() && need.waits() {
+    } else if need.is_complaint() && need.is_open() {
         w.t1("complaint-slip-waits", "office", office(need.desk, &line, &w))
     } else {
         w.t(&format!("need-slip-{}", civic::token::Token::as_str(need.state)))
@@ -329,7 +329,7 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
         state: w.token(if open { need.state } else { NeedState::Raised }),
         text,
         clock: clock_view(&need, &w, today).filter(|_| open),
-        rule: rule_view(&need, &rules, &w).filter(|_| need.waits()),
+        rule: rule_view(&need, &rules, &w).filter(|_| need.is_open()),
         answer: answer_view(&need, answer.as_ref(), &w, today).filter(|_| open),
         handed: hand_over::said(&need, &w, today).filter(|_| open),
         desks: pass::choices(if open { need.desks_above() } else { &[] }, &line, &w),

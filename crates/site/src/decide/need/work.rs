@@ -93,7 +93,7 @@ impl Tab {
             Self::Withdrawn => &[NeedState::Withdrawn],
         }
     }
-    const fn waits(self) -> bool {
+    const fn is_open(self) -> bool {
         !matches!(self, Self::Answered | Self::Withdrawn)
     }
     fn of(word: &str) -> Self {
@@ -163,7 +163,7 @@ fn row(line: &ListedNeed, w: &W, today: Day) -> RowView {
         title: title(line, w),
         day: match day {
             Some(day) => w.day(&day, &today),
-            None if need.waits() => String::new(),
+            None if need.is_open() => String::new(),
             None => w.day(&ended, &today),
         },
         clock,
@@ -189,7 +189,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
     let (mut lines, tally) = visit
         .read(move |tx| {
             let which = Which { place, states: tab.states(), sorting, private };
-            let lines = if tab.waits() {
+            let lines = if tab.is_open() {
                 let after = match after {
                     Some(id) => Some(need::at_village(tx, id)?),
                     None => None,
@@ -271,7 +271,7 @@ const HEAD: [&str; 11] = [
 fn cells(line: &ListedNeed, w: &W, today: Day) -> [String; HEAD.len()] {
     let need = &line.need;
     let day = |day: Option<Day>| day.map(|day| day.to_string()).unwrap_or_default();
-    let over = need.due.as_ref().filter(|due| need.waits() && due.day < today).map(|due| due.day.until(today));
+    let over = need.due.as_ref().filter(|due| need.is_open() && due.day < today).map(|due| due.day.until(today));
     [
         line.number.clone().unwrap_or_default(),
         line.title.clone().unwrap_or_default(),

@@ -81,7 +81,7 @@ struct FacilityPage {
 
 /// What everybody reads of a defect: that it was reported, and the answer.
 fn fault(one: &Inspection, w: &W, today: Day, handles: bool) -> FaultView {
-    let left = one.due_on.filter(|_| one.waits()).map(|due| {
+    let left = one.due_on.filter(|_| one.is_open()).map(|due| {
         let days = today.until(due);
         let key = if days < 0 { "days-over" } else { "days-left" };
         (w.t1(key, "n", days.abs()), days < 0)

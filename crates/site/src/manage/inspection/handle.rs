@@ -61,7 +61,7 @@ fn page(visit: &Visit, found: &Found, f: Fields) -> Page<HandlePage> {
     let (w, today) = (visit.w(), visit.today);
     let note = &found.note;
     let href = format!("/faults/{}", note.id);
-    let due = note.due_on.filter(|_| note.waits());
+    let due = note.due_on.filter(|_| note.is_open());
     let over = note.overdue(today);
     Page(HandlePage {
         about: found.loaded.about(&w),
@@ -78,7 +78,7 @@ fn page(visit: &Visit, found: &Found, f: Fields) -> Page<HandlePage> {
         due: due.map(|due| w.t1("inspection-due", "day", w.day(&due, &today))),
         left: due.map(|due| (w.t1(if over { "days-over" } else { "days-left" }, "n", today.until(due).abs()), over)),
         answer: note.answer.clone(),
-        waits: note.waits(),
+        waits: note.is_open(),
         max: TEXT_MAX,
         href,
         f,

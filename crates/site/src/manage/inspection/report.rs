@@ -137,7 +137,7 @@ pub(super) async fn slip(visit: Visit, Path(code): Path<String>, asked: Fields) 
     let (w, today) = (visit.w(), visit.today);
     let to = address(&visit.app, &format!("/reports/{}", code.digits()));
     let qr = paper::qr::svg(&to, &w.t("inspection-qr")).map_err(|error| Error::Broken(error.to_string()))?;
-    let due = note.due_on.filter(|_| note.waits());
+    let due = note.due_on.filter(|_| note.is_open());
     let over = note.overdue(today);
     let page = SlipPage {
         sent: asked.is("sent", "1"),

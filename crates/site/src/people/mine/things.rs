@@ -38,7 +38,7 @@ fn need_view(need: &Need, matters: &[Linked], w: &W, today: Day) -> NeedView {
     NeedView {
         href: format!("/s/{}", need.code.digits()),
         words: need.what.as_ref().map_or_else(|| w.t("mine-need-voice"), |what| what.chars().take(WORDS_MAX).collect()),
-        outcome: if need.waits() { w.t("mine-need-waits") } else { stands.unwrap_or_default() },
+        outcome: if need.is_open() { w.t("mine-need-waits") } else { stands.unwrap_or_default() },
         state: w.t2("mine-need", "day", w.day(&need.raised, &today), "state", state),
     }
 }
