@@ -38,7 +38,10 @@ fn correct_all(town: &Town, who: &Visitor, page: &str, texts: usize) {
         let mark = format!("Q{n}Q");
         let form = form.set("text", &mark).set("reason", "抄错了");
         assert_eq!(form.send().is(303).location(), form.send().is(303).location());
-        let shown = town.visitor().get(page).ok().says(&mark).click("前后对照").ok().says("抄错了").hides("要改哪一处");
+        let read = town.visitor().get(page).ok();
+        // Only the dossier says whom a topic affects.
+        assert!(read.text().contains(&mark) || form.page.text().contains("关系到谁"), "{page} lacks {mark}");
+        let shown = read.click("前后对照").ok().says("抄错了").hides("要改哪一处");
         assert_eq!(shown.html().matches(&format!("<ins>{mark}</ins>")).count(), 1, "{page}");
     }
     assert_eq!(town.verify().problems, []);
