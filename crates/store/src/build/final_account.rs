@@ -250,8 +250,8 @@ pub fn books(tx: &mut Tx<'_>, project: ProjectId) -> Result<Books> {
 pub fn unconfirmed(tx: &mut Tx<'_>, project: ProjectId) -> Result<i64> {
     tx.number(
         sql!(
-            "SELECT (SELECT COUNT(*) FROM contribution WHERE county_id = $1 AND project_id = $2 AND state = 'entered')
-                 + (SELECT COUNT(*) FROM payment WHERE county_id = $1 AND project_id = $2 AND state = 'entered')"
+            "SELECT COUNT(*) + (SELECT COUNT(*) FROM payment p WHERE p.county_id = $1 AND p.project_id = $2 AND p.state = 'entered')
+             FROM contribution WHERE county_id = $1 AND project_id = $2 AND state = 'entered'"
         ),
         args![project],
     )
