@@ -97,7 +97,7 @@ fn form_href(wait: &ListedWait) -> Option<String> {
         K::HonourAgree => "/mine/honours".to_owned(),
         K::RemovalDecide => format!("/removals/{of}"),
         K::NotificationDeliver => "/notifications".to_owned(),
-        K::RegistrationConfirm => "/roll/waiting".to_owned(),
+        K::RegistrationConfirm => format!("/roll/waiting?village={}", wait.place_code.split('-').next()?),
         K::MeetingCall => format!("/meetings/{of}"),
         K::Resolve => format!("/m/{}/resolve?motion={of}", number?),
         K::Certify => format!("/r/{of}/certify"),

@@ -34,6 +34,8 @@ pub struct ListedWait {
     pub number: Option<String>,
     pub matter_title: Option<String>,
     pub place_name: String,
+    /// A hamlet's code is its village's, a hyphen and its own part.
+    pub place_code: String,
     /// The noun's place and those above it, innermost first.
     pub path: Vec<PlaceId>,
     /// Whether the reader or the reader's household took part. Only [`home`] asks, and nothing stores it.
@@ -66,6 +68,7 @@ impl FromRow for ListedWait {
             number: row.get()?,
             matter_title: row.get()?,
             place_name: row.get()?,
+            place_code: row.get()?,
             path: [row.get::<Option<PlaceId>>()?, row.get()?, row.get()?, row.get()?].into_iter().flatten().collect(),
             took_part: row.get()?,
         };

@@ -37,7 +37,7 @@ fn a_vote_waits_for_each_household_then_for_the_committee_then_for_the_worker() 
             ["南巷1号", "南巷2号"].map(|house| town.villager(town.hamlet, town.household(town.hamlet, house), "柳春"));
         survey::settle(town, 12);
         let vote = poll::made(&committee(town), &town.public_matter(town.hamlet, "西巷排水"));
-        poll::vote(&town.resident(she), &vote, &[0]).is(303);
+        poll::vote(&town.resident(she), &vote, &[1]).is(303);
         assert_eq!(chances(town, town.hamlet, Some(she)), [(WorkKind::PollVote, true)]);
         assert_eq!(chances(town, town.hamlet, Some(he)), [(WorkKind::PollVote, false)]);
         assert_eq!(chances(town, town.village, None), [(WorkKind::PollVote, false)]);
