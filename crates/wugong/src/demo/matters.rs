@@ -1,6 +1,7 @@
 //! What is the matter in the demo county: which story happens where, how far it came, and when it began. Every state that a person can
 //! meet occurs at least once.
 
+use super::after_school;
 use super::book::Book;
 use super::build;
 use super::corpus::story::{Ground, Story};
@@ -9,7 +10,6 @@ use super::corpus::{place::TOWNSHIPS, stories, stories_for};
 use super::course::{After, Course, Reply, Said};
 use super::gathering::{Gathering, Hands, Plan};
 use super::ground::SHOWN as SHOWN_VILLAGE;
-use super::service;
 use super::sheet::Scan;
 use super::size::Size;
 use super::tour::{self, Tour};
@@ -520,14 +520,14 @@ impl Teller {
             return Ok(());
         }
         self.made += 1;
-        let story = stories().find(|story| story.slug == service::STORY).context("the story of a service")?;
+        let story = stories().find(|story| story.slug == after_school::STORY).context("the story of a service")?;
         let hamlet = village.hamlets.get(1).context("a second hamlet")?;
         book.aside(|book| {
             let story =
                 &Telling { title: "活动室办课后照看".to_owned(), ..Telling::of(story, &mut book.draw)? };
             let mut script = Script { book, world, village, hamlet, story, began: 80, scans };
             let (mut course, resolution) = script.disclosed(GROUP)?;
-            service::run(script.book, &mut course, &resolution)
+            after_school::run(script.book, &mut course, &resolution)
         })
     }
 

@@ -8,6 +8,7 @@
 //! To add a way in which a matter can go: a variant of `Way` in `matters.rs` with the days that it takes, its script in `run`, and
 //! its place in one of the lists.
 
+mod after_school;
 mod book;
 mod build;
 mod complaint;
@@ -25,7 +26,6 @@ mod people;
 mod poll;
 mod programme;
 mod promise;
-mod service;
 mod share;
 mod sheet;
 mod size;

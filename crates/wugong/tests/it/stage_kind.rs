@@ -169,6 +169,9 @@ fn an_allocation_answers_everybody_and_is_shared_without_a_waiver() {
         walk.shut("evaluate", "大家提的事和异议都答复了");
         let id = walk.passed.matter;
         let needs = town.read(move |tx| store::decide::need::of_matter(tx, id));
+        // The fixture's owner has no account, so the need's page would not open.
+        let need = civic::decide::need::Need { owner: None, ..needs[0].clone() };
+        town.deed(move |deed| deed.change(&need, civic::record::Verb::Change));
         answer(&committee(town), &needs[0], "照决议分下去了").is(303);
         walk.surveyed();
         walk.shared(StageState::Done);
