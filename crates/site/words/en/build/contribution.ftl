@@ -172,7 +172,6 @@ mine-gift-hidden = Your name does not stand in the book.
 mine-gift-hide = Take my name off
 mine-gift-show = Show my name
 mine-gift-take-back = Take the promise back
-}
 refusal-contribution-project = The project is “{ $state }”; nothing can be written down.
 refusal-contribution-amount = Please give an amount above zero and not over { $max }.
 refusal-contribution-days-of-people = So few people cannot work so many days in one. Please write them down apart, or correct the number of people.
