@@ -1,14 +1,15 @@
 //! "My data" shows every kind of data that the list names, a newer sign-in learns nothing from it, and erasure leaves only what the list says.
 
-use crate::contribution::{paper, receipted};
 use crate::harm_helper::{help, person};
 use crate::harm_learn::{NAME, NEED, PHONE, Person, played};
 use crate::harm_pillory::{hold, notice};
 use crate::page::Visitor;
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
+use civic::build::contribution::{Contribution, Giver};
 use civic::people::standing::Post;
 use civic::persons::{Erasure, Holding, Mention, Sight};
+use civic::record::Verb;
 use civic::token::Token;
 use std::collections::BTreeSet;
 use store::Value;
@@ -32,12 +33,13 @@ fn used_everything(town: &Town) -> Person {
         .send()
         .is(303);
     own.get("/mine/quiet").form("/mine/quiet").set("from", "8").set("until", "16").send().is(303);
-    receipted(paper(&chair, &scene.project, "cash"))
-        .set("amount", "50")
-        .set("giver_kind", "household")
-        .set("giver", "梧桐里77号")
-        .send()
-        .is(303);
+    // The scene's final account hangs, so the committee's form takes no contribution of her household any more.
+    let (id, home) = (she.id, she.home);
+    town.deed(move |deed| {
+        let hers = store::build::contribution::of_resident(deed.tx, id, None, 1)?.remove(0).0;
+        let theirs = Contribution { id: deed.id(), giver: Giver::Household(home), entered_by: None, ..hers };
+        deed.put(&theirs, Verb::Create)
+    });
     chair
         .get(&format!("{}/motions", scene.room))
         .form_ending("/recuse")
