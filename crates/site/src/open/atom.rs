@@ -9,16 +9,19 @@ use crate::search::hit;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::people::place::{PlaceCode, whole_name};
+use civic::people::place::{Place, PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
 use civic::public::Kind;
 use civic::time::Day;
 use civic::token::Token;
 use store::decide::matter::{self, Far, Within};
 use store::people::place;
+use store::search::{first_seat, latest};
 
 /// Entries of a feed.
 const ENTRIES_MAX: u32 = 50;
+/// Of these, the most that lie in the future. Planned meetings must not push the news of today out.
+const COMING_MAX: u32 = 20;
 const MEDIA_TYPE: &str = "application/atom+xml; charset=utf-8";
 
 /// The routes.
@@ -49,6 +52,11 @@ struct Feed {
     updated: String,
     author: String,
     entries: Vec<EntryView>,
+}
+
+/// [`whole_name`] leaves the county out, so the county's own feed needs another title.
+fn place_name(visit: &Visit, line: &[Place]) -> String {
+    if line.len() > 1 { whole_name(line) } else { visit.county.name.clone() }
 }
 
 /// `own` is the address of the feed, `page` that of its page.
@@ -96,7 +104,13 @@ async fn of_place(visit: Visit, Path(code): Path<String>) -> Result<Response> {
             }
         })
         .collect();
-    answer(&visit, &visit.path, whole_name(&line), &format!("/p/{}", line.first().ok_or(Error::Hidden)?.code), entries)
+    answer(
+        &visit,
+        &visit.path,
+        place_name(&visit, &line),
+        &format!("/p/{}", line.first().ok_or(Error::Hidden)?.code),
+        entries,
+    )
 }
 
 /// Everything public in a place, or one `kind` of it, latest day first.
@@ -108,7 +122,9 @@ async fn public(visit: Visit, Path(code): Path<String>, asked: Fields) -> Result
         .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let line = place::line(tx, own.id)?;
-            let rows = store::search::latest(tx, Within::of(&line), kind, None, ENTRIES_MAX)?;
+            let mut rows = latest(tx, Within::of(&line), kind, None, COMING_MAX)?;
+            rows.retain(|row| row.day > today);
+            rows.extend(latest(tx, Within::of(&line), kind, Some(first_seat(today.plus(1))), ENTRIES_MAX)?);
             Ok((line, rows))
         })
         .await?;
@@ -125,7 +141,8 @@ async fn public(visit: Visit, Path(code): Path<String>, asked: Fields) -> Result
         })
         .collect();
     let own = kind.map_or_else(|| visit.path.clone(), |kind| format!("{}?kind={}", visit.path, kind.as_str()));
-    let title = w.list(&[&whole_name(&line), &kind.map_or_else(|| w.t("open-everything"), |kind| w.token(kind))]);
+    let title =
+        w.list(&[&place_name(&visit, &line), &kind.map_or_else(|| w.t("open-everything"), |kind| w.token(kind))]);
     answer(&visit, &own, title, &format!("/p/{code}"), entries)
 }
 

@@ -14,7 +14,7 @@ const DEPTH_MAX: usize = 8;
 /// Brings the index up to date with a noun that was just written.
 ///
 /// An unchanged listing costs one read. An unlisted type costs nothing, and neither does a `new` noun that is not public.
-pub(crate) fn follow<K: Kept>(tx: &mut Tx<'_>, one: &K, new: bool) -> Result<()> {
+pub fn follow<K: Kept>(tx: &mut Tx<'_>, one: &K, new: bool) -> Result<()> {
     let (id, after) = (one.noun_id(), one.public());
     let before = if new || !K::LISTED { None } else { listing::get(tx, id)? };
     if before == after {

@@ -15,9 +15,9 @@ mod rebuild;
 mod texts;
 
 pub use alike::{alike, index, pieces};
-pub(crate) use compose::follow;
+pub use compose::follow;
 pub use find::{After, Asked, COUNTED_MAX, Hit, Hits, find};
 pub use latest::latest;
 pub(crate) use rebuild::verify;
 pub use rebuild::{JOB, fill};
-pub use texts::{Item, gone, put};
+pub use texts::{Item, first_seat, gone, put};

@@ -58,18 +58,23 @@ pub(super) fn word_of(id: Uuid) -> String {
     id.simple().to_string()
 }
 
+const DAY_BITS: u32 = 20;
+const LOT_BITS: u32 = 42;
+
+/// The lowest seat of a day. All texts of earlier days sit below it.
+pub fn first_seat(day: Day) -> i64 {
+    let days = Day::parse("1970-01-01").map_or(0, |first| i64::from(first.until(day)));
+    days.clamp(0, (1 << DAY_BITS) - 1) << LOT_BITS
+}
+
 /// Where a text sits among all: the newer the day, the higher; within one day by lot, but always the same.
 fn seat(county: Uuid, item: &Item) -> i64 {
-    const DAY_BITS: u32 = 20;
-    const LOT_BITS: u32 = 42;
-    let days = Day::parse("1970-01-01").map_or(0, |first| i64::from(first.until(item.day)));
-    let days = days.clamp(0, (1 << DAY_BITS) - 1);
     let mut hash = Sha256::new();
     hash.update(county);
     hash.update(item.kind.as_str());
     hash.update(item.id);
     let lot = hash.finalize().iter().take(8).fold(0_u64, |sum, byte| (sum << 8) | u64::from(*byte));
-    (days << LOT_BITS) | i64::try_from(lot >> (64 - LOT_BITS)).unwrap_or_default()
+    first_seat(item.day) | i64::try_from(lot >> (64 - LOT_BITS)).unwrap_or_default()
 }
 
 /// The values of an item's row, in the order of the INSERT.

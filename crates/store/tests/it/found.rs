@@ -340,24 +340,16 @@ fn one_question_costs_few_statements_and_postgresql_asks_its_index() {
 
 #[test]
 fn an_unchanged_listing_costs_one_statement_and_an_unlisted_noun_none() {
-    /// The statements of a change, less those for its row and its entry.
     fn derived<I: store::Key + Copy + Send + 'static>(ground: &Ground, id: I) -> u64 {
-        let [whole, bare] = [true, false].map(|whole| {
+        let [with, without] = [true, false].map(|follows| {
             let before = ground.db.statements();
             write(ground, move |tx| {
                 let one = tx.get(id)?;
-                let done = deed(tx, |deed| {
-                    if whole {
-                        return deed.change(&one, Verb::Change).map(drop);
-                    }
-                    store::Kept::change(&one, deed.tx, deed.now)?;
-                    deed.record(&one, Verb::Change)
-                });
-                done.map(drop)
+                if follows { search::follow(tx, &one, false) } else { Ok(()) }
             });
             ground.db.statements() - before
         });
-        whole - bare
+        with - without
     }
     for ground in corpus() {
         assert_eq!(derived::<MatterId>(&ground, id(1017)), 1, "{}", ground.name);

@@ -191,6 +191,12 @@ fn walk(town: &Town) -> BTreeMap<String, String> {
     found
 }
 
+/// A project that still takes contributions. The scene's own has posted its final account.
+pub fn second_project(town: &Town, scene: &Scene) -> String {
+    let (who, first) = (committee(town), json(town, &format!("/api/v1{}", scene.project)));
+    crate::project::publish(&who, &crate::project::draft(&who, first["matter"].as_str().unwrap(), ""))
+}
+
 /// Whether an address is of that route.
 fn is_of(path: &str, route: &str) -> bool {
     let (path, route): (Vec<&str>, Vec<&str>) =
@@ -208,8 +214,9 @@ fn from_the_description_a_program_finds_everything_public_and_nothing_of_anybody
         let (who, second) = (committee(town), town.staff(Post::Supervision, town.village));
         let villager = |house: &str, name: &str| town.villager(town.hamlet, town.household(town.hamlet, house), name);
         let (unnamed, _) = (villager("北巷1号", "陈秀英"), villager("北巷2号", "柳春生"));
+        let project = second_project(town, &scene);
         let contribution = |name: &str| {
-            let form = crate::contribution::receipted(crate::contribution::paper(&who, &scene.project, "cash"));
+            let form = crate::contribution::receipted(crate::contribution::paper(&who, &project, "cash"));
             form.set("amount", "500").set("giver_kind", "resident").set("giver", name)
         };
         for form in [contribution("陈秀英"), contribution("柳春生").tick("named", "1")] {
@@ -250,10 +257,10 @@ fn from_the_description_a_program_finds_everything_public_and_nothing_of_anybody
         let saying = |words: &str| -> Vec<&str> {
             found.iter().filter(|(_, text)| text.contains(words)).map(|(path, _)| path.as_str()).collect()
         };
-        let book = sample("/api/v1/projects/{id}/book", false);
+        let book = format!("/api/v1{project}/book");
         assert_eq!(saying("陈秀英"), [""; 0], "who gave quietly and takes a turn");
         assert_eq!(saying("柳春生"), [book.as_str()]);
-        assert_eq!(read(&book)["items"].as_array().unwrap().len(), 3);
+        assert_eq!(read(&book)["items"].as_array().unwrap().len(), 2);
         let turns = read(&format!("/api/v1{roster}"))["turns"].clone();
         let taken = |turn: &Value| (turn["people"].as_i64(), turn["missing"].as_i64()) == (Some(2), Some(1));
         assert!(turns.as_array().unwrap().iter().any(taken), "{turns}");

@@ -112,10 +112,11 @@ fn no_draft_no_private_text_and_no_name_is_findable() {
         let scene = Scene::make(town);
         town.wait_minutes(11);
         town.villager(town.hamlet, town.household(town.hamlet, "北巷2号"), "柳春生");
-        let gift = crate::contribution::receipted(crate::contribution::paper(&committee(town), &scene.project, "cash"));
+        let project = crate::open::second_project(town, &scene);
+        let gift = crate::contribution::receipted(crate::contribution::paper(&committee(town), &project, "cash"));
         let gift = gift.set("amount", "500").set("giver_kind", "resident").set("giver", "柳春生").tick("named", "1");
         crate::contribution::confirm(&town.staff(Post::Supervision, town.village), gift.send().is(303).location());
-        town.visitor().get(&format!("{}/book", scene.project)).ok().says("柳春生");
+        town.visitor().get(&format!("{project}/book")).ok().says("柳春生");
 
         let all = Value::from(listed(town, "")).to_string() + &indexed(town);
         for draft in ["/meetings/{id}", "/projects/{id}", "/conventions/{id}"] {
@@ -210,5 +211,20 @@ fn verify_finds_an_altered_index_and_the_rebuild_mends_it() {
              VALUES ($1, $1, 'search', '', 'waiting', 0, 0, 0, 0)",
         );
         assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn coming_days_do_not_push_today_out_of_a_feed() {
+    on_both(|town| {
+        let today = town.today();
+        for n in 0..51 {
+            town.put_clock(town.now().plus_seconds(86_400));
+            town.public_matter(town.hamlet, &format!("第{n}盏灯"));
+        }
+        town.at(&format!("{today} 9:00"));
+        town.public_matter(town.hamlet, "今天停水");
+        let feed = town.visitor().get("/p/429990000000/public.atom").is(200).html();
+        assert!(feed.contains("今天停水") && feed.contains("第50盏灯") && feed.contains("<title>嘉禾县"), "{feed}");
     });
 }
