@@ -2,7 +2,7 @@
 
 use crate::build::project;
 use crate::decide::promise::view::owing_post;
-use crate::frame::{Error, Result, Visit};
+use crate::frame::{Error, Result, Visit, W};
 use civic::decide::code::PublicNumber;
 use civic::decide::meeting::{MeetingState, Sort};
 use civic::decide::promise::Promise;
@@ -59,12 +59,13 @@ impl Source {
 /// Loads the page and asks the guard. A draft has no history.
 pub(super) async fn entered(visit: &Visit, kind: &str, key: String) -> Result<Source> {
     let kind = PageKind::parse(kind).ok_or(Error::Hidden)?;
-    let source = visit.read(move |tx| load(tx, kind, &key)).await?;
+    let reader = visit.clone();
+    let source = visit.read(move |tx| load(tx, kind, &key, &reader.w())).await?;
     visit.may(&source.path(), Visibility::Public)?;
     Ok(source)
 }
 
-fn load(tx: &mut Tx<'_>, kind: PageKind, key: &str) -> Result<Source> {
+fn load(tx: &mut Tx<'_>, kind: PageKind, key: &str, w: &W) -> Result<Source> {
     let id = || Uuid::parse_str(key).map_err(|_| Error::Hidden);
     let number = || PublicNumber::parse(key).map_err(|_| Error::Hidden);
     let key = id().map(|id| id.to_string()).or_else(|_| number().map(|number| number.to_string()))?;
@@ -80,7 +81,7 @@ fn load(tx: &mut Tx<'_>, kind: PageKind, key: &str) -> Result<Source> {
             if !matches!(one.sort, Sort::Talk(_)) || one.state == MeetingState::Draft {
                 return Err(Error::Hidden);
             }
-            let day = one.held_on.map(|day| day.to_string()).unwrap_or_default();
+            let day = one.held_on.map(|day| w.full_day(&day)).unwrap_or_default();
             (id()?, one.place, one.matters.first().copied(), day, format!("/talks/{key}"))
         }
         PageKind::Project => {
@@ -94,7 +95,7 @@ fn load(tx: &mut Tx<'_>, kind: PageKind, key: &str) -> Result<Source> {
         PageKind::Works => {
             let note = tx.get(WorksId::from(id()?))?;
             let one = tx.get(note.project)?;
-            let title = format!("{} {}", one.plan.title, note.on);
+            let title = w.list(&[&one.plan.title, &w.full_day(&note.on)]);
             (id()?, one.place, Some(one.matter), title, format!("/projects/{}/works", one.id))
         }
         PageKind::Announcement => {
