@@ -8,8 +8,10 @@ use civic::wait::{Audience, WorkKind};
 use store::Tx;
 use store::wait::ListedWait;
 
-/// Something is near if its day is fewer than this many days away. Within that time a weekday names it.
+/// Something is near if its day is fewer than this many days away.
 pub const NEAR_DAYS: i32 = 7;
+/// Characters of a wait's details in one line.
+const ABOUT_MAX: usize = 28;
 
 impl View {
     /// The number of waits that a list shows before its fold.
@@ -39,7 +41,10 @@ const fn is_event(kind: WorkKind) -> bool {
 
 /// The second line of a wait: `step`, its details, who owes it, and its day.
 pub fn facts(one: &ListedWait, step: &str, w: &W, today: Day) -> String {
-    let (about, event) = (one.about.as_deref().unwrap_or_default(), is_event(one.kind));
+    let promised = one.title.as_ref().filter(|own| one.kind == WorkKind::PromiseKeep && **own != wait::title(one, w));
+    let whole = one.about.as_ref().or(promised).map_or("", |text| text.trim_end_matches(['。', '.']));
+    let short: String = whole.chars().take(ABOUT_MAX).chain(whole.chars().nth(ABOUT_MAX).map(|_| '…')).collect();
+    let (about, event) = (short.as_str(), is_event(one.kind));
     let step =
         if one.took_part { w.t(if event { "agenda-your-turn" } else { "agenda-took-part" }) } else { step.to_owned() };
     let when = match (one.post, one.due.map(|due| w.day(&due, &today))) {
@@ -74,26 +79,19 @@ impl WaitView {
     }
 }
 
-/// The events of one day, or all those that are not near.
+/// The events of one day.
 pub struct DayView {
     pub stamp: String,
     pub lines: Vec<WaitView>,
 }
 
-fn stamp(day: Day, w: &W, today: Day) -> String {
-    match today.until(day) {
-        ..=0 => w.t("agenda-today"),
-        1 => w.t("agenda-tomorrow"),
-        2..NEAR_DAYS => w.weekday(&day),
-        _ => w.t("agenda-later"),
-    }
-}
-
 /// The waits of a place, nearest day first in each list.
 #[derive(Default)]
 pub struct Agenda {
-    /// Meetings, announced events and the reader's own turns.
+    /// Meetings, announced events and the reader's own turns, today and tomorrow.
     pub soon: Vec<DayView>,
+    /// The same on later days.
+    pub later: Vec<WaitView>,
     /// The reader or the reader's household is asked.
     pub asked: Vec<WaitView>,
     /// Open to anybody who likes. Giving and turns are voluntary, so they never count as asked.
@@ -136,7 +134,10 @@ impl Agenda {
     pub fn of(waits: &[ListedWait], home: &[PlaceId], visit: &Visit) -> Self {
         let (w, today) = (visit.w(), visit.today);
         let mut agenda = Self::default();
-        for one in distinct(waits, today) {
+        let mut waits = distinct(waits, today);
+        // One person can have many promises to look at. They must not push a vote behind the fold.
+        waits.sort_by_key(|one| one.kind == WorkKind::PromiseJudge);
+        for one in waits {
             let near = one.due.is_some_and(|due| (0..NEAR_DAYS).contains(&today.until(due)));
             let elsewhere = !home.is_empty() && one.path.first().is_some_and(|place| !home.contains(place));
             let list = match one.kind {
@@ -147,8 +148,10 @@ impl Agenda {
                 WorkKind::Pledge => &mut agenda.open,
                 WorkKind::ActivityCome if !near => &mut agenda.open,
                 WorkKind::RosterTurn if !one.took_part => &mut agenda.open,
+                kind if is_event(kind) && one.due > Some(today.plus(1)) => &mut agenda.later,
                 kind if is_event(kind) => {
-                    agenda.happens(stamp(one.due.unwrap_or(today), &w, today), WaitView::of(one, visit));
+                    let stamp = w.t(if one.due > Some(today) { "agenda-tomorrow" } else { "agenda-today" });
+                    agenda.happens(stamp, WaitView::of(one, visit));
                     continue;
                 }
                 _ if one.took_part => &mut agenda.answered,

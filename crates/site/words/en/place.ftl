@@ -45,6 +45,7 @@ week-link = Print this week
 week-soon = Coming up
 week-asked = You can take part
 week-none = Nothing is planned for this week.
+week-more = { $n } more: scan the code or ask
 week-offline = No internet needed
 week-ask = Ask the committee or a grid worker
 week-scan = Scan the code for the latest

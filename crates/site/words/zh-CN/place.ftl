@@ -29,6 +29,7 @@ week-link = 打印这一周
 week-soon = 哪天有什么事
 week-asked = 请大家参加
 week-none = 这一周没有定了日子的事。
+week-more = 还有{ $n }件，扫码或到村里问
 week-offline = 不上网，一样办
 week-ask = 当面找村委会、网格员
 week-scan = 扫码，看最新的

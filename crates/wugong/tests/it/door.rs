@@ -22,7 +22,7 @@ fn has_form(page: &Page) -> bool {
 fn no_form_of_residents_opens_after_its_last_day() {
     on_both(|town| {
         households(town, 12);
-        let person = town.villager(town.hamlet, town.household(town.hamlet, "南巷1号"), "葛长山");
+        let person = town.villager(town.hamlet, town.household(town.hamlet, "北巷1号"), "葛长山");
         let (keeper, facility) = manage::old(town);
         let number = town.public_matter(town.hamlet, "塆里的水塘");
         let resolution = resolve(&keeper, &town.passed(Body::GroupMeeting, "2026-04-12", 35));

@@ -24,7 +24,7 @@ fn somebody(town: &Town) -> (Visitor, ResidentId) {
 fn somebody_sees_everything_that_is_kept_and_takes_it_along() {
     on_both(|town| {
         let (visitor, _) = somebody(town);
-        visitor.get("/mine").ok().says("官桥镇竹溪村柳塆").says("我反映的").says("还没有");
+        visitor.get("/mine").ok().says("官桥镇竹溪村柳塆").says("说的").says("还没有");
         let data = visitor.get("/mine/data").ok();
         for words in ["葛长山", "早已成年", PHONE, "村民，官桥镇竹溪村柳塆 葛长山家", "不存证件"]
         {
@@ -105,7 +105,7 @@ fn erasing_everything_leaves_nothing_of_the_person_in_any_table() {
 fn staff_in_office_keeps_its_account() {
     on_both(|town| {
         let staff = town.staff(Post::Committee, town.village);
-        staff.get("/mine").ok().says("竹溪村 村（居）委会").says("改密码").hides("我反映的");
+        staff.get("/mine").ok().says("竹溪村 村（居）委会").says("改密码").hides("说的");
         let data = staff.get("/mine/data").ok().says("柳村官").hides("/mine/erase");
         staff.get("/mine/erase").ok().says("您还在任");
         let csrf = data.form("/sign-out").value("csrf").unwrap().to_owned();

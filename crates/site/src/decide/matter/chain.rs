@@ -57,10 +57,10 @@ pub fn ordered(mut events: Vec<Event>) -> Vec<Event> {
 }
 
 /// Takes out the events that go behind a fold: all of a `finished` stage, else all but the last three. An event that waits for somebody
-/// stays in sight with all later ones. Fewer than three are not worth a fold.
+/// stays in sight. A single event is not worth a fold.
 pub fn fold(events: &mut Vec<Event>, finished: bool) -> Vec<Event> {
-    const FEW: usize = 3;
-    let old = events.len().saturating_sub(if finished { 0 } else { FEW });
-    let n = events.iter().take(old).take_while(|event| event.turn.is_empty()).count();
-    if n < FEW { Vec::new() } else { events.drain(..n).collect() }
+    const LATEST: usize = 3;
+    let old = events.len().saturating_sub(if finished { 0 } else { LATEST });
+    let calm = events.iter().take(old).filter(|event| event.turn.is_empty()).count();
+    if calm < 2 { Vec::new() } else { events.extract_if(..old, |event| event.turn.is_empty()).collect() }
 }

@@ -502,8 +502,9 @@ fn stage_view(loaded: &Loaded, stage: Stage, number: &str, said: Say<'_>) -> Sta
     // What has not begun leads to the page that says what must be there before, and where it is opened.
     let ahead = stage != Stage::Decide && (events.is_empty() || own == StageState::Ahead);
     let href = if ahead { stages::href(number, stage) } else { format!("#{key}") };
-    let folded = fold(&mut events, state == "done" && present.is_some_and(|present| present != stage));
-    let summary = match folded.last().filter(|_| events.is_empty()) {
+    let finished = state == "done" && present.is_some_and(|present| present != stage);
+    let folded = fold(&mut events, finished);
+    let summary = match folded.last().filter(|_| finished) {
         None => w.t1("matter-fold-earlier", "n", folded.len()),
         Some(_) if stage == Stage::Decide && loaded.matter.plan == PlanState::Disclosed => {
             w.t1("matter-fold-decided", "n", folded.len())

@@ -148,7 +148,9 @@ pub(super) async fn page(visit: &Visit, id: PlaceId) -> Result<Response> {
     let home = visit.signed.as_ref().map(|signed| signed.home()).unwrap_or_default();
     let agenda = Agenda::of(&loaded.waits, home, visit);
     let mut news: Vec<News> = loaded.news.iter().map(|line| News::new(line, &w, day)).collect();
-    news.retain(|one| one.over || agenda.soon.iter().flat_map(|day| &day.lines).all(|line| line.href != one.href));
+    news.retain(|one| {
+        one.over || agenda.soon.iter().flat_map(|day| &day.lines).chain(&agenda.later).all(|line| line.href != one.href)
+    });
     let mut changing = line_views(&loaded.changing, visit);
     let pictured = loaded.pictured.last().and_then(|note| {
         let at = loaded.changing.iter().position(|one| one.matter.id == note.matter)?;

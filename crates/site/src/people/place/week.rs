@@ -16,6 +16,8 @@ const LARGE_MAX: usize = 4;
 struct PartView {
     title: String,
     lines: Vec<(String, WaitView)>,
+    /// The number of lines left out.
+    more: usize,
 }
 
 #[derive(Template)]
@@ -39,17 +41,21 @@ pub(super) async fn sheet(visit: Visit, Path(code): Path<String>) -> Result<Resp
         })
         .await?;
     let w = visit.w();
-    let Agenda { soon, mut asked, open, owed, .. } = Agenda::of(&waits, &[], &visit);
+    let Agenda { soon, later, mut asked, open, owed, .. } = Agenda::of(&waits, &[], &visit);
     asked.extend(open);
-    asked.sort_by_key(|one| one.due);
-    let soon: Vec<WaitView> = soon.into_iter().flat_map(|day| day.lines).collect();
+    let soon: Vec<WaitView> = soon.into_iter().flat_map(|day| day.lines).chain(later).collect();
     let dated = |one: WaitView| {
         (one.due.map(|day| format!("{} {}", w.day(&day, &today), w.weekday(&day))).unwrap_or_default(), one)
     };
-    let parts: Vec<PartView> = [("week-soon", soon), ("week-asked", asked), ("agenda-owed-label", owed)]
+    // So many lines of each part fit on one sheet.
+    let parts: Vec<PartView> = [("week-soon", soon, 6), ("week-asked", asked, 3), ("agenda-owed-label", owed, 3)]
         .into_iter()
-        .filter(|(_, lines)| !lines.is_empty())
-        .map(|(key, lines)| PartView { title: w.t(key), lines: lines.into_iter().map(dated).collect() })
+        .filter(|(_, lines, _)| !lines.is_empty())
+        .map(|(key, lines, max)| PartView {
+            title: w.t(key),
+            more: lines.len().saturating_sub(max),
+            lines: lines.into_iter().take(max).map(dated).collect(),
+        })
         .collect();
     let span = w.t2("matter-span", "from", w.full_day(&today), "until", w.day(&today.plus(NEAR_DAYS - 1), &today));
     let qr = paper::qr::svg(&address(&visit.app, &format!("/p/{code}")), &w.t("week-qr"));
