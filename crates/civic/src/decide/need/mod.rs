@@ -367,7 +367,8 @@ impl Waits for Need {
     type Known = Vec<Promise>;
     fn waits(&self, promises: &Self::Known) -> Vec<Wait> {
         let questions = promises.iter().filter_map(|promise| promise.question(self.resident?));
-        self.duties().into_iter().chain(questions).collect()
+        // One question at a time, the latest first: a single talk can end many promises.
+        self.duties().into_iter().chain(questions.max_by_key(|question| question.until)).collect()
     }
 }
 

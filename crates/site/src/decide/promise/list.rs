@@ -88,7 +88,8 @@ pub(super) async fn show(visit: Visit, query: Fields) -> Result<Response> {
             lines: page.iter().map(line_view).collect(),
         }
     };
-    let asked = asked.iter().filter(|one| one.state == PromiseState::Done && one.asks(today));
+    // One question at a time, so that the late promises stay in sight.
+    let asked = asked.iter().filter(|one| one.state == PromiseState::Done && one.asks(today)).take(1);
     let page = ListPage {
         asked: asked
             .map(|one| PromiseView::of(one, &visit, &[]).asking(one, &visit, format!("/promises/{}/verdict", one.id)))
