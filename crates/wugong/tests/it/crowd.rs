@@ -361,9 +361,9 @@ impl<'t> Crowd<'t> {
     fn form(&self, page: &Page, lot: &mut Lot) -> Option<Form> {
         let mut forms: Vec<Form> = page.forms().into_iter().filter(|f| f.writes() && is_own(&f.action)).collect();
         let ends = |form: &Form, end: &str| form.action.ends_with(end);
-        // A need that is passed up leaves the village, and the crowd needs most of them.
+        // A need that is passed up leaves the village, and the crowd needs most of them. Most matters must stay works, too.
         if lot.percent(90) {
-            forms.retain(|f| !ends(f, "/pass"));
+            forms.retain(|f| !ends(f, "/pass") && !ends(f, "/kind"));
         }
         if forms.iter().any(|f| ends(f, "/attend")) && lot.percent(85) {
             forms.retain(|f| ends(f, "/attend"));
@@ -715,6 +715,8 @@ fn fill(mut form: Form, lot: &mut Lot, there: &There, today: &str, day: &dyn Fn(
             "ballot_mode" => "hands",
             "sorting" => lot.word(&["project", "self_governance", "project", "at_once", "mediation"]),
             "desk" => "village",
+            "kind" => "works",
+            "place" if form.action.ends_with("/sort") => values[0].as_str(),
             "reply" => lot.word(&["slip", "slip", "slip", "phone"]),
             _ => "",
         };

@@ -45,6 +45,7 @@ impl<'t> Walk<'t> {
         walk.shut("manage", "决议里答应的事都办到了");
         walk.keep_promise();
         assert_eq!(walk.matter().stages.build, StageState::Done);
+        assert!(walk.page("").html().contains("id=\"build\""), "the kept promise stands under its stage");
         walk.open("manage");
         walk
     }

@@ -30,6 +30,7 @@ use civic::decide::panel::Panel;
 use civic::decide::point::Point;
 use civic::decide::poll::Poll;
 use civic::decide::prior_step::PriorStep;
+use civic::decide::promise::source::SourceKind;
 use civic::decide::topic::{Topic, TopicState};
 use civic::id::{CountyId, MatterId};
 use civic::people::place::{Place, PlaceCode, whole_name};
@@ -461,12 +462,25 @@ fn later(matter: &Matter, number: &str, w: &W, could: impl Fn(Action) -> bool) -
 /// What happened in a stage, in the order of days.
 fn stage_events(loaded: &Loaded, stage: Stage, said: Say<'_>) -> Vec<Event> {
     let w = said.w;
+    // A matter that builds nothing is carried out by keeping the promises of its resolutions.
+    let carried = loaded.matter.kind != MatterKind::Works && loaded.matter.stages.build != StageState::Ahead;
+    let promises: Vec<_> = loaded
+        .after
+        .promises
+        .iter()
+        .filter(|one| carried && one.source.kind() == SourceKind::Resolution)
+        .cloned()
+        .collect();
+    let promised = crate::decide::promise::chain::events(&promises, w, said.today);
     ordered(match stage {
-        Stage::Decide => events(loaded, said),
+        Stage::Decide => {
+            events(loaded, said).into_iter().filter(|one| promised.iter().all(|other| other.id != one.id)).collect()
+        }
         _ => {
             let mut events = stages::events(&loaded.waivers, stage, w, said.today);
             match stage {
                 Stage::Build => {
+                    events.extend(promised);
                     events.extend(built::events(&loaded.built, w, said.today));
                     events.extend(built::objected(&loaded.built, &loaded.after.objections, w, said.today));
                 }

@@ -196,7 +196,9 @@ fn read_sheet(f: &mut Fields, w: &W, today: &Day) -> Option<Entered> {
 pub(super) async fn of_matter(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let (ground, _) = by_matter(&visit, &number).await?;
     let mut f = Fields::empty(&visit.app).with("mode", UpkeepMode::SelfManaged.as_str());
-    if let Some(last) = ground.projects.iter().rev().find(|one| one.is_public()) {
+    if ground.is_service() {
+        f = f.with("kind", FacilityKind::Venue.as_str());
+    } else if let Some(last) = ground.projects.iter().rev().find(|one| one.is_public()) {
         f = f.with("project", last.id.to_string()).with("name", &last.plan.title).with("spot", &last.plan.spot);
         f = f.with("standard", last.plan.upkeep.clone().unwrap_or_default());
     }
