@@ -36,6 +36,8 @@ CREATE INDEX wait_matter ON wait (county_id, matter_id, bearing) WHERE matter_id
 CREATE INDEX wait_county ON wait (county_id, due_on, kind, noun_id) WHERE post IS NOT NULL;
 CREATE INDEX wait_township ON wait (county_id, township_id, due_on, kind, noun_id) WHERE post IS NOT NULL;
 CREATE INDEX wait_village ON wait (county_id, village_id, due_on, kind, noun_id) WHERE post IS NOT NULL;
+CREATE INDEX wait_urgent ON wait (county_id, village_id, urgent, due_on, kind, noun_id) WHERE urgent = TRUE;
+CREATE INDEX wait_public ON wait (county_id, village_id, audience, due_on, kind, noun_id) WHERE audience = 'public';
 CREATE INDEX wait_office ON wait (county_id, post, due_on, kind, noun_id) WHERE post <> 'committee';
 CREATE INDEX wait_sweep ON wait (county_id, noun, from_on) WHERE kind = 'sweep';
 

@@ -165,15 +165,44 @@ impl Asked {
         (scope, values.to_vec())
     }
 
-    fn page(&self, tx: &mut Tx<'_>, whose: Whose, after: &Key, rows_max: u32) -> Result<Vec<ListedWork>> {
-        // Only a committee has urgent work, and its list is short enough to sort.
-        let grouped = self.sort != Sort::Due || (whose == Whose::Mine && self.posts.contains(&Post::Committee));
+    /// Up to `rows_max` lines after a key. `part` narrows the index of the place.
+    fn page(
+        &self,
+        tx: &mut Tx<'_>,
+        whose: Whose,
+        part: Option<Scope>,
+        after: &Key,
+        rows_max: u32,
+    ) -> Result<Vec<ListedWork>> {
+        let grouped = self.sort != Sort::Due;
         let (scope, mut values) = self.bind(self.tab, whose, if grouped { "" } else { &after.due });
         values.extend_from_slice(args![&after.due, &after.kind, after.id, rows_max]);
         if grouped {
             values.extend_from_slice(args![self.sort.as_str(), &after.group]);
         }
-        tx.all(if grouped { scope.by_group } else { scope.by_day }, &values)
+        tx.all(if grouped { scope.by_group } else { part.unwrap_or(scope).by_day }, &values)
+    }
+
+    /// The reader's own lines. Only a village has urgent work. Its list reads that first, so that nothing needs sorting.
+    fn own(&self, tx: &mut Tx<'_>, after: &Key) -> Result<Vec<ListedWork>> {
+        if self.sort != Sort::Due || !matches!(self.place.kind.level(), Level::Village | Level::Hamlet) {
+            return self.page(tx, Whose::Mine, None, after, self.rows_max);
+        }
+        let start = Key::default();
+        let (mut lines, after) = match after.group.as_str() {
+            "" => (self.page(tx, Whose::Mine, Some(text::URGENT), after, self.rows_max)?, &start),
+            _ => (Vec::new(), after),
+        };
+        let usual = self.page(tx, Whose::Mine, Some(text::USUAL), after, self.room(&lines))?;
+        lines.extend(
+            usual.into_iter().map(|line| ListedWork { key: Key { group: "usual".to_owned(), ..line.key }, ..line }),
+        );
+        Ok(lines)
+    }
+
+    /// How many more lines fit on the page.
+    fn room(&self, lines: &[ListedWork]) -> u32 {
+        self.rows_max.saturating_sub(u32::try_from(lines.len()).unwrap_or(u32::MAX))
     }
 
     fn count(&self, tx: &mut Tx<'_>, tab: Tab, whose: Whose) -> Result<(i64, i64)> {
@@ -188,11 +217,10 @@ pub fn list(tx: &mut Tx<'_>, asked: &Asked) -> Result<Vec<ListedWork>> {
     let start = Key::default();
     let (mut lines, after) = match asked.after.as_ref().unwrap_or(&start) {
         after if after.others => (Vec::new(), after),
-        after => (asked.page(tx, Whose::Mine, after, asked.rows_max)?, &start),
+        after => (asked.own(tx, after)?, &start),
     };
     if !asked.only_mine {
-        let room = asked.rows_max.saturating_sub(u32::try_from(lines.len()).unwrap_or(u32::MAX));
-        let others = asked.page(tx, Whose::Others, after, room)?;
+        let others = asked.page(tx, Whose::Others, None, after, asked.room(&lines))?;
         lines.extend(others.into_iter().map(|line| ListedWork { key: Key { others: true, ..line.key }, ..line }));
     }
     Ok(lines)

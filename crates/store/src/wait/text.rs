@@ -161,8 +161,7 @@ macro_rules! scope {
             ),
             by_group: page!(
                 "SELECT * FROM (SELECT w.*, CASE WHEN CAST($20 AS TEXT) = 'kind' THEN w.kind
-                    WHEN $20 = 'place' THEN (SELECT p.code FROM place p WHERE p.county_id = $1 AND p.id = w.origin_id)
-                    WHEN w.urgent THEN '' ELSE 'usual' END AS group_key", duties!($scope),
+                    ELSE (SELECT p.code FROM place p WHERE p.county_id = $1 AND p.id = w.origin_id) END AS group_key", duties!($scope),
                 ") w WHERE (w.group_key, w.due_on, w.kind, w.noun_id) > ($21, $16, $17, $18) ORDER BY w.group_key, w.due_on, w.kind, w.noun_id LIMIT $19"
             ),
             count: concat!(
@@ -176,6 +175,9 @@ macro_rules! scope {
 pub(crate) const COUNTY: Scope = scope!("$3 AND w.post IS NOT NULL");
 pub(crate) const TOWNSHIP: Scope = scope!("w.township_id = $3 AND w.post IS NOT NULL");
 pub(crate) const VILLAGE: Scope = scope!("w.village_id = $3 AND w.post IS NOT NULL");
+/// The two parts of a committee's own list.
+pub(crate) const URGENT: Scope = scope!("w.village_id = $3 AND w.urgent = TRUE");
+pub(crate) const USUAL: Scope = scope!("w.village_id = $3 AND w.post IS NOT NULL AND NOT w.urgent");
 /// The few duties of an office among the many of its villages.
 pub(crate) const OFFICE: Scope = scope!("w.post = $3 AND w.post <> 'committee'");
 
@@ -190,7 +192,8 @@ pub(super) const SUMS: &str = concat!(
 /// Every statement of this file, for the tests that prepare and explain them.
 #[doc(hidden)]
 pub fn statements() -> Vec<&'static str> {
-    let lists =
-        [COUNTY, TOWNSHIP, VILLAGE, OFFICE].into_iter().flat_map(|scope| [scope.by_day, scope.by_group, scope.count]);
+    let lists = [COUNTY, TOWNSHIP, VILLAGE, URGENT, USUAL, OFFICE]
+        .into_iter()
+        .flat_map(|scope| [scope.by_day, scope.by_group, scope.count]);
     lists.chain([HOME, OF_MATTER, SUMS]).collect()
 }

@@ -196,7 +196,9 @@ fn lists_of_waits_use_the_index_of_their_level_and_count_without_sorting() {
     let indexes = [
         ("WHERE $3 AND", "wait_county"),
         ("w.township_id = $3", "wait_township"),
-        ("w.village_id = ", "wait_village"),
+        ("w.village_id = $3 AND w.post", "wait_village"),
+        ("w.urgent = TRUE", "wait_urgent"),
+        ("WITH reader", "wait_public"),
         ("w.post = $3", "wait_office"),
         ("WITH reader", "wait_whom"),
         ("WITH family", "wait_matter"),
