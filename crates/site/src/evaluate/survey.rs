@@ -11,7 +11,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::evaluate::survey::{self as law, Frame, Survey, SurveyForm, SurveyState};
 use civic::few::{self, Figure};
-use civic::id::{Chance, PlaceId, SurveyId};
+use civic::id::{PlaceId, SurveyId};
 use civic::people::place::whole_name;
 use civic::people::standing::{Action, Post, Visibility};
 use civic::record::Verb;

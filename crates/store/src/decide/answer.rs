@@ -4,7 +4,7 @@ use crate::kept::{Field, Kept, fixed, open};
 use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::answer::{Answer, AnswerState, ReplyChannel};
 use civic::decide::need::Need;
-use civic::id::{AnswerId, Chance, NeedId, PlaceId};
+use civic::id::{AnswerId, NeedId, PlaceId};
 use civic::record::Verb;
 use civic::token::Token;
 use uuid::Uuid;

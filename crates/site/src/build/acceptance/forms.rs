@@ -13,7 +13,6 @@ use civic::build::project::Cover;
 use civic::id::{AcceptanceId, DefectId, FileId};
 use civic::people::standing::Post;
 use civic::record::Verb;
-use civic::refusal::Refuse;
 use civic::time::Day;
 use civic::token::Token;
 use store::build::acceptance;

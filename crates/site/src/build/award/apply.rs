@@ -3,7 +3,7 @@
 use super::known::{known, schemes, village, with_year};
 use super::pages::{name_of, scheme_view};
 use crate::build::project::{Loaded, id_of, load};
-use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once, see_other};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, once, see_other};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;

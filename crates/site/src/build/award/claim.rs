@@ -15,7 +15,6 @@ use civic::people::standing::{Action, Post};
 use civic::record::Verb;
 use civic::rules::award::AwardScheme;
 use civic::time::Day;
-use civic::token::Token;
 use store::build::claim;
 
 /// A claim with its project and what was paid of it.

@@ -10,7 +10,7 @@ use civic::decide::code::PublicNumber;
 use civic::decide::convocation::{self as law, AGENDA_MAX, Call, Channel, ConvocationRefusal, Petition};
 use civic::decide::matter::{Matter, MatterRefusal, PlanState};
 use civic::decide::meeting::{self as meeting_law, Meeting, MeetingState, REASON_MAX, TITLE_MAX, VENUE_MAX};
-use civic::id::{Chance, ConvocationId, MeetingId, PlaceId};
+use civic::id::{ConvocationId, MeetingId, PlaceId};
 use civic::people::place::{Level, Place, PlaceKind, village_of};
 use civic::people::standing::Visibility;
 use civic::record::Verb;

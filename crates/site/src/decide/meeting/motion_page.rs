@@ -2,7 +2,7 @@
 
 use super::load::{Loaded, entered, listed, name_of, there};
 use crate::decide::resolution::why::Why;
-use crate::frame::{Fields, OrRefuse, Page, Result, View, Visit};
+use crate::frame::{Fields, Page, Result, View, Visit};
 use crate::record::units;
 use askama::Template;
 use axum::extract::Path;

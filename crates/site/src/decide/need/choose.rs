@@ -3,14 +3,12 @@
 use super::ground::{PLACES_MAX, fits};
 use super::opinion::Kind;
 use super::raiser::{Raiser, title_key};
-use crate::frame::{Error, OrRefuse, Page, Result, View, Visit};
+use crate::frame::{Error, Page, Result, View, Visit};
 use askama::Template;
 use axum::response::Response;
-use civic::id::{Chance, PlaceId};
+use civic::id::PlaceId;
 use civic::people::place::{Level, Place, PlaceCode};
 use civic::people::standing::{Action, Visibility};
-use civic::refusal::Refuse;
-use civic::token::Token;
 use store::people::place;
 
 /// The place where somebody most likely raises something.

@@ -8,7 +8,7 @@ use super::raiser::{Raiser, title_key};
 use super::slip::may_move;
 use super::voice::Kept;
 use crate::decide::complaint::pass::{self, DeskView};
-use crate::frame::{Fields, OrRefuse, Page, Result, View, Visit, see_other};
+use crate::frame::{Fields, Page, Result, View, Visit, see_other};
 use crate::people::place::{Brand, brand};
 use askama::Template;
 use axum::response::Response;
@@ -16,11 +16,9 @@ use civic::decide::answer::ReplyChannel;
 use civic::decide::complaint::Desk;
 use civic::decide::matter::Category;
 use civic::decide::need::{Affected, RaisedVia, WHAT_MAX, Who};
-use civic::id::Chance;
 use civic::people::place::{PlaceCode, village_of};
 use civic::people::resident::surname;
 use civic::people::standing::{Action, Visibility};
-use civic::refusal::Refuse;
 use civic::token::Token;
 
 pub(super) async fn form(visit: Visit, fields: Fields) -> Result<Response> {

@@ -4,7 +4,6 @@ use crate::frame::{Result, Visit};
 use civic::decide::need::Due;
 use civic::id::PlaceId;
 use civic::people::place::{Level, Place, PlaceCode};
-use civic::refusal::Refuse;
 use civic::rules::Rules;
 use civic::time::Day;
 use store::people::place;

@@ -20,7 +20,7 @@ use civic::decide::need::{
     Adoption, AnswerForm, Need, NeedRefusal, NeedState, Pressing, SortForm, Sorting, answer as answered, sort as sorted,
 };
 use civic::decide::promise::source::Clause;
-use civic::id::{AccountId, Chance, MatterId, NeedId, PlaceId};
+use civic::id::{AccountId, MatterId, NeedId, PlaceId};
 use civic::people::place::{Place, village_of, whole_name};
 use civic::people::standing::{Action, Post, Visibility};
 use civic::record::Verb;

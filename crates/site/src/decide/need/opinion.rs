@@ -2,7 +2,6 @@
 
 use crate::frame::{Fields, W};
 use civic::decide::code::PublicNumber;
-use civic::token::Token;
 
 /// The word of the query and the form by which a need is an opinion or a complaint on how things are done (limit AF13). It is a need
 /// like any other: it has a slip, a clock and, once it is sorted, a public answer; its matter begins as one of the village's affairs.

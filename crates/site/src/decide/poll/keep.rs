@@ -10,7 +10,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::poll::{Part, Poll, PollRefusal, PollState, Turnout};
 use civic::decide::poll_paper::{Papers, Step, Teller};
-use civic::id::{Chance, ResidentId};
+use civic::id::ResidentId;
 use civic::people::notification::Occasion;
 use civic::record::Verb;
 use civic::time::Day;

@@ -12,7 +12,7 @@ use crate::record::{DutyView, duties};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{AccountId, Chance, PlaceId, StandingId};
+use civic::id::{AccountId, PlaceId, StandingId};
 use civic::people::account::{Account, AccountKind, AccountState, LOGIN_MAX, read_login, staff};
 use civic::people::place::{Place, PlaceCode};
 use civic::people::resident::NAME_MAX;

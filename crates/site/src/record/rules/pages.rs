@@ -1,7 +1,7 @@
 //! The page of the rules in force, and the page of one pack.
 
 use super::rule_words;
-use crate::frame::{Error, Fields, ListFile, OrRefuse, Page, Result, View, Visit, W, list_file};
+use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, list_file};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
