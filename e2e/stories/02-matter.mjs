@@ -60,7 +60,9 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     await anybody.goto("/");
     await lookUp(anybody, codes[0].replace(/(\d{4})(?=\d)/g, "$1 "));
     await says(anybody, t("need-state-raised"));
-    assert.equal(await anybody.getByText(about.spot).count(), 0, "nothing of what was said");
+    await says(anybody, about.said.slice(0, 14));
+    const html = await anybody.content();
+    for (const secret of [about.said.slice(0, 15), about.said.slice(14), "葛婆婆"]) assert.ok(!html.includes(secret), "only the first words, and no name");
     await look(anybody);
     await shot("slip-anybody", anybody);
   });
