@@ -25,7 +25,7 @@ const UNSEEN = {
   "/removal/{code}": "the slip of a request to take words down, as in the story of the wording",
   "/removals/{id}": "after such a request, as in the story of the wording",
   "/faults/{id}/photo": "the demo reports no fault with a photo",
-  "/works/{id}/photo/{n}": "the demo has no photo of works; the story of the road takes one",
+  "/promises/{id}/photo": "the demo keeps no promise with a photo; the story of the promises takes one",
   "/f/{number}/photo/{n}": "the demo has no photo of a facility",
   "/m/{number}/facility": "in the third stage",
   "/projects/{id}/edit": "a draft; the story of the road writes one",
