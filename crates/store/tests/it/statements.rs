@@ -126,7 +126,6 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT w.noun_id, w.kind, ", "it scans the page that an index chose; the test of waits below checks that"),
     ("SELECT COUNT(*), COUNT(CASE WHEN w.due_on ", "the same"),
     ("WITH reader AS ", "the same"),
-    ("WITH family AS ", "the same"),
     ("SELECT w.village_id, w.township_id, ", "the worker sums all duties for the overview"),
     ("UPDATE wait SET place_id ", "once, when a place ends"),
     ("SELECT COUNT(*) FROM wait_unfilled ", "one row a county"),
