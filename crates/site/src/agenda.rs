@@ -1,8 +1,10 @@
 //! Sorts waits into the lists that residents read: at home, under "my things", on a matter and on the notice board.
 
-use crate::frame::{View, Visit, W};
+use crate::frame::{Result, View, Visit, W};
+use crate::people::mine::visible;
 use crate::wait;
 use civic::id::PlaceId;
+use civic::persons::Holding;
 use civic::time::Day;
 use civic::wait::{Audience, WorkKind};
 use store::Tx;
@@ -12,6 +14,9 @@ use store::wait::ListedWait;
 pub const NEAR_DAYS: i32 = 7;
 /// Characters of a wait's details in one line.
 const ABOUT_MAX: usize = 28;
+/// The kinds of data that say that somebody took part.
+const PARTICIPATION: [Holding; 5] =
+    [Holding::Ballot, Holding::Answers, Holding::Caster, Holding::Volunteer, Holding::Survey];
 
 impl View {
     /// The number of waits that a list shows before its fold.
@@ -103,9 +108,21 @@ pub struct Agenda {
 }
 
 /// Reads the waits of a place in one statement. A helper gets those of a visitor, and so never learns whether the resident took part.
-pub fn load(tx: &mut Tx<'_>, visit: &Visit, place: PlaceId) -> store::Result<Vec<ListedWait>> {
+///
+/// The committee can issue itself a resident's card. So participation shows only to a sign-in that "my data" shows it to.
+pub fn load(tx: &mut Tx<'_>, visit: &Visit, place: PlaceId) -> Result<Vec<ListedWait>> {
     let resident = visit.signed.as_deref().and_then(|signed| signed.resident.as_ref());
-    store::wait::home(tx, place, resident.filter(|one| one.own).map(|one| one.id), visit.today)
+    let mut waits = store::wait::home(tx, place, resident.filter(|one| one.own).map(|one| one.id), visit.today)?;
+    let private = |one: &ListedWait| one.took_part && one.kind != WorkKind::RosterTurn;
+    if waits.iter().any(private) {
+        let mut kinds = store::persons::holdings();
+        kinds.retain(|kind| PARTICIPATION.contains(&kind.holding));
+        let shown = visible(tx, visit, &kinds)?.found;
+        for one in waits.iter_mut().filter(|one| private(one)) {
+            one.took_part = shown.iter().any(|(_, row)| row.id == one.id);
+        }
+    }
+    Ok(waits)
 }
 
 /// The waits that tell a resident something new: one free turn of each roster, one answer for each matter, no mere dates of the office.

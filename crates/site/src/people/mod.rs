@@ -3,7 +3,7 @@
 pub mod find;
 mod gone;
 mod helper;
-mod mine;
+pub(crate) mod mine;
 pub(crate) mod notification;
 pub mod organisation;
 pub mod place;

@@ -6,6 +6,7 @@ use crate::manage::facility;
 use crate::people::{erasure, place};
 use crate::wording::known;
 use crate::{Deed, Error, Kept, Result, args, files, jobs, kept, sql};
+use civic::decide::point::Point;
 use civic::decide::promise::{Promise, source::Source};
 use civic::id::{FacilityId, FileId, PromiseId, WorksId};
 use civic::people::place::village_of;
@@ -36,14 +37,7 @@ pub(super) fn revise<K: Kept + Revisable>(
             let own = after.texts().into_iter().find(|(own, _)| own == part).and_then(|(_, text)| text);
             let old = std::mem::replace(own.ok_or(Error::Missing)?, text.clone());
             deed.change(&after, Verb::Correct)?;
-            if (K::NOUN, part.field) == (Noun::Need, "reply") {
-                // The promise of an answer quotes it, and does not name its need.
-                for one in promise::of_matter(deed.tx, origin.page.into())? {
-                    if matches!(one.source, Source::Answer) && one.what == old {
-                        deed.change(&Promise { what: text.clone(), ..one }, Verb::Correct)?;
-                    }
-                }
-            }
+            copies(deed, origin, (K::NOUN, part.field), id, &old, text)?;
             note(deed, origin, &before, &after, Some(reason))
         }
         Change::Photo(old, new) => {
@@ -56,6 +50,37 @@ pub(super) fn revise<K: Kept + Revisable>(
             deed.put(&revision, Verb::Create)
         }
     }
+}
+
+/// Corrects the copy that a promise holds of its source's text, or a point of its promise's.
+fn copies(deed: &mut Deed<'_, '_>, origin: Origin, field: (Noun, &str), id: Uuid, old: &str, new: &str) -> Result<()> {
+    match field {
+        // The promise of an answer quotes it, and does not name its need.
+        (Noun::Need, "reply") => {
+            for one in promise::of_matter(deed.tx, origin.page.into())? {
+                if matches!(one.source, Source::Answer) && one.what == old {
+                    deed.change(&Promise { what: new.to_owned(), ..one }, Verb::Correct)?;
+                }
+            }
+        }
+        (Noun::Point, "reason") => {
+            if let Some(one) = promise::of_source(deed.tx, Source::Point(id.into()))?
+                && one.note.as_deref() == Some(old)
+            {
+                deed.change(&Promise { note: Some(new.to_owned()), ..one }, Verb::Correct)?;
+            }
+        }
+        (Noun::Promise, "note") => {
+            if let Source::Point(point) = deed.get(PromiseId::from(id))?.source
+                && let one = deed.get(point)?
+                && one.reason.as_deref() == Some(old)
+            {
+                deed.change(&Point { reason: Some(new.to_owned()), ..one }, Verb::Correct)?;
+            }
+        }
+        _ => {}
+    }
+    Ok(())
 }
 
 /// Writes a revision for each text in which two versions of a noun differ. A form that edits a public noun calls it too.

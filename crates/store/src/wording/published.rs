@@ -1,14 +1,15 @@
 //! Finds published texts by their words, and removes sentences from them and from every copy.
 
-use super::clearance;
 use super::tables::{TABLES, Table};
+use super::{clearance, known};
 use crate::record::entry::erase_salts;
 use crate::{Deed, Result, Tx, args, sql};
 use civic::id::{AccountId, PlaceId, RemovalId};
 use civic::people::standing::Post;
 use civic::record::{Noun, Shown, actor_commitment};
+use civic::revision::quoted;
 use civic::token::Token;
-use civic::wording::removal::{holds, mark, without};
+use civic::wording::removal::{REMOVED, holds, mark, without};
 use civic::wording::{letters, sentences};
 use std::collections::BTreeSet;
 use uuid::Uuid;
@@ -83,7 +84,13 @@ pub fn writers(tx: &mut Tx<'_>, text: &Text, among: &[AccountId]) -> Result<Vec<
 pub fn remove(deed: &mut Deed<'_, '_>, place: PlaceId, removal: RemovalId, marks: &[String]) -> Result<()> {
     let texts = all(deed.tx, place, None)?;
     let marked = texts.iter().flat_map(|one| sentences(&one.text)).filter(|one| marks.contains(&mark(removal, one)));
-    let gone: Vec<String> = marked.map(letters).collect::<BTreeSet<_>>().into_iter().collect();
+    let (at, mut gone) = (deed.get(place)?, BTreeSet::new());
+    for sentence in marked {
+        // A history holds the sentence with its names masked.
+        let masked = quoted(sentence, &known::at(deed.tx, &at, sentence)?);
+        gone.extend([sentence, &masked].into_iter().filter(|text| *text != REMOVED).map(letters));
+    }
+    let gone: Vec<String> = gone.into_iter().collect();
     let mut changed = BTreeSet::new();
     for one in &texts {
         let Some(left) = without(&one.text, &gone) else { continue };

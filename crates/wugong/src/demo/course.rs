@@ -249,6 +249,9 @@ impl<'w> Course<'w> {
             Said::Own => self.village.phones.first().cloned(),
             _ => None,
         };
+        // In some villages nobody has signed in yet.
+        let said =
+            if phoned.is_none() && matches!(said, Said::Site | Said::Message | Said::Own) { Said::Phone } else { said };
         let helped = matches!(said, Said::Visit | Said::Phone | Said::Paper | Said::Meeting | Said::Elder);
         let listed: Option<Listed> = match said {
             Said::Site | Said::Message | Said::Own => phoned.as_ref().map(|(_, listed)| listed.clone()),

@@ -160,8 +160,8 @@ fn an_edited_byte_is_named_with_its_part_and_what_it_changed() {
 
         let faults = edited("things.jsonl", "两边做排水沟", "一边做排水沟");
         assert_eq!(faults[0], altered("things.jsonl"));
-        assert!(matches!(&faults[1], Fault::Text { field, .. } if field == "text"), "{faults:?}");
-        says(&faults, "正文");
+        assert!(matches!(&faults[1], Fault::Text { noun: Noun::Promise, field, .. } if field == "what"), "{faults:?}");
+        says(&faults, "做什么");
 
         let faults = edited("things.jsonl", "\"in_favour\":35", "\"in_favour\":36");
         let Fault::Fact { noun: Noun::Count, there, sealed, .. } = &faults[1] else { panic!("{faults:?}") };

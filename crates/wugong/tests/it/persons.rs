@@ -195,7 +195,12 @@ fn a_ballot_shows_without_its_choice_and_not_to_a_card_from_the_drawer() {
         assert_eq!(first, second);
         assert!(shown(&own, "holdings").contains(&Holding::Ballot));
         town.wait_minutes(60 * 24 * 2);
-        assert!(!shown(&by_card(town, &card), "holdings").contains(&Holding::Ballot));
+        let drawer = by_card(town, &card);
+        assert!(!shown(&drawer, "holdings").contains(&Holding::Ballot));
+        own.get("/mine").ok().says("参加过了");
+        for path in ["/", "/mine"] {
+            drawer.get(path).ok().says("去选").hides("参加过了");
+        }
     });
 }
 

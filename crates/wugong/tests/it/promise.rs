@@ -269,6 +269,13 @@ fn a_point_and_its_promise_follow_each_other() {
         assert_eq!(late_work(town, "路要高出门前沟"), [1, 1]);
         done(&town.staff(Post::Facilitator, town.village), &newest(town)).send().is(303);
         town.visitor().get(&page).ok().says("碎石垫好了");
+        for (at, old, new) in [(&page, "碎石垫好了", "河沙垫好了"), (&newest(town), "河沙垫好了", "砖渣垫好了")]
+        {
+            crate::revision::correction(&committee(town), at, old).set("text", new).send().is(303);
+            for copy in [&page, &newest(town)] {
+                town.visitor().get(copy).ok().says(new).hides(old);
+            }
+        }
         assert_eq!(
             api(town, "/promises")["items"].as_array().unwrap().len(),
             3,
@@ -303,6 +310,19 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
         let show = county.get(&page).ok().click("补上看得到的地方").ok().form_ending("/show");
         show.set("way", "whole").set("evidence", &town.public_matter(town.hamlet, "巷子排水")).send().is(303);
         assert_eq!(api(town, &promise)["state"], "done");
+        verifies(town);
+    });
+}
+
+#[test]
+fn a_second_report_deletes_the_photo_of_the_first() {
+    on_both(|town| {
+        let (code, promise) = gravel(town, &town.visitor());
+        for n in [3, 4] {
+            done(&committee(town), &promise).upload("photo", "a.jpg", "image/jpeg", &photo(n)).send().is(303);
+            assert_eq!(count(town, "SELECT COUNT(*) FROM file WHERE county_id = $1"), 1);
+            judge(town, code, &promise, "not_yet");
+        }
         verifies(town);
     });
 }

@@ -12,7 +12,7 @@ fn history(who: &Visitor, page: &str) -> Page {
     who.get(page).ok().click("修改").ok()
 }
 
-fn correction(who: &Visitor, page: &str, item: &str) -> Form {
+pub fn correction(who: &Visitor, page: &str, item: &str) -> Form {
     history(who, page).click(item).ok().form_ending("/correct").set("reason", "抄错了")
 }
 

@@ -214,7 +214,9 @@ impl Clause {
 
     /// Its promise after the source's words were corrected; `None` if they are the same.
     pub fn rewords(&self, promise: &Promise) -> Option<Promise> {
-        Some(Promise { what: self.what.clone(), who: self.who.clone(), ..promise.clone() })
+        // The note of a void promise is its source's reason.
+        let note = if promise.state == PromiseState::Void { &self.note } else { &promise.note };
+        Some(Promise { what: self.what.clone(), who: self.who.clone(), note: note.clone(), ..promise.clone() })
             .filter(|after| after != promise)
     }
 }

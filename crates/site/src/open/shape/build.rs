@@ -58,7 +58,7 @@ pub struct Ledgers {
 /// A line of a list of projects.
 #[derive(Serialize, ToSchema)]
 pub struct ProjectLine {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// The public number of its matter.
     pub matter: String,
@@ -84,7 +84,7 @@ pub struct ProjectLine {
 /// A project.
 #[derive(Serialize, ToSchema)]
 pub struct Project {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// The public number of its matter.
     pub matter: String,
@@ -263,7 +263,7 @@ pub struct Defect {
 /// An award that a village claims.
 #[derive(Serialize, ToSchema)]
 pub struct Claim {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// The scheme: pack, version, rule and the digest of the pack.
     pub scheme: String,

@@ -113,7 +113,7 @@ pub struct Matter {
 /// A line of a list of meetings.
 #[derive(Serialize, ToSchema)]
 pub struct MeetingLine {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// Its title, or that of the first matter that it hears; a talk may have none.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -288,7 +288,7 @@ pub struct Point {
 /// A resolution.
 #[derive(Serialize, ToSchema)]
 pub struct ResolutionLine {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// The public number of its matter.
     pub matter: String,
@@ -331,7 +331,7 @@ pub struct Resolution {
 /// A posting.
 #[derive(Serialize, ToSchema)]
 pub struct Posting {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// The public number of its matter.
     pub matter: String,

@@ -16,7 +16,7 @@ pub struct Item {
 /// A survey.
 #[derive(Serialize, ToSchema)]
 pub struct Survey {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// Whether households or persons were asked.
     pub frame: String,
@@ -38,7 +38,7 @@ pub struct Survey {
 /// Something to be put right.
 #[derive(Serialize, ToSchema)]
 pub struct Rectification {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// The public number of its matter.
     pub matter: String,

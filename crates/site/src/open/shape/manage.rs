@@ -38,7 +38,7 @@ pub struct Facility {
 /// What the users of a facility agreed to do for it.
 #[derive(Serialize, ToSchema)]
 pub struct Convention {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// Where it stands: `in_force`, `ended`.
     pub state: String,
@@ -85,7 +85,7 @@ pub struct Convention {
 /// A roster of a facility.
 #[derive(Serialize, ToSchema)]
 pub struct RosterLine {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// What it is about.
     pub title: String,

@@ -37,7 +37,7 @@ pub struct PlaceWithParts {
 /// A line of the register of organisations.
 #[derive(Serialize, ToSchema)]
 pub struct OrganisationLine {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// Its name.
     pub name: String,
@@ -78,7 +78,7 @@ pub struct Organisation {
 /// Something that an organisation did or will do.
 #[derive(Serialize, ToSchema)]
 pub struct Activity {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// What kind it is.
     pub kind: String,
@@ -109,7 +109,7 @@ pub struct Activity {
 /// A line of a list of practice bases.
 #[derive(Serialize, ToSchema)]
 pub struct BaseLine {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// Its name.
     pub name: String,

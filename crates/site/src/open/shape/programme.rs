@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 /// A line of a list of programmes.
 #[derive(Serialize, ToSchema)]
 pub struct ProgrammeLine {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// Its name.
     pub name: String,
@@ -90,7 +90,7 @@ pub struct Task {
 /// A line of a list of announcements.
 #[derive(Serialize, ToSchema)]
 pub struct AnnouncementLine {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// Its title.
     pub title: String,
@@ -161,7 +161,7 @@ pub struct Question {
 /// What a village discloses of its affairs in a period, or still owes.
 #[derive(Serialize, ToSchema)]
 pub struct Disclosure {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// The name of the village.
     pub village: String,

@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 /// Something that a post owes the residents.
 #[derive(Serialize, ToSchema)]
 pub struct Promise {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// Where it was made: `resolution`, `answer`, `point` or `task`.
     pub source: String,

@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 /// An edition of a case.
 #[derive(Serialize, ToSchema)]
 pub struct Case {
-    /// Its id.
+    /// A stable UUID.
     pub id: String,
     /// The public number of its matter.
     pub matter: String,

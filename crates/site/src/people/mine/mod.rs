@@ -5,6 +5,8 @@ mod data;
 mod openings;
 mod things;
 
+pub(crate) use data::visible;
+
 use crate::frame::{Error, Fields, Page, Result, Route, View, Visit, post_name};
 use askama::Template;
 use axum::response::Response;

@@ -129,7 +129,8 @@ pub fn draft(w: &W, kind: DisclosureKind, period: Period, told: &Told) -> Draft 
         for one in &told.promises {
             let late = if one.late(period.until.plus(1)) { w.t("disclosure-promise-late") } else { String::new() };
             let text = w.list(&[&standing(one, w, |day| w.full_day(day)), &late]);
-            lines.push(&w.t2("disclosure-promise", "what", one.title(), "text", text));
+            // Whole sentences: a removal would not recognise one that was cut short.
+            lines.push(&w.t2("disclosure-promise", "what", one.what.replace('\n', " "), "text", text));
         }
     }
     let mut details = lines.text.trim_end().to_owned();

@@ -71,6 +71,13 @@ impl Kept for Promise {
         kept::insert_at(tx, self, self.place)
     }
 
+    /// A new report replaces the old one's photo. No form could reach that file afterwards, so it goes now.
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        let dropped = tx.get(self.id)?.photo.filter(|old| self.photo != Some(*old));
+        kept::update(tx, self)?;
+        dropped.map_or(Ok(()), |file| crate::files::remove(tx, file))
+    }
+
     fn touch(&self, tx: &mut Tx<'_>) -> Result<()> {
         self.matter.map_or(Ok(()), |matter| waits::touch_raisers(tx, matter))
     }

@@ -6,6 +6,7 @@ use crate::decide::{matter, point};
 use crate::programme::work_plan;
 use crate::{Deed, Result, args, sql};
 use civic::build::project::{Project, ProjectState};
+use civic::decide::matter::PlanState;
 use civic::decide::meeting::{Meeting, MeetingState};
 use civic::decide::objection::{Against, Objection, ObjectionOutcome};
 use civic::decide::point::Point;
@@ -49,10 +50,16 @@ pub(crate) fn follow_resolution(
     projects: &[Project],
     verb: Verb,
 ) -> Result<()> {
-    if !matter::living(deed.tx, one.matter)?.is_public() {
+    let living = matter::living(deed.tx, one.matter)?;
+    if !living.is_public() {
         return Ok(());
     }
     let holds = crate::effect::standing(deed.tx, one.matter)?.iter().any(|standing| standing.id == one.id);
+    // An older release made no promises. A resolution that was carried out then must not become owed by a later write.
+    if of_source(deed.tx, Source::Resolution(one.id))?.is_none() {
+        let clause = Clause::of_resolution(one, holds, &project::of_matter(deed.tx, one.matter)?);
+        return if living.plan == PlanState::Closed { Ok(()) } else { follow(deed, &clause, verb) };
+    }
     follow(deed, &Clause::of_resolution(one, holds, projects), verb)
 }
 
