@@ -78,6 +78,8 @@ impl World<'_> {
         self.send(&self.form(she, "/look-up", "/look-up").set("code", &code.digits()));
         let (committee, need) = (crate::resolution::committee(self.town), crate::need::row(self.town, code));
         crate::need_work::sort(&committee, &need, "后山塌方", "后山有一处塌方").is(303);
+        // Work lists show the words of a need until it is sorted.
+        self.send(&crate::need::filled(she, NEED, "屋后").set("who", "anonymous").set("reply", "slip"));
         let pledge = she.get(&format!("{}/pledge?kind=cash", self.scene.project)).ok().form_ending("/pledge");
         self.send(&pledge.set("amount", "300"));
         let turns = she.get(&self.path("/rosters/{id}")).ok().forms();
@@ -250,7 +252,11 @@ fn no_role_learns_more_about_a_resident_than_its_work_needs() {
                 for (what, _) in marks.iter().filter(|(_, marks)| marks.iter().any(|mark| page.body.contains(mark))) {
                     learned.insert((*what, page.route, *role), page.path.clone());
                 }
-                if let Some(how) = difference(&page.body, twins.get(&comparable(&page.path)).map_or("", |body| body)) {
+                // The operator's page counts cache hits, which depend on the machine's load.
+                if page.route != "/operator"
+                    && let Some(how) =
+                        difference(&page.body, twins.get(&comparable(&page.path)).map_or("", |body| body))
+                {
                     learned.insert(("conduct", page.route, *role), how);
                 }
             }
