@@ -79,7 +79,7 @@ impl World<'_> {
         let (committee, need) = (crate::resolution::committee(self.town), crate::need::row(self.town, code));
         crate::need_work::sort(&committee, &need, "后山塌方", "后山有一处塌方").is(303);
         // Work lists show the words of a need until it is sorted.
-        self.send(&crate::need::filled(she, NEED, "屋后").set("who", "anonymous").set("reply", "slip"));
+        self.send(&crate::need::filled(she, NEED, "屋后").set("who", "named").set("reply", "slip"));
         let pledge = she.get(&format!("{}/pledge?kind=cash", self.scene.project)).ok().form_ending("/pledge");
         self.send(&pledge.set("amount", "300"));
         let turns = she.get(&self.path("/rosters/{id}")).ok().forms();

@@ -199,7 +199,7 @@ fn a_ballot_shows_without_its_choice_and_not_to_a_card_from_the_drawer() {
         assert!(!shown(&drawer, "holdings").contains(&Holding::Ballot));
         own.get("/mine").ok().says("参加过了");
         for path in ["/", "/mine"] {
-            drawer.get(path).ok().says("去选").hides("参加过了");
+            drawer.get(path).ok().says("先办哪几件").hides("参加过了");
         }
     });
 }

@@ -321,7 +321,7 @@ fn a_second_report_deletes_the_photo_of_the_first() {
         for n in [3, 4] {
             done(&committee(town), &promise).upload("photo", "a.jpg", "image/jpeg", &photo(n)).send().is(303);
             assert_eq!(count(town, "SELECT COUNT(*) FROM file WHERE county_id = $1"), 1);
-            judge(town, code, &promise, "not_yet");
+            judge(town, code, &promise, "not");
         }
         verifies(town);
     });
