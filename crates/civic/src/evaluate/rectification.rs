@@ -186,7 +186,7 @@ impl Rectification {
         if self.state != RectificationState::Done {
             return Err(RectificationRefusal::NotDone);
         }
-        // Whoever confirms is never who gave.
+        // The giver never confirms.
         if self.done_by == Some(by) {
             return Err(RectificationRefusal::Own);
         }

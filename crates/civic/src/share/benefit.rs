@@ -1,4 +1,4 @@
-//! Who has something of a matter: counts of households and persons, also of those that gave nothing. Counts only:
+//! The beneficiaries of a matter: counts of households and persons, also of those that gave nothing. Counts only:
 //! no names, no lists. What was published is corrected by another edition; the ones before stay.
 
 use crate::decide::matter::Matter;

@@ -1,4 +1,4 @@
-//! Who has something of a matter: counts, published at once, corrected by another edition.
+//! The beneficiaries of a matter: counts, published at once, corrected by another edition.
 
 use crate::evaluate::{About, about};
 use crate::frame::{Fields, Page, Result, Route, View, Visit, W, once};

@@ -53,7 +53,7 @@ pub(crate) fn named(tx: &mut Tx<'_>, who: ResidentId) -> Result<Vec<Named>> {
 /// How many sentences wait for the reader's own answer.
 pub(crate) async fn waiting(visit: &Visit) -> Result<i64> {
     let Ok(Some(who)) = visit.own_resident() else { return Ok(0) };
-    Ok(visit.read(move |tx| Ok(clearance::waiting_for(tx, who)?)).await?)
+    visit.read(move |tx| Ok(clearance::waiting_for(tx, who)?)).await
 }
 
 struct HeldView {

@@ -2,7 +2,7 @@
 
 use crate::{Deed, Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::CountyId;
-use civic::people::county as noun;
+use civic::people::county as law;
 use civic::people::place::PlaceCode;
 use civic::record::Verb;
 use civic::time::{Timestamp, Zone};
@@ -94,7 +94,7 @@ pub(crate) const UNRECORDED: &str = sql!(
 );
 
 /// The county of this unit of work, as the record knows it.
-pub fn get(tx: &mut Tx<'_>, id: CountyId) -> Result<noun::County> {
+pub fn get(tx: &mut Tx<'_>, id: CountyId) -> Result<law::County> {
     let row: County = tx.one(
         sql!("SELECT id, name, division_code, zone, host, phone, demo, created_at FROM county WHERE id = $1"),
         &[],
@@ -109,7 +109,7 @@ pub fn get(tx: &mut Tx<'_>, id: CountyId) -> Result<noun::County> {
     })?;
     let zone = Zone::named(&row.zone).unwrap_or_else(Zone::china);
     let created = zone.day(row.created_at);
-    Ok(noun::County { id, code, name: row.name, zone: row.zone, demo: row.demo, created, version: 1 })
+    Ok(law::County { id, code, name: row.name, zone: row.zone, demo: row.demo, created, version: 1 })
 }
 
 /// Records that the county's phone or host name changed.

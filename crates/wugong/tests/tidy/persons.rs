@@ -41,6 +41,7 @@ fn unlisted(tables: &[Table], listed: &BTreeSet<String>, markdown: &str) -> Vec<
     found
 }
 
+#[cfg(test)]
 fn generated() -> String {
     let words = tree::text("crates/site/words/en/people/persons.ftl").unwrap();
     let row = |one: &Mention| {
@@ -93,6 +94,7 @@ fn each_kind_of_data_is_mentioned_and_has_one_set_of_terms() {
 }
 
 #[test]
+#[expect(clippy::disallowed_methods, reason = "it follows the switch of the snapshot tests")]
 fn the_document_holds_the_list() {
     const RULE: &str = "|---|---|---|---|---|\n";
     let document = tree::text(PATH).unwrap();

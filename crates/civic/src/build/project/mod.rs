@@ -55,7 +55,7 @@ tokens! {
         /// Given up, with its reason.
         Stopped = "stopped",
     }
-    /// What is done to the thing.
+    /// The kind of work.
     pub enum Nature = "nature" {
         /// Something new.
         New = "new",

@@ -1,4 +1,4 @@
-//! A contribution in words. Whoever gave is named only as long as that person agrees.
+//! A contribution in words. The giver is named only as long as that person agrees.
 
 use crate::frame::W;
 use civic::build::contribution::{Contributed, Contribution, ContributionState, Tenure};

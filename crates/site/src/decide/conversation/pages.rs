@@ -106,7 +106,7 @@ async fn file(visit: &Visit, loaded: &Loaded) -> Result<Option<(String, String)>
         return Ok(None);
     }
     let id = loaded.one.id;
-    Ok(visit.read(move |tx| Ok(conversation::file(tx, id)?)).await?)
+    visit.read(move |tx| Ok(conversation::file(tx, id)?)).await
 }
 
 /// The page.

@@ -99,7 +99,7 @@ async fn published(visit: &Visit, loaded: &Loaded) -> Result<Option<[String; 3]>
         return Ok(None);
     }
     let id = loaded.panel.id;
-    Ok(visit.read(move |tx| Ok(panel::file(tx, id)?)).await?)
+    visit.read(move |tx| Ok(panel::file(tx, id)?)).await
 }
 
 /// The page.
