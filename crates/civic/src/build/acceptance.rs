@@ -186,9 +186,9 @@ refusals! {
         Defects => Invalid("refusal-acceptance-defects").field("defects"),
         /// Too many defects.
         TooMany { max: i64 } => Invalid("refusal-project-too-many").field("defects").values(max),
-        /// Whoever entered it does not confirm it.
+        /// A second person must confirm the entry.
         EnteredByYou => Forbidden("refusal-acceptance-entered-by-you"),
-        /// Whoever said that it is mended does not look at it again.
+        /// A second person must check the repair.
         MendedByYou => Forbidden("refusal-acceptance-mended-by-you"),
         /// It was confirmed or refused before.
         State { state: AcceptanceState } => Conflict("refusal-acceptance-state").values(state),

@@ -1,6 +1,6 @@
 //! Claims of an award and what was paid of it.
 //!
-//! A claim freezes the scheme and every number that the award was reckoned from, so that anybody can reckon it again. Whoever claims does
+//! A claim freezes the scheme and every number that the award was reckoned from, so that anybody can reckon it again. The claimant does
 //! not approve. A payment is written down by the office that paid and confirmed by somebody of the village who saw it on the organisation's
 //! account; only then it counts. **The program never moves money.** A wrong entry is put right by a further one and never overwritten.
 //!
@@ -96,13 +96,13 @@ pub struct Claim {
     pub account: FundAccount,
     pub account_name: String,
     pub state: ClaimState,
-    /// Who claimed.
+    /// The claimant.
     pub entered_by: Option<AccountId>,
     /// Whether the township looks at it before the county decides, as its scheme says.
     pub township_first: bool,
     /// What the township said.
     pub review: Option<Review>,
-    /// Who approved or refused it, in which post.
+    /// The account and post that decided the claim.
     pub decided_by: Option<(AccountId, Post)>,
     pub decided_on: Option<Day>,
     pub reason: Option<String>,
@@ -134,15 +134,15 @@ refusals! {
         Number { field: &'static str } => Invalid("refusal-contribution-number").field(*field),
         /// It is not in a state for this.
         State { state: ClaimState } => Conflict("refusal-claim-state").values(state),
-        /// Whoever claimed does not approve.
+        /// The claimant cannot approve the claim.
         ClaimedByYou => Forbidden("refusal-claim-claimed-by-you"),
-        /// Whoever looked at it for the township does not decide for the county.
+        /// The township reviewer cannot also decide for the county.
         ReviewedByYou => Forbidden("refusal-claim-reviewed-by-you"),
         /// The township looks at it first.
         TownshipFirst => Conflict("refusal-claim-township-first"),
         /// After the township the county decides, and nobody else.
         CountyDecides => Forbidden("refusal-claim-county-decides"),
-        /// What was typed is no amount of money above zero.
+        /// The input is not an amount above zero.
         Amount => Invalid("refusal-project-amount").field("amount"),
         /// More than is left of the award.
         TooMuch { left: Fen } => Invalid("refusal-claim-too-much").field("amount").values(left),

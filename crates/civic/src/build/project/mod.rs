@@ -179,7 +179,7 @@ refusals! {
         Ends { from: Day } => Invalid("refusal-project-ends").field("until").values(from),
         /// A day is missing.
         DayMissing { field: &'static str } => Invalid("field-day-empty").field(*field),
-        /// What was typed is no amount of money above zero.
+        /// The input is not an amount above zero.
         Amount => Invalid("refusal-project-amount").field("amount"),
         /// What was typed is no number of days above zero, in quarters.
         Days => Invalid("refusal-project-days").field("amount"),
