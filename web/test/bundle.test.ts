@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
-const bundle = readFileSync("dist/wugong.js", "utf8");
+const bundle = readFileSync("../crates/site/script/wugong.js", "utf8");
 
 test("the script is at most 8 KB on the wire", () => {
   const bytes = gzipSync(bundle, { level: 9 }).length;

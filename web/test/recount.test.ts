@@ -76,7 +76,7 @@ test("a file that is no book and no certificate is refused in words", () => {
 });
 
 test("the script that recounts is at most 10 KB on the wire", () => {
-  const size = gzipSync(readFileSync("dist/recount.js"), { level: 9 }).length;
+  const size = gzipSync(readFileSync("../crates/site/script/recount.js"), { level: 9 }).length;
   console.log(`recount.js: ${size} bytes compressed`);
   assert.ok(size <= 10240, `${size}`);
 });

@@ -17,11 +17,11 @@ macro_rules! list {
     ($($number:literal $name:literal $($each:ident)?)*) => {
         &[$(($number, $name, list!(@ $name $($each)?))),*]
     };
-    (@ $name:literal) => { Text::Both(include_str!(concat!("../../../schema/", $name, ".sql"))) };
+    (@ $name:literal) => { Text::Both(include_str!(concat!("../schema/", $name, ".sql"))) };
     (@ $name:literal each) => {
         Text::Each {
-            sqlite: include_str!(concat!("../../../schema/", $name, ".sqlite.sql")),
-            postgres: include_str!(concat!("../../../schema/", $name, ".postgres.sql")),
+            sqlite: include_str!(concat!("../schema/", $name, ".sqlite.sql")),
+            postgres: include_str!(concat!("../schema/", $name, ".postgres.sql")),
         }
     };
 }

@@ -33,23 +33,23 @@ pub use value::{
 };
 
 /// National law as it stands in 2026, first-hand only.
-pub const NATIONAL_2026: &str = include_str!("../../../../rules/national-2026.toml");
+pub const NATIONAL_2026: &str = include_str!("../../rules/national-2026.toml");
 
 /// The demo county's overlay: made up for the demo, not law.
-pub const DEMO: &str = include_str!("../../../../rules/overlays/demo.toml");
+pub const DEMO: &str = include_str!("../../rules/overlays/demo.toml");
 
 /// Local rules and second-hand ones, as examples that a county must confirm: file name and text.
 pub const EXAMPLES: &[(&str, &str)] = &[
-    ("award-schemes.toml", include_str!("../../../../rules/examples/award-schemes.toml")),
-    ("beijing-2012.toml", include_str!("../../../../rules/examples/beijing-2012.toml")),
-    ("chongqing-2013.toml", include_str!("../../../../rules/examples/chongqing-2013.toml")),
-    ("four-deliberations.toml", include_str!("../../../../rules/examples/four-deliberations.toml")),
-    ("levy-2012.toml", include_str!("../../../../rules/examples/levy-2012.toml")),
-    ("open-records.toml", include_str!("../../../../rules/examples/open-records.toml")),
-    ("other-bodies.toml", include_str!("../../../../rules/examples/other-bodies.toml")),
-    ("shandong-2018.toml", include_str!("../../../../rules/examples/shandong-2018.toml")),
-    ("shanghai-2020.toml", include_str!("../../../../rules/examples/shanghai-2020.toml")),
-    ("zhejiang-2020.toml", include_str!("../../../../rules/examples/zhejiang-2020.toml")),
+    ("award-schemes.toml", include_str!("../../rules/examples/award-schemes.toml")),
+    ("beijing-2012.toml", include_str!("../../rules/examples/beijing-2012.toml")),
+    ("chongqing-2013.toml", include_str!("../../rules/examples/chongqing-2013.toml")),
+    ("four-deliberations.toml", include_str!("../../rules/examples/four-deliberations.toml")),
+    ("levy-2012.toml", include_str!("../../rules/examples/levy-2012.toml")),
+    ("open-records.toml", include_str!("../../rules/examples/open-records.toml")),
+    ("other-bodies.toml", include_str!("../../rules/examples/other-bodies.toml")),
+    ("shandong-2018.toml", include_str!("../../rules/examples/shandong-2018.toml")),
+    ("shanghai-2020.toml", include_str!("../../rules/examples/shanghai-2020.toml")),
+    ("zhejiang-2020.toml", include_str!("../../rules/examples/zhejiang-2020.toml")),
 ];
 
 #[cfg(test)]

@@ -55,7 +55,7 @@ impl TryFrom<Vec<String>> for Conditions {
 }
 
 static RULES: LazyLock<BTreeMap<String, KindRules>> =
-    LazyLock::new(|| toml::from_str(include_str!("../../../../rules/stages.toml")).unwrap_or_default());
+    LazyLock::new(|| toml::from_str(include_str!("../../rules/stages.toml")).unwrap_or_default());
 
 impl MatterKind {
     fn rules(self, stage: Stage) -> Option<&'static StageRules> {

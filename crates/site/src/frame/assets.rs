@@ -16,7 +16,7 @@ struct Own;
 
 // Made by `web/` from TypeScript and never committed; pages work without it, and so does a build that lacks it.
 #[derive(rust_embed::RustEmbed)]
-#[folder = "../../web/dist/"]
+#[folder = "script/"]
 #[include = "*.js"]
 #[allow_missing = true]
 struct Script;

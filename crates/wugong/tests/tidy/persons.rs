@@ -68,7 +68,7 @@ fn generated() -> String {
 
 #[test]
 fn every_column_that_names_a_person_is_in_the_list() {
-    let migrations = tree::texts(&["sql"]).filter(|(file, _)| file.in_any(&["schema/"]));
+    let migrations = tree::texts(&["sql"]).filter(|(file, _)| file.in_any(&["crates/store/schema/"]));
     let tables: Vec<Table> = migrations.flat_map(|(_, text)| with_added(text)).collect();
     assert!(tables.len() > 100, "the schema was not found");
     none(&unlisted(&tables, &rows(&generated()).into_keys().collect(), tree::text(PATH).unwrap()));

@@ -95,7 +95,7 @@ fn breaches(migrations: &[(u32, &str)], markdown: &str) -> Vec<String> {
 
 #[test]
 fn every_personal_column_states_its_retention() {
-    let number = |path: &str| path.strip_prefix("schema/")?.split('_').next()?.parse().ok();
+    let number = |path: &str| path.strip_prefix("crates/store/schema/")?.split('_').next()?.parse().ok();
     let migrations: Vec<(u32, &str)> =
         tree::texts(&["sql"]).filter_map(|(file, text)| Some((number(&file.path)?, text))).collect();
     none(&breaches(&migrations, tree::text(PATH).expect("docs/retention.md is there")));

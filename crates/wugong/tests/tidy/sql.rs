@@ -265,7 +265,7 @@ fn source_breaches(file: &File, text: &str) -> Vec<String> {
 fn every_row_lies_in_its_county() {
     none(
         &tree::texts(&["sql"])
-            .filter(|(file, _)| file.path.starts_with("schema/"))
+            .filter(|(file, _)| file.path.starts_with("crates/store/schema/"))
             .flat_map(|(file, text)| county_breaches(&file.path, text))
             .collect::<Vec<_>>(),
     );
@@ -274,7 +274,9 @@ fn every_row_lies_in_its_county() {
 #[test]
 fn migrations_speak_what_both_engines_know() {
     let both = |file: &File| {
-        file.path.starts_with("schema/") && !file.path.ends_with(".sqlite.sql") && !file.path.ends_with(".postgres.sql")
+        file.path.starts_with("crates/store/schema/")
+            && !file.path.ends_with(".sqlite.sql")
+            && !file.path.ends_with(".postgres.sql")
     };
     let found = tree::texts(&["sql"]).filter(|(file, _)| both(file)).flat_map(|(file, text)| {
         let bare = text::without(text, "--", "\n");
