@@ -1,0 +1,1 @@
+//! The one reader of tables: workbooks, delimited files and pasted text.
