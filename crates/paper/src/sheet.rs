@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 use std::io::{Cursor, Read as _};
 
 use calamine::{DataRef, Reader as _, SheetType, SheetVisible, Xlsx};
-use rust_xlsxwriter::{Format, Workbook, XlsxError};
+use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, XlsxError};
 
 /// The largest file taken, in bytes.
 pub const FILE_BYTES_MAX: usize = 4 * 1024 * 1024;
@@ -22,8 +22,6 @@ pub const ROWS_MAX: u32 = 20_000;
 pub const COLUMNS_MAX: u32 = 100;
 /// Bytes of text that are read, all cells together.
 const TEXT_BYTES_MAX: usize = 8 * 1024 * 1024;
-/// Digits of a number that a spreadsheet keeps exactly, with room to spare; longer ones (telephones, codes) are text.
-const DIGITS_MAX: usize = 9;
 /// Width of a column in characters, at least and at most.
 const WIDTH: (usize, usize) = (8, 48);
 
@@ -66,12 +64,52 @@ pub fn is_old_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(b"\xd0\xcf\x11\xe0")
 }
 
-/// A table as a workbook with one sheet. Every cell is text, or a number where its whole column is: nothing is ever a formula, and
-/// leading zeros stay.
+/// One cell of a table that is written. The caller states its type: the writer never guesses one from a text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cell {
+    /// Text, also where it looks like a number or a formula. An empty text is an empty cell.
+    Text(String),
+    /// A decimal number: its digits, and how many of them follow the point. `Number(250, 2)` is 2.5.
+    Number(i64, u8),
+    /// Money in fen. It is written in yuan.
+    Money(i64),
+    /// Year, month and day.
+    Day(u16, u8, u8),
+}
+
+impl From<String> for Cell {
+    fn from(text: String) -> Self {
+        Self::Text(text)
+    }
+}
+
+impl std::fmt::Display for Cell {
+    /// The form for CSV, which spreadsheets read without a locale: `12500.50`, `2.5`, `2026-04-12`.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Text(text) => f.write_str(text),
+            Self::Number(digits, places) => {
+                f.write_str(decimal(*digits, *places).trim_end_matches('0').trim_end_matches('.'))
+            }
+            Self::Money(fen) => f.write_str(decimal(*fen, 2).trim_end_matches(".00")),
+            Self::Day(year, month, day) => write!(f, "{year:04}-{month:02}-{day:02}"),
+        }
+    }
+}
+
+/// The digits with a point before the last `places` of them.
+fn decimal(digits: i64, places: u8) -> String {
+    let places = usize::from(places);
+    let mut text = format!("{:0width$}", digits.unsigned_abs(), width = places + 1);
+    text.insert(text.len() - places, '.');
+    if digits < 0 { format!("-{text}") } else { text }
+}
+
+/// A table as a workbook with one sheet. Numbers, money and days can be summed and sorted. No cell is a formula.
 ///
 /// # Errors
 /// [`SheetError::NotWritten`].
-pub fn write(name: &str, head: &[String], rows: &[Vec<String>]) -> Result<Vec<u8>, SheetError> {
+pub fn write<C: Clone + Into<Cell>>(name: &str, head: &[String], rows: &[Vec<C>]) -> Result<Vec<u8>, SheetError> {
     let mut book = Workbook::new();
     let sheet = book.add_worksheet();
     // Names of sheets are short and without some signs.
@@ -80,17 +118,25 @@ pub fn write(name: &str, head: &[String], rows: &[Vec<String>]) -> Result<Vec<u8
         sheet.set_name(name)?;
     }
     let bold = Format::new().set_bold();
+    // With the format `@`, a text stays text when a person edits its cell.
+    let [words, money, date] = ["@", "#,##0.00", "yyyy-mm-dd"].map(|code| Format::new().set_num_format(code));
     for (column, text) in (0..).zip(head) {
         sheet.write_string_with_format(0, column, text, &bold)?;
-        let cells = || rows.iter().filter_map(|row| row.get(usize::from(column))).filter(|cell| !cell.is_empty());
-        let numbers = cells().next().is_some() && cells().all(|cell| number(cell).is_some());
         let mut width = wide(text);
-        for (row, cell) in (1..).zip(rows.iter().map(|row| row.get(usize::from(column)))) {
-            let Some(cell) = cell.filter(|cell| !cell.is_empty()) else { continue };
-            width = width.max(wide(cell));
-            match number(cell).filter(|_| numbers) {
-                Some(n) => sheet.write_number(row, column, n)?,
-                None => sheet.write_string(row, column, cell)?,
+        for (row, cells) in (1..).zip(rows) {
+            let Some(cell): Option<Cell> = cells.get(usize::from(column)).cloned().map(Into::into) else { continue };
+            let shown = cell.to_string();
+            let number = || shown.parse::<f64>().map_err(|error| SheetError::NotWritten(error.to_string()));
+            // Money needs room for separators and fen, or the spreadsheet shows `####`.
+            width = width.max(wide(&shown) + if matches!(cell, Cell::Money(_)) { 6 } else { 0 });
+            match cell {
+                Cell::Text(text) if text.is_empty() => continue,
+                Cell::Text(text) => sheet.write_string_with_format(row, column, text, &words)?,
+                Cell::Number(..) => sheet.write_number(row, column, number()?)?,
+                Cell::Money(_) => sheet.write_number_with_format(row, column, number()?, &money)?,
+                Cell::Day(year, month, day) => {
+                    sheet.write_datetime_with_format(row, column, ExcelDateTime::from_ymd(year, month, day)?, &date)?
+                }
             };
         }
         let width = u16::try_from(width.clamp(WIDTH.0, WIDTH.1) + 2).unwrap_or(u16::MAX);
@@ -98,13 +144,6 @@ pub fn write(name: &str, head: &[String], rows: &[Vec<String>]) -> Result<Vec<u8
     }
     sheet.set_freeze_panes(1, 0)?;
     Ok(book.save_to_buffer()?)
-}
-
-/// A number that reads back as it was written: no leading zero, few digits.
-fn number(cell: &str) -> Option<i32> {
-    let digits = cell.strip_prefix('-').unwrap_or(cell);
-    let plain = digits.len() <= DIGITS_MAX && digits.bytes().all(|b| b.is_ascii_digit());
-    cell.parse().ok().filter(|n: &i32| plain && n.to_string() == cell)
 }
 
 /// Width of a text in Latin letters.
@@ -274,7 +313,15 @@ mod tests {
         let mut archive = zip::ZipArchive::new(Cursor::new(&bytes)).unwrap();
         let mut xml = String::new();
         archive.by_name("xl/worksheets/sheet1.xml").unwrap().read_to_string(&mut xml).unwrap();
-        assert!(!xml.contains("<f>") && xml.contains("<c r=\"D2\"><v>3</v>"), "{xml}");
+        assert!(!xml.contains("<f>"), "{xml}");
+    }
+
+    #[test]
+    fn numbers_are_written_exactly_and_without_separators() {
+        let numbers = [(0, 0), (100, 0), (250, 2), (1000, 2), (-5, 4)]
+            .map(|(digits, places)| Cell::Number(digits, places).to_string());
+        assert_eq!(numbers, ["0", "100", "2.5", "10", "-0.0005"]);
+        assert_eq!([0, 7, -150, 1_250_000].map(|fen| Cell::Money(fen).to_string()), ["0", "0.07", "-1.50", "12500"]);
     }
 
     #[test]

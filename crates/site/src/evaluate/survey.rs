@@ -3,7 +3,7 @@
 use super::{About, again, days};
 use crate::few::{Circle, asking, too_few};
 use crate::frame::{
-    App, Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, W, as_pdf, list_file, once, pdf,
+    App, Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, W, as_pdf, cells, list_file, once, pdf,
     see_other,
 };
 use askama::Template;
@@ -255,9 +255,8 @@ async fn result_file(w: &W, one: &Survey, file: ListFile) -> Result<Response> {
     let head = ["survey-item", first, second, third, fourth, fifth, "list-answered-n", "list-asked-n"];
     let counted = one.shown().map(|outcome| (outcome.answered, outcome.items.as_slice())).unwrap_or_default();
     let rows = item_names(one, w).into_iter().zip(counted.1).map(|(name, picks)| {
-        let [first, second, third, fourth, fifth] =
-            few::sums(*picks).map(|picks| picks.map(|n| n.to_string())).unwrap_or_default();
-        [name, first, second, third, fourth, fifth, counted.0.to_string(), one.invited.to_string()]
+        let [first, second, third, fourth, fifth] = few::sums(*picks).map(|picks| picks.map(Some)).unwrap_or_default();
+        cells![name, first, second, third, fourth, fifth, counted.0, one.invited]
     });
     list_file(w, file, "survey", head, rows).await
 }

@@ -1,7 +1,9 @@
 //! The overview of a place: what stands where, by township and village. Units and matters, never persons; each unit beside its own past
 //! and in the order of division codes.
 
-use crate::frame::{Error, Fields, ListFile, Page, Result, Route, View, Visit, W, see_other, whole_file};
+use crate::frame::{
+    Error, Fields, IntoCell, ListFile, Page, Result, Route, View, Visit, W, cells, count_cell, see_other, whole_file,
+};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
@@ -243,15 +245,12 @@ async fn as_file(
     let rows = units.into_iter().map(|place| {
         let of = Of::new(all.get(&place.id), today, 0);
         let cell = |what: &Counted| match what {
-            Counted::Money | Counted::Labour => match (of.n(*what), what) {
-                (Some(n), Counted::Money) => Fen::new(n).to_string().replace(',', ""),
-                (Some(n), _) => Workdays::quarters(n).to_string(),
-                (None, _) => String::new(),
-            },
-            Counted::Unsorted | Counted::UnsortedLate => of.text(Column::One(*what), w),
-            _ => of.n(*what).map(|n| n.to_string()).unwrap_or_default(),
+            Counted::Money => of.n(*what).map(Fen::new).into_cell(),
+            Counted::Labour => of.n(*what).map(Workdays::quarters).into_cell(),
+            Counted::Unsorted | Counted::UnsortedLate => count_cell(of.text(Column::One(*what), w)),
+            _ => of.n(*what).into_cell(),
         };
-        let mut row = vec![place.code.to_string(), place.name.clone(), today.to_string()];
+        let mut row = Vec::from(cells![place.code.to_string(), place.name.clone(), today]);
         row.extend(Counted::ALL.iter().map(cell));
         row
     });

@@ -1,6 +1,6 @@
 //! How often what is kept of persons was opened, in numbers: for auditors, who see nobody's name and nobody's day.
 
-use crate::frame::{Fields, ListFile, Page, Result, Route, View, Visit, post_name, whole_file};
+use crate::frame::{Fields, IntoCell, ListFile, Page, Result, Route, View, Visit, post_name, whole_file};
 use askama::Template;
 use axum::response::Response;
 use civic::people::opening::{KEPT_DAYS, Opened};
@@ -67,8 +67,8 @@ async fn show(visit: Visit, asked: Fields) -> Result<Response> {
         let mut head = vec![w.t("openings-all-what"), w.t("openings-all-post")];
         head.extend(spans);
         let rows = rows.into_iter().map(|row| {
-            let mut cells = vec![row.what, row.post];
-            cells.extend(row.times.map(|n| n.to_string()));
+            let mut cells = vec![row.what.into_cell(), row.post.into_cell()];
+            cells.extend(row.times.map(IntoCell::into_cell));
             cells
         });
         return whole_file(file, "openings", head, rows.collect()).await;

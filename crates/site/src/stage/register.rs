@@ -1,7 +1,7 @@
 //! The register of waivers: every condition that was let pass, for everybody and for whoever audits.
 
 use crate::frame::{
-    Error, Fields, ListFile, Page, Result, Route, View, Visit, W, address, cut, list_file, rows_to_read,
+    Error, Fields, ListFile, Page, Result, Route, View, Visit, W, address, cells, cut, list_file, rows_to_read,
 };
 use crate::people::place::brand;
 use askama::Template;
@@ -134,8 +134,8 @@ async fn as_file(visit: &Visit, w: &W, file: ListFile, rows: Vec<ListedStage>) -
     ];
     let rows = rows.into_iter().map(|line| {
         let (one, link) = (line.waiver, address(&visit.app, &format!("/m/{}", line.number)));
-        [
-            one.waived_on.to_string(),
+        cells![
+            one.waived_on,
             w.token(one.condition),
             w.token(one.stage),
             one.name,

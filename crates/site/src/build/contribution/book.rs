@@ -347,6 +347,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         }
         if let Some(file) = file {
             let (head, _, rows) = table(kind, &rows, &w, today);
+            let rows = rows.into_iter().map(|row| row.into_iter().map(Into::into).collect()).collect();
             return whole_file(file, kind.as_str(), head, rows).await;
         }
         return pdf(&visit, kind.as_str(), sheet(kind, &rows, &read.sums, &loaded, &w, today)).await;

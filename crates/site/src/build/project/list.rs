@@ -1,6 +1,6 @@
 //! The projects of a place: what is planned, built and done there.
 
-use crate::frame::{Fields, ItemView, ListFile, Page, Result, View, Visit, cut, list_file, rows_to_read};
+use crate::frame::{Fields, ItemView, ListFile, Page, Result, View, Visit, cells, cut, list_file, rows_to_read};
 use crate::people::place::read_at;
 use askama::Template;
 use axum::response::Response;
@@ -52,9 +52,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         ];
         let rows = rows.into_iter().map(|line| {
             let (state, plan) = (w.token(line.project.state), line.project.plan);
-            let money = line.money.map(|money| money.to_string()).unwrap_or_default();
-            let (from, until) = (plan.from.to_string(), plan.until.to_string());
-            [line.number, plan.title, line.place_name, state, plan.lead, from, until, money]
+            cells![line.number, plan.title, line.place_name, state, plan.lead, plan.from, plan.until, line.money]
         });
         return list_file(&w, file, "projects", head, rows).await;
     }

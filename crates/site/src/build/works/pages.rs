@@ -2,7 +2,7 @@
 
 use crate::build::project::{Loaded, entered, id_of, load};
 use crate::frame::{
-    Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, once, photo_file, photos, preview,
+    Error, Fields, ListFile, Page, Result, View, Visit, W, cells, cut, list_file, once, photo_file, photos, preview,
     rows_to_read,
 };
 use crate::revision::{self, HistoryLink};
@@ -100,10 +100,8 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
             "works-seen",
         ];
         let rows = notes.into_iter().map(|note| {
-            let line = line_of(&note, &loaded).unwrap_or_default();
-            let [quality, safety, material, seen] =
-                [note.quality, note.safety, note.material, note.seen].map(Option::unwrap_or_default);
-            [note.on.to_string(), line, note.progress, quality, safety, material, seen]
+            let line = line_of(&note, &loaded);
+            cells![note.on, line, note.progress, note.quality, note.safety, note.material, note.seen]
         });
         return list_file(&w, file, "works", head, rows).await;
     }

@@ -8,7 +8,7 @@ use crate::decide::meeting::chain::{self as formal, Hung, Say};
 use crate::decide::resolution::chain::{self as resolved, After};
 use crate::evaluate::chain as judged;
 use crate::frame::{
-    App, Error, Fields, ListFile, Page, Result, Route, View, Visit, W, cut, list_file, rows_to_read, see_other,
+    App, Error, Fields, ListFile, Page, Result, Route, View, Visit, W, cells, cut, list_file, rows_to_read, see_other,
 };
 use crate::manage::chain as managed;
 use crate::people::place::brand;
@@ -97,8 +97,7 @@ pub async fn matter_file(visit: &Visit, file: ListFile, lines: Vec<matter::Liste
     let rows = lines.into_iter().map(|line| {
         let state = present::word(line.matter.plan, line.matter.stages, &w);
         let number = line.matter.number.map(|number| number.to_string());
-        let moved = visit.zone.day(line.moved_at).to_string();
-        [number.unwrap_or_default(), line.matter.title.unwrap_or_default(), state, line.place_name, moved]
+        cells![number, line.matter.title, state, line.place_name, visit.zone.day(line.moved_at)]
     });
     list_file(&w, file, "matters", head, rows).await
 }

@@ -1,7 +1,7 @@
 //! The list of meetings: those to come and those that were, by place.
 
 use super::load::{clock, when};
-use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cells, cut, list_file, rows_to_read};
 use crate::people::place::brand;
 use askama::Template;
 use axum::response::Response;
@@ -114,9 +114,15 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
         let head = ["list-title", "list-kind", "list-day", "list-time", "list-venue", "list-place", "list-state"];
         let rows = rows.iter().map(|line| {
             let LineView { title, sort, venue, state, .. } = line_view(line, &w, &today);
-            let (day, minute) = (line.meeting.held_on.map(|day| day.to_string()), line.meeting.minute);
-            let time = minute.map(clock);
-            [title, sort, day.unwrap_or_default(), time.unwrap_or_default(), venue, line.place_name.clone(), state]
+            cells![
+                title,
+                sort,
+                line.meeting.held_on,
+                line.meeting.minute.map(clock),
+                venue,
+                line.place_name.clone(),
+                state
+            ]
         });
         return list_file(&w, file, "meetings", head, rows).await;
     }

@@ -1,7 +1,7 @@
 //! The lists of those who handle needs: what waits, the late ones first.
 
 use super::slip::{ClockView, clock_view};
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, cells, cut, list_file, rows_to_read};
 use crate::people::place::brand;
 use askama::Template;
 use axum::response::Response;
@@ -11,6 +11,7 @@ use civic::people::place::{Level, Place, PlaceCode};
 use civic::people::standing::{Action, Visibility, posts};
 use civic::time::Day;
 use civic::token::Token;
+use paper::sheet::Cell;
 use store::decide::need::{self, ListedNeed, Tally, Which};
 use store::people::place;
 
@@ -204,7 +205,7 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
     let w = visit.w();
     if let Some(file) = file {
         visit.opened([]);
-        return list_file(&w, file, "needs", HEAD, lines.iter().map(|line| cells(line, &w, today))).await;
+        return list_file(&w, file, "needs", HEAD, lines.iter().map(|line| file_row(line, &w, today))).await;
     }
     let link = |tab: Tab, after: &str| {
         let sorting = sorting.map(Token::as_str).unwrap_or_default();
@@ -268,21 +269,20 @@ const HEAD: [&str; 11] = [
     "needs-csv-adoption",
 ];
 
-fn cells(line: &ListedNeed, w: &W, today: Day) -> [String; HEAD.len()] {
+fn file_row(line: &ListedNeed, w: &W, today: Day) -> [Cell; HEAD.len()] {
     let need = &line.need;
-    let day = |day: Option<Day>| day.map(|day| day.to_string()).unwrap_or_default();
     let over = need.due.as_ref().filter(|due| need.is_open() && due.day < today).map(|due| due.day.until(today));
-    [
-        line.number.clone().unwrap_or_default(),
-        line.title.clone().unwrap_or_default(),
+    cells![
+        line.number.clone(),
+        line.title.clone(),
         line.place_name.clone(),
-        need.raised.to_string(),
+        need.raised,
         w.token(need.via),
-        day(need.due.as_ref().map(|due| due.day)),
-        over.map(|days| days.to_string()).unwrap_or_default(),
+        need.due.as_ref().map(|due| due.day),
+        over,
         w.token(need.state),
-        need.sorting.map(|sorting| w.token(sorting)).unwrap_or_default(),
-        day(need.answered),
-        need.adoption.map(|adoption| w.token(adoption)).unwrap_or_default(),
+        need.sorting.map(|sorting| w.token(sorting)),
+        need.answered,
+        need.adoption.map(|adoption| w.token(adoption))
     ]
 }

@@ -1,6 +1,6 @@
 //! The list of postings of a place, those that still hang first; and the few that its page shows.
 
-use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, list_file, rows_to_read};
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cells, list_file, rows_to_read};
 use crate::people::place::asked_at;
 use askama::Template;
 use axum::response::Response;
@@ -101,10 +101,9 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
     let w = visit.w();
     if let Some(file) = file {
         let head = ["list-number", "list-title", "list-place", "list-from", "list-until"];
-        let rows = open.into_iter().map(|line| {
-            let (from, until) = (line.posting.posted_on.to_string(), line.posting.until.to_string());
-            [line.number.unwrap_or_default(), line.title.unwrap_or_default(), line.place_name, from, until]
-        });
+        let rows = open
+            .into_iter()
+            .map(|line| cells![line.number, line.title, line.place_name, line.posting.posted_on, line.posting.until]);
         return list_file(&w, file, "postings", head, rows).await;
     }
     let code = line.first().map(|p| p.code.to_string()).unwrap_or_default();

@@ -1,7 +1,7 @@
 //! The promises of a place: those that ask the reader, then the late, coming, kept and dropped ones.
 
 use super::view::{self, PromiseView};
-use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cells, cut, list_file, rows_to_read};
 use crate::people::place::read_at;
 use askama::Template;
 use axum::response::Response;
@@ -114,10 +114,9 @@ async fn as_file(w: &W, file: ListFile, all: Vec<ListedPromise>) -> Result<Respo
         "promise-remind",
     ];
     let lines = all.into_iter().map(|row| {
-        let (one, reminders) = (row.promise, view::reminders(row.reminders, w).unwrap_or_default());
-        let [due, ended] = [one.due, one.ended].map(|day| day.map(|day| day.to_string()).unwrap_or_default());
+        let (one, reminders) = (row.promise, view::reminders(row.reminders, w));
         let who = view::who(&one, w);
-        [one.what, row.circle_name, who, due, w.token(one.state), ended, one.note.unwrap_or_default(), reminders]
+        cells![one.what, row.circle_name, who, one.due, w.token(one.state), one.ended, one.note, reminders]
     });
     list_file(w, file, "promises", head, lines).await
 }

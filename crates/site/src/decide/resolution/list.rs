@@ -1,6 +1,6 @@
 //! The resolutions of a place, the latest first: what was decided there, and how each stands.
 
-use crate::frame::{Fields, ItemView, ListFile, Page, Result, View, Visit, cut, list_file, rows_to_read};
+use crate::frame::{Fields, ItemView, ListFile, Page, Result, View, Visit, cells, cut, list_file, rows_to_read};
 use crate::people::place::read_at;
 use askama::Template;
 use axum::response::Response;
@@ -47,9 +47,17 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         ];
         let rows = rows.into_iter().map(|line| {
             let one = line.resolution;
-            let due = one.deadline.map(|day| day.to_string()).unwrap_or_default();
-            let (resolved, state) = (one.resolved_on.to_string(), w.token(one.state));
-            [line.number, line.title, line.place_name, resolved, one.text, state, one.who_acts, due]
+            let state = w.token(one.state);
+            cells![
+                line.number,
+                line.title,
+                line.place_name,
+                one.resolved_on,
+                one.text,
+                state,
+                one.who_acts,
+                one.deadline
+            ]
         });
         return list_file(&w, file, "resolutions", head, rows).await;
     }

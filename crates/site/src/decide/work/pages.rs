@@ -1,7 +1,7 @@
 //! The list: what, where, until when, whose turn. Red is the reader's own, amber the committee's.
 
 use super::line::LineView;
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, cut, list_file, rows_to_read};
+use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, cells, cut, list_file, rows_to_read};
 use crate::people::place::asked_at;
 use askama::Template;
 use axum::response::Response;
@@ -293,9 +293,7 @@ pub(super) async fn csv(visit: Visit, asked: Fields) -> Result<Response> {
     let rows = loaded.lines.iter().map(|line| {
         // A file leaves the office, so it names no staff and holds no words of a raiser.
         let view = LineView::of(line, &[], &visit);
-        let due = line.wait.due.map(|day| day.to_string()).unwrap_or_default();
-        let since = line.wait.since.map(|day| day.to_string()).unwrap_or_default();
-        [due, view.due, view.title, view.number, view.place, view.what, view.who, since]
+        cells![line.wait.due, view.due, view.title, view.number, view.place, view.what, view.who, line.wait.since]
     });
     list_file(&w, file, "work", head, rows).await
 }

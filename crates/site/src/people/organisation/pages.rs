@@ -1,7 +1,9 @@
 //! The page of one organisation: what it is, its branches, what it does.
 
 use super::register::line_view;
-use crate::frame::{Error, Fields, ItemView, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::frame::{
+    Error, Fields, ItemView, ListFile, Page, Result, View, Visit, W, cells, cut, list_file, rows_to_read,
+};
 use crate::people::place::Placed;
 use askama::Template;
 use axum::extract::Path;
@@ -111,9 +113,8 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
         let head = ["list-day", "list-kind", "list-what", "list-place", "list-state", "activity-people", "list-number"];
         let rows = activities.into_iter().map(|line| {
             let one = line.activity;
-            let people = one.people.map(|n| n.to_string()).unwrap_or_default();
-            let number = line.matter.map(|(_, number)| number.to_string()).unwrap_or_default();
-            [one.held.to_string(), w.token(one.kind), one.purpose, line.place_name, w.token(one.state), people, number]
+            let number = line.matter.map(|(_, number)| number.to_string());
+            cells![one.held, w.token(one.kind), one.purpose, line.place_name, w.token(one.state), one.people, number]
         });
         return list_file(&w, file, "activities", head, rows).await;
     }

@@ -1,6 +1,6 @@
 //! The list of bases, and the page of one: what one finds there, which needs it serves, where people met over it.
 
-use crate::frame::{Error, Fields, ItemView, ListFile, Page, Result, View, Visit, cut, list_file, rows_to_read};
+use crate::frame::{Error, Fields, ItemView, ListFile, Page, Result, View, Visit, cells, cut, list_file, rows_to_read};
 use crate::people::place::{Placed, read_at};
 use crate::programme::link::{self, LinkView};
 use askama::Template;
@@ -43,7 +43,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         let head = ["list-name", "list-theme", "list-state", "list-place", "list-since"];
         let rows = lines.into_iter().map(|line| {
             let one = line.base;
-            [one.name, w.token(one.theme), w.token(one.state), line.place_name, one.since.to_string()]
+            cells![one.name, w.token(one.theme), w.token(one.state), line.place_name, one.since]
         });
         return list_file(&w, file, "bases", head, rows).await;
     }

@@ -3,7 +3,7 @@
 
 use super::{Village, village};
 use crate::frame::{
-    Answer, Error, Fields, ListFile, OrRefuse, Page, Result, View, Visit, W, list_file, once, rows_to_read,
+    Answer, Error, Fields, ListFile, OrRefuse, Page, Result, View, Visit, W, cells, list_file, once, rows_to_read,
 };
 use crate::record::{rule_href, rule_words};
 use askama::Template;
@@ -21,6 +21,7 @@ use civic::refusal::{Kind, Value};
 use civic::rules::{Body, Ruled};
 use civic::time::Day;
 use civic::token::Token;
+use paper::sheet::Cell;
 use std::collections::BTreeMap;
 use store::people::membership::Named;
 use store::people::resident::Found;
@@ -171,9 +172,8 @@ async fn export(visit: &Visit, village: PlaceId, kind: MembershipKind, file: Lis
         let m = one.membership;
         let houses: Vec<&str> = m.represents.iter().filter_map(|id| labels.get(id).map(String::as_str)).collect();
         let basis = if m.kind == MembershipKind::Representative { w.token(m.basis) } else { String::new() };
-        let until = m.until.map(|day| day.to_string()).unwrap_or_default();
-        let area = m.area_cm2.map(area_words).unwrap_or_default();
-        [name, home, basis, area, w.list(&houses), m.from.to_string(), until]
+        let area = m.area_cm2.map(|cm2| Cell::Number(cm2, 4));
+        cells![name, home, basis, area, w.list(&houses), m.from, m.until]
     });
     list_file(&w, file, &format!("members-{}", kind.as_str()), head, rows).await
 }

@@ -7,7 +7,7 @@ mod members;
 mod person;
 mod waiting;
 
-use crate::frame::{Error, Fields, ListFile, Page, Result, Route, View, Visit, see_other, whole_file};
+use crate::frame::{Error, Fields, IntoCell, ListFile, Page, Result, Route, View, Visit, cells, see_other, whole_file};
 use crate::people::place::brand;
 use askama::Template;
 use axum::response::Response;
@@ -174,8 +174,8 @@ async fn export(visit: &Visit, village: &Village, file: ListFile) -> Result<Resp
     let head = ["hamlet", "household", "name", "adult"].map(|key| w.t(&format!("roll-file-{key}"))).to_vec();
     let yes = w.t("roll-file-yes");
     let rows = roll_import::lines(&held.roll(), today).into_iter().map(|line| {
-        let adult = line.adult_from.map_or_else(|| yes.clone(), |day| day.to_string());
-        vec![line.hamlet, line.household, line.name, adult]
+        let adult = line.adult_from.map_or_else(|| yes.clone().into_cell(), IntoCell::into_cell);
+        Vec::from(cells![line.hamlet, line.household, line.name, adult])
     });
     whole_file(file, &format!("roll-{}", village.own.code), head, rows.collect()).await
 }

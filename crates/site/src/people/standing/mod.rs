@@ -4,7 +4,7 @@
 mod account;
 
 use crate::frame::{
-    Answer, Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, W, list_file, once, post_name,
+    Answer, Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, W, cells, list_file, once, post_name,
     rows_to_read,
 };
 use crate::people::place::{asked_or_own, reached_above};
@@ -214,8 +214,7 @@ async fn export(visit: &Visit, seat: &Seat, file: ListFile) -> Result<Response> 
     let rows = held.into_iter().map(|held| {
         let one = held.standing;
         let name = held.name.unwrap_or_else(|| w.t("standing-closed"));
-        let until = one.until.map(|day| day.to_string()).unwrap_or_default();
-        [name, post_name(&w, Some(one.post)), one.from.to_string(), until, one.document.unwrap_or_default()]
+        cells![name, post_name(&w, Some(one.post)), one.from, one.until, one.document]
     });
     list_file(&w, file, &format!("posts-{}", seat.own.code), head, rows).await
 }

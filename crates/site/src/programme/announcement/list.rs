@@ -1,6 +1,6 @@
 //! The list of what is announced to a place, and the few that its page shows.
 
-use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cells, cut, list_file, rows_to_read};
 use crate::people::place::asked_at;
 use askama::Template;
 use axum::response::Response;
@@ -116,8 +116,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         let head = ["list-title", "list-place", "list-from", "list-until", "list-questions"];
         let rows = now.into_iter().chain(past).map(|line| {
             let one = line.announcement;
-            let (from, until) = (one.published.to_string(), one.ended.unwrap_or(one.until).to_string());
-            [one.title, line.place_name, from, until, line.waiting.to_string()]
+            cells![one.title, line.place_name, one.published, one.ended.unwrap_or(one.until), line.waiting]
         });
         return list_file(&w, file, "announcements", head, rows).await;
     }

@@ -1,7 +1,7 @@
 //! The page of an announcement: what it says in plain words, the original, what was corrected, what was asked and answered.
 
 use crate::decide::posting::diff::{Piece, pieces};
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, cells, cut, list_file, rows_to_read};
 use crate::people::place::Placed;
 use crate::revision::{self, HistoryLink};
 use askama::Template;
@@ -152,12 +152,9 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let (w, today) = (visit.w(), visit.today);
     if let Some(file) = file {
         let head = ["list-came", "list-question", "list-answer", "list-answered", "list-due", "list-state"];
-        let day = |day: Option<Day>| day.map(|day| day.to_string()).unwrap_or_default();
-        let rows = questions.into_iter().map(|one| {
-            let (came, state) = (one.received.to_string(), w.token(one.state));
-            let (text, answer) = (one.public_text.unwrap_or_default(), one.answer.unwrap_or_default());
-            [came, text, answer, day(one.answered), day(one.due), state]
-        });
+        let rows = questions
+            .into_iter()
+            .map(|one| cells![one.received, one.public_text, one.answer, one.answered, one.due, w.token(one.state)]);
         return list_file(&w, file, "questions", head, rows).await;
     }
     let one = &loaded.noun;

@@ -1,7 +1,7 @@
 //! The list of what villages disclosed and still owe: everybody sees both.
 
 use super::title;
-use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cells, cut, list_file, rows_to_read};
 use crate::people::place::read_at;
 use crate::record::{DutyView, duties};
 use askama::Template;
@@ -70,9 +70,8 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         let head = ["list-title", "list-place", "list-from", "list-until", "list-due", "list-disclosed", "list-state"];
         let rows = rows.into_iter().map(|line| {
             let one = line.disclosure;
-            let disclosed = one.disclosed.map(|day| day.to_string()).unwrap_or_default();
-            let [from, until, due] = [one.period.from, one.period.until, one.period.due].map(|day| day.to_string());
-            [title(&w, one.kind, one.period), line.village_name, from, until, due, disclosed, w.token(one.state)]
+            let (name, period, state) = (title(&w, one.kind, one.period), one.period, w.token(one.state));
+            cells![name, line.village_name, period.from, period.until, period.due, one.disclosed, state]
         });
         return list_file(&w, file, "disclosures", head, rows).await;
     }

@@ -1,6 +1,8 @@
 //! The list of programmes, and the page of one: goals, places with their own texts, and the road of its tasks by month.
 
-use crate::frame::{Error, Fields, ItemView, ListFile, Page, Result, View, Visit, W, cut, list_file, rows_to_read};
+use crate::frame::{
+    Error, Fields, ItemView, ListFile, Page, Result, View, Visit, W, cells, cut, list_file, rows_to_read,
+};
 use crate::people::place::Placed;
 use crate::programme::link::{self, LinkView};
 use askama::Template;
@@ -64,7 +66,7 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
         let head = ["list-name", "list-place", "list-from", "list-until", "list-state"];
         let rows = open.into_iter().chain(closed).map(|line| {
             let one = line.programme;
-            [one.name, line.place_name, one.from.to_string(), one.until.to_string(), w.token(one.state)]
+            cells![one.name, line.place_name, one.from, one.until, w.token(one.state)]
         });
         return list_file(&w, file, "programmes", head, rows).await;
     }
@@ -177,9 +179,8 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
             |id: &OrganisationId| names.iter().find(|(known, _)| known == id).map_or("", |(_, name)| name.as_str());
         let rows = tasks.iter().map(|(task, _)| {
             let helpers: Vec<&str> = task.helpers.iter().map(named).collect();
-            let (owner, due, ended) = (named(&task.owner).to_owned(), task.due.to_string(), task.ended);
-            let ended = ended.map(|day| day.to_string()).unwrap_or_default();
-            [task.goal.clone(), owner, w.list(&helpers), due, w.token(task.state), ended, task.document.clone()]
+            let (owner, state) = (named(&task.owner).to_owned(), w.token(task.state));
+            cells![task.goal.clone(), owner, w.list(&helpers), task.due, state, task.ended, task.document.clone()]
         });
         return list_file(&w, file, "tasks", head, rows).await;
     }
