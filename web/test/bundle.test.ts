@@ -1,9 +1,27 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
-const bundle = readFileSync("../crates/site/script/wugong.js", "utf8");
+const committed = "../crates/site/script";
+const bundle = readFileSync(join(committed, "wugong.js"), "utf8");
+
+test("the committed scripts equal a new build of their sources", () => {
+  const fresh = mkdtempSync(join(tmpdir(), "wugong-script-"));
+  try {
+    execFileSync("npm", ["run", "--silent", "bundle", "--", `--outdir=${fresh}`]);
+    assert.deepEqual(readdirSync(committed).sort(), readdirSync(fresh).sort());
+    for (const name of readdirSync(fresh)) {
+      const same = readFileSync(join(fresh, name)).equals(readFileSync(join(committed, name)));
+      assert.ok(same, `${name} is out of date: run "npm run build" in web/ and commit the result`);
+    }
+  } finally {
+    rmSync(fresh, { recursive: true });
+  }
+});
 
 test("the script is at most 8 KB on the wire", () => {
   const bytes = gzipSync(bundle, { level: 9 }).length;

@@ -14,11 +14,10 @@ use std::sync::OnceLock;
 #[folder = "assets/"]
 struct Own;
 
-// Made by `web/` from TypeScript and never committed; pages work without it, and so does a build that lacks it.
+// Built from `web/src` and committed, so that a build needs no Node.js.
 #[derive(rust_embed::RustEmbed)]
 #[folder = "script/"]
 #[include = "*.js"]
-#[allow_missing = true]
 struct Script;
 
 struct Asset {
@@ -69,12 +68,12 @@ pub(crate) fn style_text() -> String {
     style().map(|a| String::from_utf8_lossy(&a.bytes).into_owned()).unwrap_or_default()
 }
 
-/// The path of the script, when it was built.
+/// The path of the script.
 pub(crate) fn script_path() -> Option<String> {
     script().map(|a| format!("/assets/{}", a.name))
 }
 
-/// The path of the checker of results, when it was built.
+/// The path of the checker of results.
 pub(crate) fn recount_path() -> Option<String> {
     recount().map(|a| format!("/assets/{}", a.name))
 }
