@@ -5,7 +5,7 @@ import { walk } from "../walk.mjs";
 export const name = "no page stands out at the side";
 export const modes = ["en"];
 
-/** What is not read on a phone: files, photos, switches, the desk of the demo. */
+/** Addresses that this story skips: files, photos, switches and the demo's controls. */
 const ELSEWHERE = /[?&]as=|^\/(set|demo|sign-out)|\/photo\b|\.(ics|atom|json|geojson|csv|pb|svg|mp3|m4a|png)\b/;
 /** Pages of one kind differ by ids, numbers and codes alone. */
 const kind = (path) =>

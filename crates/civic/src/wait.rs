@@ -38,7 +38,7 @@ pub enum Whom {
 }
 
 tokens! {
-    /// Who may know of a wait.
+    /// The readers who may see a wait.
     pub enum Audience = "wait-audience" {
         /// Everybody, once its matter is public.
         Public = "public",

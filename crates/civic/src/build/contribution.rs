@@ -279,9 +279,9 @@ refusals! {
         BeforePledge { pledged_on: Day } => Invalid("refusal-contribution-before-pledge").field("day").values(day = pledged_on),
         /// It is not in a state for this.
         State { state: ContributionState } => Conflict("refusal-contribution-state").values(state),
-        /// Whoever gave does not confirm.
+        /// A giver cannot confirm their own contribution.
         Own => Forbidden("refusal-contribution-own"),
-        /// Whoever entered does not confirm.
+        /// The account that entered it cannot confirm it.
         EnteredByYou => Forbidden("refusal-contribution-entered-by-you"),
         /// Work that was done cannot be given back.
         NotReturned => Conflict("refusal-contribution-not-returned"),

@@ -159,11 +159,11 @@ refusals! {
         LeftOver { money: Fen } => Invalid("refusal-final-account-left-over").field("rest_use").values(money),
         /// More was spent than came in, and nobody says who pays it.
         Short { money: Fen } => Invalid("refusal-final-account-short").field("rest_use").values(money),
-        /// What is left over is used by a resolution, and none was chosen.
+        /// A surplus needs a resolution on its use, and none was chosen.
         NoResolution => Invalid("refusal-final-account-no-resolution").field("resolution"),
         /// It is not in a state for this.
         State { state: FinalAccountState } => Conflict("refusal-final-account-state").values(state),
-        /// Whoever wrote it down does not check it.
+        /// The officer who entered the final account cannot check it.
         EnteredByYou => Forbidden("refusal-final-account-entered-by-you"),
     } wraps {
         /// A text is not taken.

@@ -144,7 +144,7 @@ refusals! {
         Days => Invalid("refusal-conversation-days").field("until"),
         /// Its last day is over.
         Over { until: Day } => Conflict("refusal-conversation-over").values(day = until),
-        /// Who answers is not of age or does not belong to the place.
+        /// The respondent is under age or does not belong to the place.
         NotAsked => Forbidden("refusal-conversation-not-asked"),
         /// Nothing was said to any statement.
         Nothing => Invalid("refusal-conversation-nothing"),

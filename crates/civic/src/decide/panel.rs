@@ -141,7 +141,7 @@ refusals! {
         Days => Invalid("refusal-panel-days").field("until"),
         /// The last day to say yes is over.
         Over { until: Day } => Conflict("refusal-panel-over").values(day = until),
-        /// Who says yes is not of age or does not belong to the place.
+        /// The volunteer is under age or does not belong to the place.
         NotAsked => Forbidden("refusal-panel-not-asked"),
         /// They said yes already.
         Joined => Conflict("refusal-panel-joined"),
@@ -155,9 +155,9 @@ refusals! {
         NotToday { day: Day } => Conflict("refusal-panel-not-today").field("number").values(day),
         /// No number from 000 to 999.
         Number => Invalid("refusal-panel-number").field("number"),
-        /// Who is said to drop out has no seat.
+        /// The person reported as dropping out has no seat.
         NoSeat => Conflict("refusal-panel-no-seat").field("gone"),
-        /// Who said yes is kept for a while longer.
+        /// The retention period of the volunteers' data has not ended.
         Kept { until: Day } => Conflict("refusal-panel-kept").values(day = until),
     } wraps {
         /// A text is not taken.

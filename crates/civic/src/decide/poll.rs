@@ -193,7 +193,7 @@ refusals! {
         NotYet { from: Day } => Conflict("refusal-poll-not-yet").values(day = from),
         /// Its last day is over.
         Over { until: Day } => Conflict("refusal-poll-over").values(day = until),
-        /// Who votes is not among those asked.
+        /// The voter is not eligible for this vote.
         NotAsked => Forbidden("refusal-poll-not-asked"),
         /// They have a sheet of paper.
         OnPaper => Conflict("refusal-poll-on-paper"),

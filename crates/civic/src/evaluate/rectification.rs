@@ -91,7 +91,7 @@ refusals! {
         NotOpen => Conflict("refusal-rectification-not-open").field("evidence"),
         /// Nobody said yet that it is done.
         NotDone => Conflict("refusal-rectification-not-done").field("finding"),
-        /// Whoever did it does not look again.
+        /// The account that reported the fix cannot recheck it.
         Own => Forbidden("refusal-rectification-own").field("finding"),
         /// More content than asked.
         Numbers => Invalid("refusal-rectification-numbers").field("content"),

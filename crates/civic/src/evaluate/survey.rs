@@ -1,7 +1,7 @@
 //! The satisfaction survey of a matter: anonymous, of every household or every person of a place, shown with n of N.
 //!
-//! Who took part and what was chosen never stand together (limit E5). An answer is a [`Choice`]: an id by chance, no
-//! time, nobody. Words are a [`Remark`] of their own, so that not even the answers of one sheet lead to its words.
+//! No row links a respondent to an answer (limit E5). A [`Choice`] has a random id, no time and no person.
+//! Free text is a separate [`Remark`], so the answers of a sheet do not lead to its text.
 //!
 //! States and what is left out: `docs/states/survey.md`.
 
@@ -158,7 +158,7 @@ refusals! {
         NotYet { from: Day } => Conflict("refusal-survey-not-yet").values(day = from),
         /// Its last day is over.
         Over { until: Day } => Conflict("refusal-survey-over").values(day = until),
-        /// Who answers is not among those asked.
+        /// The respondent is not eligible for this survey.
         NotAsked => Forbidden("refusal-survey-not-asked"),
         /// The household or the person has answered: final once cast.
         Answered => Conflict("refusal-survey-answered"),

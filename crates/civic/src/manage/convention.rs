@@ -1,8 +1,8 @@
 //! Upkeep conventions: what the users of a facility agreed to do for it, how often and with what money.
 //!
 //! A convention is an agreement and punishes nobody: texts that threaten with fines, loss of welfare or shame are refused, with the words
-//! and the law ([`crate::wording`]). What is in force is never rewritten: a correction is a new one that takes the place of the old, with its
-//! reason, and both stay readable.
+//! and the law ([`crate::wording`]). A convention in force never changes. A correction replaces it with a new one and gives a reason.
+//! Both stay readable.
 //!
 //! States and what is left out: `docs/states/convention.md`.
 

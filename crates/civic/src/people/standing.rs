@@ -209,7 +209,7 @@ refusals! {
     pub enum StandingRefusal {
         /// There is no such post at a place of that kind.
         PostNotThere => Invalid("refusal-standing-post-not-there").field("post"),
-        /// Who gives it may not give this post: a county officer gives posts at county and township.
+        /// The actor may not grant this post. A county officer grants county and township posts.
         NotGiven => Forbidden("refusal-standing-not-given").field("post"),
         /// The same person holds it there already.
         Held { from: Day } => Conflict("refusal-standing-held").field("login").values(from),

@@ -72,7 +72,7 @@ refusals! {
         /// A village is asked to do something, and nobody says which office pays (Villagers' Committees Law art. 43: what is handed to
         /// villages is lawful and funded).
         Unfunded => Invalid("refusal-task-unfunded").field("funding"),
-        /// Whoever answers for it is among the helpers.
+        /// The responsible organisation is also listed as a helper.
         OwnerHelps => Invalid("refusal-task-owner-helps").field("helpers"),
         /// Too many helpers.
         TooMany { max: usize } => Invalid("refusal-task-too-many").field("helpers").values(max),

@@ -239,7 +239,7 @@ pub enum Shown {
 pub trait Recorded {
     /// Which noun.
     const NOUN: Noun;
-    /// Its id.
+    /// The id under which the record files its entries.
     fn noun_id(&self) -> Uuid;
     /// The matters that it belongs to; they find the entry in their timeline. Empty only for nouns outside every matter.
     fn matters(&self) -> Vec<MatterId>;

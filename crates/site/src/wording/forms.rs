@@ -4,7 +4,7 @@
 
 use civic::record::Noun;
 
-/// Who reads a field.
+/// The readers of a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reach {
     /// Everybody: it is checked.
@@ -39,7 +39,7 @@ pub struct Form {
 }
 
 impl Form {
-    /// Who reads a field; `None` when it is not declared.
+    /// The readers of a field; `None` if it is not declared.
     pub fn reach(&self, field: &str) -> Option<Reach> {
         let field = field.replace(|c: char| c.is_ascii_digit(), "");
         let lists = [(self.public, Reach::Public), (self.signed, Reach::Signed), (self.private, Reach::Private)];

@@ -233,7 +233,7 @@ pub(super) fn benefits(book: &mut Book, course: &mut Course<'_>, on: Day) -> Res
     Ok(households)
 }
 
-/// Who has something of it, the case, thanks. The books hang out still: the township lets that pass, for all to see.
+/// Writes the beneficiaries, the case and the thanks. The final account is still posted, so the township enters a public waiver.
 pub(super) fn share(book: &mut Book, course: &mut Course<'_>, project: &Project, on: Day) -> Result<()> {
     let (at, today) = course.tick(on, 9, 30);
     let officer = &course.township()?.officer;

@@ -163,7 +163,7 @@ refusals! {
         TooMany { max: i64 } => Invalid("refusal-project-too-many").field("amount").values(max),
         /// The entry was confirmed or refused before.
         Payment { state: PaymentState } => Conflict("refusal-claim-payment").values(state),
-        /// Whoever wrote it down does not confirm it.
+        /// The account that entered the payment cannot confirm it.
         EnteredByYou => Forbidden("refusal-claim-entered-by-you"),
     } wraps {
         /// A text is not taken.

@@ -38,9 +38,9 @@ pub struct Payment {
     /// Why; of money that is taken back only.
     pub reason: Option<String>,
     pub state: PaymentState,
-    /// Who wrote it down.
+    /// The account that entered it.
     pub entered_by: Option<AccountId>,
-    /// Who confirmed or refused it, in which post.
+    /// The account and post that confirmed or refused it.
     pub judged_by: Option<(AccountId, Post)>,
     pub judged_on: Option<Day>,
     /// Why it was not found so.

@@ -109,15 +109,14 @@ tokens! {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
     pub title: String,
-    /// What is built.
+    /// A description of the works.
     pub what: String,
     /// Where, in words.
     pub spot: String,
     /// The organisation that leads it, in words.
     pub lead: String,
-    /// Who else takes part and with what, in words.
+    /// The partners and their contributions, as free text.
     pub partners: Option<String>,
-    /// What is done.
     pub nature: Nature,
     pub purpose: Purpose,
     /// How large.
@@ -128,7 +127,7 @@ pub struct Plan {
     pub until: Day,
     /// How it is kept afterwards.
     pub upkeep: Option<String>,
-    /// Who looks after safety and quality: a name or a function.
+    /// The name or function of the person responsible for safety and quality.
     pub safety: Option<String>,
     /// What it brings, with where the figures come from; only said, never asked for.
     pub result: Option<String>,
@@ -211,13 +210,11 @@ refusals! {
 #[derive(Clone, Copy, Debug)]
 pub struct PlanForm<'a> {
     pub title: &'a str,
-    /// What is built.
+    /// A description of the works.
     pub what: &'a str,
     pub spot: &'a str,
     pub lead: &'a str,
-    /// Who else takes part.
     pub partners: &'a str,
-    /// What is done.
     pub nature: Nature,
     pub purpose: Purpose,
     /// How large.
@@ -228,7 +225,7 @@ pub struct PlanForm<'a> {
     pub until: Option<Day>,
     /// How it is kept afterwards.
     pub upkeep: &'a str,
-    /// Who looks after safety.
+    /// The person responsible for safety.
     pub safety: &'a str,
     /// What it brings.
     pub result: &'a str,

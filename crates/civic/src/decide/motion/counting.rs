@@ -13,7 +13,7 @@ use crate::time::{Day, Timestamp};
 use crate::wait::never_waits;
 use uuid::Uuid;
 
-/// What was counted. Who came and did neither is "not voting" and is computed, never entered.
+/// The counted votes. The program computes the number of attendees who did not vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
     pub in_favour: Weight,
@@ -35,9 +35,9 @@ impl Tally {
 pub struct Counting {
     /// What was counted.
     pub tally: Tally,
-    /// Who counted.
+    /// The person who counted.
     pub teller: String,
-    /// Who watched the counting.
+    /// The person who watched the count.
     pub scrutineer: String,
     /// Whether a secret vote was taken on paper ballots and counted on the spot.
     pub on_paper_ballots: bool,
@@ -59,13 +59,13 @@ pub struct Count {
     pub reason: Option<String>,
     /// The count that this one corrects.
     pub corrects: Option<CountId>,
-    /// Who stood on the roll.
+    /// The size of the roll.
     pub roll: Weight,
-    /// Who had come by then, with those who had left again.
+    /// All attendees up to the vote, including those who left.
     pub came: Weight,
-    /// Who was there at the vote.
+    /// The attendees present at the vote.
     pub there: Weight,
-    /// Who of them did not vote because it was their own affair.
+    /// Those present who did not vote because of a conflict of interest.
     pub recused: Weight,
     /// What the form said.
     pub counting: Counting,
@@ -115,8 +115,8 @@ pub fn count(
     counted(meeting, motion, facts, counting, rules, first, id, now)
 }
 
-/// Counts a motion again, during the meeting or after it: the numbers of the last count were wrong. Who was there stays as it
-/// was; the old count stays too.
+/// Corrects a wrong count, during or after the meeting.
+/// The attendance does not change, and the old count is kept.
 #[expect(clippy::too_many_arguments, reason = "every fact that decides a vote is named")]
 pub fn recount(
     meeting: &Meeting,
@@ -145,7 +145,7 @@ pub fn recount(
     counted(meeting, motion, facts, counting, rules, next, id, now)
 }
 
-/// Who was there when hands were counted.
+/// The attendance at the time of the count.
 #[derive(Clone, Copy)]
 struct Attending {
     roll: Weight,
@@ -257,8 +257,8 @@ pub struct Judged {
 /// art. 27, 29: "经到会人员的过半数通过"): who came and raised no hand counts as not in favour. The collective counts all its
 /// members (Collective Organisations Law art. 27), owners count those who take part (Civil Code art. 278).
 ///
-/// Who left early is no longer there for the quorum and still counts in "到会人员": of two readings the stricter one, so that
-/// no decision ever rests on people having gone home (docs/decisions/0010-who-counts-at-a-meeting.md).
+/// An attendee who left early does not count for the quorum, but still counts in "到会人员". This is the stricter reading:
+/// no motion passes because people went home (docs/decisions/0010-who-counts-at-a-meeting.md).
 pub fn judge(
     roll: Weight,
     came: Weight,
@@ -359,7 +359,7 @@ impl Recorded for Count {
         sheet.at("recorded_at", self.recorded_at);
     }
     fn shown(&self) -> Shown {
-        // Who counted stands on the signed paper.
+        // The tellers' names appear only on the signed paper.
         Shown::Texts(&["reason", "dissent"])
     }
 }

@@ -7,17 +7,17 @@ use crate::rules::{Measure, Of, RuleRef};
 /// "Why it passed": every number filled in, with the rules. Computed from a count alone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// Who stood on the roll.
+    /// The size of the roll.
     pub roll: Weight,
     /// How many had to be there or take part.
     pub needed: Weight,
-    /// Who had come.
+    /// All attendees up to the vote.
     pub came: Weight,
-    /// Who was there at the vote.
+    /// The attendees present at the vote.
     pub there: Weight,
-    /// Who had left before it.
+    /// The attendees who left before the vote.
     pub left: Weight,
-    /// Who did not vote because it was their own affair.
+    /// Those present who did not vote because of a conflict of interest.
     pub recused: Weight,
     pub in_favour: Weight,
     pub against: Weight,

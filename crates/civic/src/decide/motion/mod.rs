@@ -72,11 +72,9 @@ pub struct Motion {
     pub item: Item,
     /// How the vote is taken.
     pub ballot_mode: BallotMode,
-    /// What is to be decided, at most [`MOTION_MAX`] characters.
+    /// The proposal, at most [`MOTION_MAX`] characters.
     pub text: String,
-    /// Who moved it.
     pub mover: Option<String>,
-    /// Who seconded it.
     pub seconder: Option<String>,
     /// Units whose own affair it is and who do not vote on it.
     pub recused: Vec<Uuid>,
@@ -158,11 +156,9 @@ pub struct Wording {
     pub item: Item,
     /// How the vote is taken.
     pub ballot_mode: BallotMode,
-    /// What is to be decided.
+    /// The proposal.
     pub text: String,
-    /// Who moved it.
     pub mover: Option<String>,
-    /// Who seconded it.
     pub seconder: Option<String>,
 }
 
@@ -270,7 +266,7 @@ impl Recorded for Motion {
         sheet.at("put_at", self.put_at);
     }
     fn shown(&self) -> Shown {
-        // Who moved it stands on the signed paper.
+        // The mover's name appears only on the signed paper.
         Shown::Texts(&["text"])
     }
 }

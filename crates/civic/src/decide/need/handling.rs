@@ -22,7 +22,7 @@ pub struct SortForm<'a> {
     pub categories: &'a [Category],
     /// Why it presses.
     pub pressing: &'a [Pressing],
-    /// Who takes care of it.
+    /// The account that handles the need.
     pub owner: AccountId,
     /// The office that it is handed on to.
     pub referred_to: &'a str,

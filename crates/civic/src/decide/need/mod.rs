@@ -52,9 +52,9 @@ tokens! {
         Sorted = "sorted",
         /// It goes on with another need that says the same.
         Merged = "merged",
-        /// Who raised it has an answer.
+        /// The raiser has an answer.
         Answered = "answered",
-        /// Who raised it took it back before anybody had looked at it.
+        /// The raiser withdrew it before it was sorted.
         Withdrawn = "withdrawn",
     }
     /// How it was raised.
@@ -187,7 +187,7 @@ pub struct Need {
     pub sorted: Option<Day>,
     /// Why it presses.
     pub pressing: Vec<Pressing>,
-    /// Who takes care of it.
+    /// The account that handles the need.
     pub owner: Option<AccountId>,
     /// The office that it was handed on to.
     pub referred_to: Option<String>,
@@ -446,8 +446,8 @@ impl Recorded for Need {
         sheet.text_or_none("public_text", self.public_text.as_deref());
         sheet.text_or_none("reply", self.reply.as_deref());
         sheet.text_or_none("reason", self.reason.as_deref());
-        // Whoever reads the record must not see which needs have the same raiser or helper, nor a code that opens one: these
-        // stand there salted, like texts, and can be erased like them.
+        // The record must not reveal slip codes, or which needs share a raiser or helper.
+        // These facts are salted like texts, and can be erased like them.
         sheet.text("code", &self.code.digits());
         sheet.text_or_none("audio", self.audio.map(|id| id.to_string()).as_deref());
         sheet.text_or_none("resident", self.resident.map(|id| id.to_string()).as_deref());

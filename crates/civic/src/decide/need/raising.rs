@@ -69,7 +69,7 @@ pub fn raise(
     }
     let spot = faults.take(text::line(intake.spot, SPOT_MAX).map_err(TextFault::at("where")));
 
-    // Who stays unnamed leaves nothing behind, even where the form or the session knew more.
+    // An anonymous need stores no identity, even if the form or the session has one.
     let unnamed = intake.who == Who::Anonymous;
     let resident = intake.resident.filter(|_| !unnamed);
     let name = if unnamed {
@@ -79,7 +79,7 @@ pub fn raise(
         if given == Some(None) {
             faults.add(NeedRefusal::NameMissing);
         }
-        // Who gives the surname alone keeps the rest, also where the roll would know it.
+        // Store only the surname if the raiser chose that, even if the roll has the full name.
         given.map(|name| name.map(|name| if intake.who == Who::Surname { surname(&name) } else { name }))
     };
 

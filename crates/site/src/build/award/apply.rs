@@ -47,7 +47,7 @@ struct Asked {
     rules: Arc<Rules>,
 }
 
-/// What is asked for; `None` where no scheme of that name counts for the project.
+/// The requested award; `None` if no scheme of that name applies to the project.
 async fn asked(visit: &Visit, id: &str, f: &Fields) -> Result<Option<Asked>> {
     let id = id_of(id)?;
     let people = count(f.value("people"), PEOPLE_MAX).filter(|people| *people > 0);

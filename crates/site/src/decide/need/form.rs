@@ -41,7 +41,7 @@ async fn open(visit: Visit, fields: Fields, help: bool) -> Result<Response> {
     let kind = Kind::of(&fields);
     let Some(code) = code else { return choose(&visit, &raiser, under.or(asked), help, &kind).await };
     let ground = ground(&visit, code).await?;
-    // Who is there to help others gets the form for that; what it asks of consent is not left to a link.
+    // A helper always gets the helper's form, so that no link skips the consent question.
     let helps = visit.could(Action::HelpRaise, &ground.path);
     if !help && (raiser.helper().is_some() || (matches!(raiser, Raiser::Visitor) && helps)) {
         visit.may(&ground.path, Visibility::Public)?;

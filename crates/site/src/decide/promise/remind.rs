@@ -23,7 +23,7 @@ struct Marks {
     set: HashSet<u64>,
 }
 
-/// Who reminded today. A stored mark would name the resident to anybody who has the key and tries the roll, so marks stay in memory.
+/// Marks of today's reminders. They stay in memory, because the key's holder could match stored marks against the roll.
 #[derive(Default)]
 pub(crate) struct Reminded(Mutex<HashMap<(CountyId, Day), Marks>>);
 

@@ -12,7 +12,7 @@ pub(super) fn who(one: &Promise, w: &W) -> String {
     one.who.clone().unwrap_or_else(|| w.token(one.post))
 }
 
-/// Who owes it, by when, and how it stands. `day` writes a day.
+/// The responsible body, the due day and the state, in one line. `day` formats a day.
 pub(crate) fn standing(one: &Promise, w: &W, day: impl Fn(&Day) -> String) -> String {
     let dated = |key, on: Option<Day>| on.map(|on| w.t1(key, "day", day(&on))).unwrap_or_default();
     let due = one.due.map_or_else(|| w.t("promise-no-day"), |due| dated("promise-due", Some(due)));

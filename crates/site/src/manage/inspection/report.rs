@@ -67,7 +67,7 @@ pub(super) async fn send(visit: Visit, Path(number): Path<String>, mut f: Fields
     let photos = photos(&visit, &mut f, "photo", (0, 1)).await?;
     let Some(finding) = finding.filter(|_| f.ok()) else { return page(&visit, &loaded, f).again() };
     let signed = visit.signed.as_ref().and_then(|signed| Some((signed.account, signed.resident.as_ref()?)));
-    // Who it was is kept where the person says so, and where a helper enters it: what a helper does is written down as a helper's act.
+    // Store the reporter only with consent, or if a helper enters the report. A helper's acts are always attributed.
     let (resident, helper) = match signed {
         Some((account, one)) if !one.own => (Some(one.id), Some(account)),
         Some((_, one)) if f.is("named", "1") => (Some(one.id), None),
