@@ -3,12 +3,11 @@
 use crate::settings::Settings;
 use anyhow::{Context, Result, anyhow, bail};
 use civic::id::Chance;
-use civic::record::Actor;
 use civic::time::Timestamp;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use store::people::county::{self, County};
-use store::{Db, Deed, Engine, Options, Quiet};
+use store::{Db, Deed, Engine, Occasion, Options};
 
 /// The clock of this machine.
 #[expect(clippy::disallowed_methods, reason = "the binary is where the clock is read")]
@@ -23,13 +22,7 @@ pub fn deed<T: Send + 'static>(
     county: &County,
     f: impl Fn(&mut Deed<'_, '_>) -> store::Result<T> + Send + 'static,
 ) -> store::Result<T> {
-    let now = now();
-    let today = site::App::zone(county).day(now);
-    db.write_now(county.id, move |tx| {
-        let mut chance = Unforeseen;
-        let mut deed = Deed::new(tx, Actor::NOBODY, now, today, &mut chance);
-        f(&mut deed).map(|value| deed.done_or(Quiet::Nothing, value))
-    })
+    db.write_now(county.id, Occasion::unattended(now(), &site::App::zone(county)).deed(|| Unforeseen, f))
 }
 
 /// Bytes that nobody can foresee, from the operating system.

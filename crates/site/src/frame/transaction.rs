@@ -2,9 +2,8 @@
 
 use super::{App, Error, Result, Visit};
 use civic::people::standing::Post;
-use civic::record::Actor;
 use store::people::county::County;
-use store::{Deed, Quiet, Tx};
+use store::{Deed, Occasion, Quiet, Tx};
 
 impl Visit {
     /// Reads in one transaction of the visited county.
@@ -22,12 +21,9 @@ impl Visit {
         F: Fn(&mut Deed<'_, '_>) -> Result<T> + Send + 'static,
         T: Send + 'static,
     {
-        let (app, actor, now, today) = (self.app.clone(), self.actor(post), self.now, self.today);
-        self.app.db().write(self.county.id, move |tx| {
-            let mut chance = app.chance();
-            let mut deed = Deed::new(tx, actor, now, today, &mut chance);
-            f(&mut deed).map(|value| deed.done_or(quiet, value))
-        })
+        let (app, occasion) =
+            (self.app.clone(), Occasion { actor: self.actor(post), now: self.now, today: self.today, quiet });
+        self.app.db().write(self.county.id, occasion.deed(move || app.chance(), f))
     }
 }
 
@@ -38,13 +34,8 @@ impl App {
         F: Fn(&mut Deed<'_, '_>) -> Result<T> + Send + 'static,
         T: Send + 'static,
     {
-        let (app, now) = (self.clone(), self.now());
-        let today = Self::zone(county).day(now);
-        self.db().write_now(county.id, move |tx| {
-            let mut chance = app.chance();
-            let mut deed = Deed::new(tx, Actor::NOBODY, now, today, &mut chance);
-            f(&mut deed).map(|value| deed.done_or(Quiet::Nothing, value))
-        })
+        let (app, occasion) = (self.clone(), Occasion::unattended(self.now(), &Self::zone(county)));
+        self.db().write_now(county.id, occasion.deed(move || app.chance(), f))
     }
 
     /// One step of a sweep; answers whether it was taken. If somebody wrote in between, the next sweep tries again.
