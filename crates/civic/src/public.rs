@@ -1,9 +1,9 @@
-//! The text, title, place and day under which everybody may find a noun. Search, feeds and the API's list derive from it.
+//! The text, title, place and day under which everybody may find a noun. Search, feeds and the API's lists derive from it.
 
 use crate::id::{Id, PlaceId};
 use crate::stage::Stage;
 use crate::time::Day;
-use crate::{build, decide, people, programme, record, rules, share, tokens, wording};
+use crate::{decide, people, record, rules, share, tokens, wording};
 use uuid::Uuid;
 
 tokens! {
@@ -68,11 +68,22 @@ tokens! {
 
 /// Every kept noun says what everybody may find of it.
 pub trait Public {
-    /// Whether any noun of this type has a listing. If not, a write costs no statement for it.
+    /// Whether any noun of this type has a searched listing. If not, a write costs no statement for it.
     const LISTED: bool = true;
 
     /// `None` for a draft and for anything private. Never include a field that may name a person, even if a page shows it.
     fn public(&self) -> Option<Listing>;
+
+    /// The listing that the search index holds.
+    fn searched(&self) -> Option<Listing> {
+        self.public().filter(|listing| listing.searched)
+    }
+}
+
+/// Drops the nouns that are not public, and keeps the order.
+pub fn published<N: Public>(mut nouns: Vec<N>) -> Vec<N> {
+    nouns.retain(|one| one.public().is_some());
+    nouns
 }
 
 /// The public side of one noun.
@@ -84,6 +95,8 @@ pub struct Listing {
     pub heading: Option<Heading>,
     /// One line for each field.
     pub text: String,
+    /// `false` if only the list of its own type and its matter's history show it.
+    pub searched: bool,
 }
 
 /// Makes a listing a hit of its own. A value that is `None` comes from the nearest parent that has it.
@@ -141,14 +154,23 @@ impl Heading {
 
     /// The listing of a noun that belongs to no other. It needs a place.
     pub const fn alone(self) -> Listing {
-        Listing { parent: None, heading: Some(self), text: String::new() }
+        Listing { parent: None, heading: Some(self), text: String::new(), searched: true }
     }
 }
 
 impl Listing {
+    /// The listing of a noun that stays on public record but is not searched: it no longer holds, or it has no text of its own.
+    pub const ON_RECORD: Self = Self { parent: None, heading: None, text: String::new(), searched: false };
+
+    /// This listing if the noun is `current`, else [`Listing::ON_RECORD`].
+    #[must_use]
+    pub fn searched_if(self, current: bool) -> Self {
+        if current { self } else { Self::ON_RECORD }
+    }
+
     /// The listing of a noun that stands on its parent's page and is found with it.
     pub fn part_of<T>(parent: Id<T>) -> Self {
-        Self { parent: Some(parent.uuid()), heading: None, text: String::new() }
+        Self { parent: Some(parent.uuid()), heading: None, text: String::new(), searched: true }
     }
 
     /// Adds texts: an array, an `Option` or any other iterator.
@@ -176,8 +198,7 @@ macro_rules! unlisted {
 }
 
 unlisted! {
-    // These are about a person. A page may show thanks or a giver with consent, but a feed's copy would outlive that consent.
-    build::contribution::Contribution,
+    // These are about a person. A page may show thanks with consent, but a feed's copy would outlive that consent.
     decide::answer::Answer,
     decide::attendance::Attendance,
     decide::roll::Roll,
@@ -193,9 +214,8 @@ unlisted! {
     wording::clearance::Clearance,
     crate::revision::Revision,
     wording::removal::Removal,
-    // These are found through their meeting, announcement and matter.
+    // These are found through their meeting and matter.
     decide::motion::Count,
-    programme::disclosure::Disclosure,
     record::dossier::Dossier,
     // These describe how the county is set up, and have directories of their own.
     people::place::Place,

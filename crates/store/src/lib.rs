@@ -28,6 +28,7 @@ pub mod overview;
 pub mod people;
 pub mod persons;
 pub mod programme;
+mod public;
 pub mod record;
 pub mod retirement;
 pub mod revision;

@@ -500,8 +500,8 @@ impl Recorded for Acceptance {
 
 impl Public for Acceptance {
     fn public(&self) -> Option<Listing> {
-        let heading = Heading::new(Kind::Acceptance, self.held_on);
-        (self.state == AcceptanceState::Confirmed).then(|| heading.under(self.project).says([&self.quality]))
+        let listing = Heading::new(Kind::Acceptance, self.held_on).under(self.project).says([&self.quality]);
+        (self.state != AcceptanceState::Entered).then(|| listing.searched_if(self.state == AcceptanceState::Confirmed))
     }
 }
 

@@ -14,6 +14,7 @@ use crate::id::{AccountId, ContributionId, HouseholdId, MatterId, ProjectId, Res
 use crate::money::Fen;
 use crate::people::standing::Post;
 use crate::persons::{Erasure, Holding, Mention, Persons, Until};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet, Shown};
 use crate::refusal::{Faults, TextFault};
 use crate::refusals;
@@ -673,6 +674,15 @@ impl Waits for Contribution {
             .since(self.given_on)
             .not_by(self.entered_by);
         Wait { amount, ..duty }.when(self.state == ContributionState::Entered)
+    }
+}
+
+impl Public for Contribution {
+    const LISTED: bool = false;
+    /// The project's book shows it once it has arrived. The search never does, because a copy would outlive the giver's consent.
+    fn public(&self) -> Option<Listing> {
+        matches!(self.state, ContributionState::Entered | ContributionState::Confirmed | ContributionState::Returned)
+            .then_some(Listing::ON_RECORD)
     }
 }
 

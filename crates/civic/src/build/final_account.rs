@@ -509,7 +509,9 @@ impl Recorded for FinalAccount {
 
 impl Public for FinalAccount {
     fn public(&self) -> Option<Listing> {
-        let day = self.posted_on.filter(|_| self.state != FinalAccountState::Replaced)?;
+        let Some(day) = self.posted_on.filter(|_| self.state != FinalAccountState::Replaced) else {
+            return (self.state != FinalAccountState::Entered).then_some(Listing::ON_RECORD);
+        };
         let lines = self.lines.iter().map(|line| &line.planned.name);
         Some(Heading::new(Kind::FinalAccount, day).under(self.project).says(lines).says(&self.rest_use))
     }

@@ -242,8 +242,8 @@ impl Recorded for Resolution {
 
 impl Public for Resolution {
     fn public(&self) -> Option<Listing> {
-        let heading = Heading::new(Kind::Resolution, self.resolved_on).at(self.place);
-        (self.state != ResolutionState::Void).then(|| heading.under(self.matter).says([&self.text, &self.who_acts]))
+        let listing = Heading::new(Kind::Resolution, self.resolved_on).at(self.place).under(self.matter);
+        Some(listing.says([&self.text, &self.who_acts]).searched_if(self.state != ResolutionState::Void))
     }
 }
 

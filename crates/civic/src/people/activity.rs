@@ -243,8 +243,8 @@ impl Recorded for Activity {
 
 impl Public for Activity {
     fn public(&self) -> Option<Listing> {
-        let heading = Heading::new(Kind::Activity, self.held).at(self.place);
-        (self.state != ActivityState::Struck).then(|| heading.under(self.organisation).says([&self.purpose]))
+        let listing = Heading::new(Kind::Activity, self.held).at(self.place).under(self.organisation);
+        Some(listing.says([&self.purpose]).searched_if(self.state != ActivityState::Struck))
     }
 }
 

@@ -7,6 +7,7 @@
 use super::announcement::Announcement;
 use crate::decide::convocation::rule_word;
 use crate::id::{AnnouncementId, DisclosureId, MatterId, PlaceId};
+use crate::public::{Listing, Public};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusals;
 use crate::rules::{RuleRef, Ruled};
@@ -195,6 +196,14 @@ impl Waits for Disclosure {
             .by(self.period.due)
             .since(self.period.until)
             .when(self.state == DisclosureState::Owed)
+    }
+}
+
+impl Public for Disclosure {
+    const LISTED: bool = false;
+    /// The search finds its announcement.
+    fn public(&self) -> Option<Listing> {
+        Some(Listing::ON_RECORD)
     }
 }
 

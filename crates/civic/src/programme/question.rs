@@ -284,7 +284,9 @@ impl Recorded for Question {
 
 impl Public for Question {
     fn public(&self) -> Option<Listing> {
-        let asked = self.public_text.as_ref().filter(|_| self.state == QuestionState::Answered)?;
+        let Some(asked) = self.public_text.as_ref().filter(|_| self.state == QuestionState::Answered) else {
+            return (self.state != QuestionState::Withdrawn).then_some(Listing::ON_RECORD);
+        };
         Some(Listing::part_of(self.announcement).says([asked]).says(&self.answer))
     }
 }

@@ -254,7 +254,9 @@ impl Recorded for Case {
 impl Public for Case {
     fn public(&self) -> Option<Listing> {
         let Story { title, problem, process, money, result, failed, contact } = &self.story;
-        let day = self.published_on.filter(|_| self.state == CaseState::Published)?;
+        let Some(day) = self.published_on.filter(|_| self.state == CaseState::Published) else {
+            return self.is_public().then_some(Listing::ON_RECORD);
+        };
         let listing = Heading::new(Kind::Case, day).titled(title).under(self.matter);
         Some(listing.says([problem, process, money, result, failed, contact]))
     }

@@ -11,6 +11,7 @@ use civic::build::final_account::{FinalAccount, FinalAccountState};
 use civic::build::project::{ChangeOrder, Project};
 use civic::decide::objection::{Against, Objection};
 use civic::id::{MatterId, ProjectId};
+use civic::public::Public;
 use civic::time::Day;
 use civic::token::Token;
 use store::Tx;
@@ -58,7 +59,7 @@ pub fn load(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<Built> {
 /// Their events. A draft is nobody's business yet.
 pub fn events(built: &Built, w: &W, today: Day) -> Vec<Event> {
     let mut events = Vec::new();
-    for one in built.projects.iter().filter(|one| one.is_public()) {
+    for one in built.projects.iter().filter(|one| one.public().is_some()) {
         let href = format!("/projects/{}", one.id);
         let link = || Detail::Link { href: href.clone(), text: w.t("project-read") };
         let mut say = |name: &str, day: Option<Day>, key: &str, figure: Figure, details: Vec<Detail>| {

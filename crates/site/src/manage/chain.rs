@@ -7,6 +7,7 @@ use civic::manage::convention::Convention;
 use civic::manage::facility::Facility;
 use civic::manage::inspection::Inspection;
 use civic::manage::roster::Roster;
+use civic::public::published;
 use civic::time::Day;
 use store::Tx;
 use store::manage::{convention, facility, inspection, roster};
@@ -24,14 +25,14 @@ pub struct Managed {
 
 /// Loads them for a matter and those merged into it.
 pub fn load(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<Managed> {
-    let facilities = facility::of_matter(tx, matter)?;
+    let facilities = published(facility::of_matter(tx, matter)?);
     if facilities.is_empty() {
         return Ok(Managed::default());
     }
     Ok(Managed {
         facilities,
-        conventions: convention::of_matter(tx, matter)?,
-        rosters: roster::of_matter(tx, matter)?,
+        conventions: published(convention::of_matter(tx, matter)?),
+        rosters: published(roster::of_matter(tx, matter)?),
         faults: inspection::of_matter(tx, matter)?,
     })
 }

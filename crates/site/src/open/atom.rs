@@ -11,7 +11,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::people::place::{Place, PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
-use civic::public::Kind;
+use civic::public::{Kind, published};
 use civic::time::Day;
 use civic::token::Token;
 use store::decide::matter::{self, Far, Within};
@@ -85,7 +85,7 @@ async fn of_place(visit: Visit, Path(code): Path<String>) -> Result<Response> {
         .read(move |tx| {
             let own = place::by_code(tx, code, today)?;
             let line = place::line(tx, own.id)?;
-            let rows = matter::list(tx, Within::of(&line), Far::Anywhere, None, None, ENTRIES_MAX)?;
+            let rows = published(matter::list(tx, Within::of(&line), Far::Anywhere, None, None, ENTRIES_MAX)?);
             Ok((line, rows))
         })
         .await?;

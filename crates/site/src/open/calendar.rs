@@ -10,6 +10,7 @@ use civic::id::{MeetingId, PlaceId, RosterId};
 use civic::manage::roster::SlotState;
 use civic::people::place::PlaceCode;
 use civic::people::standing::{Action, Visibility};
+use civic::public::published;
 use civic::time::{Day, Timestamp};
 use store::decide::matter::Within;
 use store::decide::meeting::{self, ListedMeeting, When};
@@ -165,7 +166,7 @@ async fn meetings(visit: Visit, Path(code): Path<String>) -> Result<Response> {
             let within = Within::of(&place::line(tx, own.id)?);
             let mut rows = meeting::list(tx, within, When::ToCome(today), None, EVENTS_MAX)?;
             rows.extend(meeting::list(tx, within, When::Past(today), None, EVENTS_MAX)?);
-            Ok((own.name, rows))
+            Ok((own.name, published(rows)))
         })
         .await?;
     let w = visit.w();

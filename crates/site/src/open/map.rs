@@ -10,6 +10,7 @@ use civic::id::{FacilityId, MatterId};
 use civic::people::place::PlaceCode;
 use civic::people::standing::{Action, Visibility};
 use civic::point::{Point, in_degrees};
+use civic::public::published;
 use civic::token::Token;
 use serde::Serialize;
 use serde_json::value::RawValue;
@@ -105,7 +106,7 @@ async fn facilities(visit: Visit, Path(code): Path<String>, asked: Fields) -> Re
         .await?;
     let more = cut(&mut rows, limit);
     let last = rows.last().filter(|_| more).map(|last| last.facility.id.to_string());
-    let features = rows.into_iter().map(|row| {
+    let features = published(rows).into_iter().map(|row| {
         let own = row.facility;
         Ok(Feature {
             r#type: "Feature",
@@ -145,7 +146,7 @@ async fn matters(visit: Visit, Path(code): Path<String>, asked: Fields) -> Resul
     for (matter, at) in built {
         points.entry(matter).or_insert(at);
     }
-    let features = rows.into_iter().map(|row| {
+    let features = published(rows).into_iter().map(|row| {
         let own = row.matter;
         let number = own.number.as_ref().map(ToString::to_string).unwrap_or_default();
         Ok(Feature {

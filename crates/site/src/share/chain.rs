@@ -4,8 +4,9 @@ use super::benefit::facts;
 use crate::decide::matter::chain::{Detail, Event, Figure};
 use crate::frame::W;
 use civic::id::MatterId;
+use civic::public::published;
 use civic::share::benefit::Benefit;
-use civic::share::case::{Case, CaseState};
+use civic::share::case::Case;
 use civic::share::honour::{Honour, HonourState};
 use civic::time::Day;
 use store::Tx;
@@ -25,8 +26,8 @@ pub struct Shared {
 /// Loads them.
 pub fn load(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<Shared> {
     Ok(Shared {
-        benefits: benefit::of_matter(tx, matter)?,
-        cases: case::of_matter(tx, matter)?,
+        benefits: published(benefit::of_matter(tx, matter)?),
+        cases: published(case::of_matter(tx, matter)?),
         honours: honour::of_matter(tx, matter)?,
     })
 }
@@ -56,7 +57,7 @@ pub fn events(shared: &Shared, w: &W, today: Day) -> Vec<Event> {
             details,
         });
     }
-    for one in shared.cases.iter().filter(|one| one.state != CaseState::Draft) {
+    for one in &shared.cases {
         let Some(day) = one.published_on else { continue };
         events.push(Event {
             id: format!("case-{}", one.edition),

@@ -15,7 +15,7 @@ const DEPTH_MAX: usize = 8;
 ///
 /// An unchanged listing costs one read. An unlisted type costs nothing, and neither does a `new` noun that is not public.
 pub fn follow<K: Kept>(tx: &mut Tx<'_>, one: &K, new: bool) -> Result<()> {
-    let (id, after) = (one.noun_id(), one.public());
+    let (id, after) = (one.noun_id(), one.searched());
     let before = if new || !K::LISTED { None } else { listing::get(tx, id)? };
     if before == after {
         return Ok(());
@@ -64,7 +64,7 @@ pub(super) fn compose(tx: &mut Tx<'_>, id: Uuid) -> Result<Option<(Kind, Uuid, O
     let (mut headed, mut next) = (Vec::new(), Some(id));
     for _ in 0..DEPTH_MAX {
         let Some(id) = next else { break };
-        let Some(Listing { parent, heading, text }) = listing::get(tx, id)? else { break };
+        let Some(Listing { parent, heading, text, .. }) = listing::get(tx, id)? else { break };
         headed.extend(heading.map(|heading| (id, heading, parent, text)));
         next = parent;
     }

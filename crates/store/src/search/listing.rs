@@ -1,4 +1,4 @@
-//! The table `listing`: the result of each noun's `public()`.
+//! The table `listing`: the searched results of each noun's `public()`.
 
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::public::{Heading, Listing};
@@ -12,7 +12,7 @@ impl FromRow for Listing {
         let (parent, text, kind, day) = (row.get()?, row.get()?, row.token_or_none()?, row.get()?);
         let (title, place, number, stage) = (row.get()?, row.get()?, row.get()?, row.token_or_none()?);
         let heading = kind.zip(day).map(|(kind, day)| Heading { kind, day, title, place, number, stage });
-        Ok(Self { parent, heading, text })
+        Ok(Self { parent, heading, text, searched: true })
     }
 }
 

@@ -33,7 +33,7 @@ impl Source {
             ids: kept::ids::<K>,
             public: |tx, id| match kept::read::<K>(tx, id.into()) {
                 Err(Error::Missing | Error::Corrupt { .. }) => Ok(None),
-                read => Ok(read?.public()),
+                read => Ok(read?.searched()),
             },
         })
     }

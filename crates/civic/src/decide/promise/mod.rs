@@ -283,11 +283,11 @@ impl Recorded for Promise {
 impl Public for Promise {
     /// Its source lists the promised words already. The note is found with the task or the matter.
     fn public(&self) -> Option<Listing> {
-        let listing = match self.source {
-            Source::Task(task) => Listing::part_of(task),
-            _ => Listing::part_of(self.matter?),
+        let part = match self.source {
+            Source::Task(task) => Some(Listing::part_of(task)),
+            _ => self.matter.map(Listing::part_of),
         };
-        Some(listing.says([self.note.as_ref()?]))
+        Some(part.map_or(Listing::ON_RECORD, |part| part.says(&self.note).searched_if(self.note.is_some())))
     }
 }
 

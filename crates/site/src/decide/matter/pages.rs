@@ -31,10 +31,11 @@ use civic::decide::point::Point;
 use civic::decide::poll::Poll;
 use civic::decide::prior_step::PriorStep;
 use civic::decide::promise::source::SourceKind;
-use civic::decide::topic::{Topic, TopicState};
+use civic::decide::topic::Topic;
 use civic::id::{CountyId, MatterId};
 use civic::people::place::{Place, PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
+use civic::public::published;
 use civic::revision::PageKind;
 use civic::stage::{MatterKind, Stage, StageState, Waiver};
 use civic::time::Timestamp;
@@ -269,17 +270,17 @@ async fn load(app: &App, county: CountyId, number: &str) -> Result<std::result::
             let line = place::line(tx, matter.place)?;
             let under = matter::under(tx, matter.id)?;
             let needs = need::of_matter(tx, matter.id)?;
-            let topics = topic::of_matter(tx, matter.id)?;
-            let options = option::of_matter(tx, matter.id)?;
-            let steps = prior_step::of_matter(tx, matter.id)?;
-            let meetings = meeting::of_matter(tx, matter.id)?;
-            let points = point::of_matter(tx, matter.id)?;
-            let conversations = conversation::of_matter(tx, matter.id)?;
-            let polls = poll::of_matter(tx, matter.id)?;
-            let panels = panel::of_matter(tx, matter.id)?;
+            let topics = published(topic::of_matter(tx, matter.id)?);
+            let options = published(option::of_matter(tx, matter.id)?);
+            let steps = published(prior_step::of_matter(tx, matter.id)?);
+            let meetings = published(meeting::of_matter(tx, matter.id)?);
+            let points = published(point::of_matter(tx, matter.id)?);
+            let conversations = published(conversation::of_matter(tx, matter.id)?);
+            let polls = published(poll::of_matter(tx, matter.id)?);
+            let panels = published(panel::of_matter(tx, matter.id)?);
             let hung = formal::load(tx, matter.id)?;
             let after = resolved::load(tx, matter.id)?;
-            let waivers = store::stage::of_matter(tx, matter.id)?;
+            let waivers = published(store::stage::of_matter(tx, matter.id)?);
             let built = built::load(tx, matter.id)?;
             let managed = managed::load(tx, matter.id)?;
             let judged = judged::load(tx, matter.id)?;
@@ -592,13 +593,13 @@ fn events(loaded: &Loaded, said: Say<'_>) -> Vec<Event> {
             });
         }
     }
-    for one in loaded.topics.iter().filter(|t| t.state != TopicState::Draft) {
+    for one in &loaded.topics {
         let day = one.opened.unwrap_or(one.created);
         let mut details = vec![Detail::Text(one.background.clone())];
         let rows: Vec<Vec<String>> = loaded
             .options
             .iter()
-            .filter(|o| o.topic == one.id && o.stands())
+            .filter(|o| o.topic == one.id)
             .map(|o| {
                 vec![
                     o.title.clone(),

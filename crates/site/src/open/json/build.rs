@@ -12,10 +12,10 @@ use crate::open::shape::build::{
 use crate::open::shape::{List, Problem};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::acceptance::{self as acceptance_law, AcceptanceState};
+use civic::build::acceptance as acceptance_law;
 use civic::build::claim as claim_law;
 use civic::build::contribution::{Contributed, ContributionKind, ContributionState};
-use civic::build::final_account::{self as final_account_law, FinalAccountState};
+use civic::build::final_account as final_account_law;
 use civic::build::project::{self as law, ProjectState, Source as Found};
 use civic::build::workday::Workdays;
 use civic::build::works::Works;
@@ -310,8 +310,7 @@ async fn acceptances(visit: Visit, Path(id): Path<String>) -> Result<Response> {
         Ok((acceptance::of_project(tx, id)?, acceptance::defects(tx, id)?))
     })
     .await?;
-    let shown = all.into_iter().rev().filter(|one| one.state != AcceptanceState::Entered);
-    whole(shown.map(|one| acceptance_of(one, &defects)).collect())
+    whole(all.into_iter().rev().collect(), |one| acceptance_of(one, &defects))
 }
 
 fn payment_of(one: &claim_law::Payment) -> Payment {
@@ -357,7 +356,7 @@ async fn claims(visit: Visit, Path(id): Path<String>) -> Result<Response> {
         Ok((claim::of_project(tx, id)?, claim::payments_of_project(tx, id)?))
     })
     .await?;
-    whole(all.into_iter().map(|one| claim_of(one, &payments)).collect())
+    whole(all, |one| claim_of(one, &payments))
 }
 
 fn income_of(one: &final_account_law::Income) -> Income {
@@ -407,6 +406,5 @@ async fn accounts(visit: Visit, Path(id): Path<String>) -> Result<Response> {
         Ok((final_account::of_project(tx, loaded.project.id)?, objection::of_matter(tx, loaded.matter.id)?))
     })
     .await?;
-    let shown = all.into_iter().rev().filter(|one| one.state != FinalAccountState::Entered);
-    whole(shown.map(|one| account_of(one, &objections)).collect())
+    whole(all.into_iter().rev().collect(), |one| account_of(one, &objections))
 }

@@ -14,12 +14,12 @@ use crate::open::shape::{List, Problem};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::matter::{Category, Matter as Raised};
-use civic::decide::meeting::{Meeting, MeetingState};
 use civic::decide::objection::{Against, Objection as Objected};
 use civic::decide::posting::Correction;
 use civic::decide::resolution::Resolution as Resolved;
 use civic::id::{MatterId, PlaceId, PostingId, ResolutionId};
 use civic::people::standing::{Action, Visibility};
+use civic::public::published;
 use civic::stage::Stage;
 use civic::token::Token;
 use store::Tx;
@@ -106,23 +106,18 @@ struct Hanging {
 }
 
 fn hanging(tx: &mut Tx<'_>, id: MatterId) -> store::Result<Hanging> {
-    // Of a meeting to which nobody was called nobody knows, also when it was called off.
-    let told = |one: &Meeting| match one.state {
-        MeetingState::Draft => false,
-        MeetingState::Cancelled => one.held_on.is_some(),
-        _ => true,
-    };
-    let (meetings, projects) = (meeting::of_matter(tx, id)?, project::of_matter(tx, id)?);
-    let cases = case::of_matter(tx, id)?;
     Ok(Hanging {
-        meetings: meetings.iter().filter(|one| told(one)).map(|one| href("meetings", one.id)).collect(),
-        resolutions: resolution::of_matter(tx, id)?.iter().map(|one| href("resolutions", one.id)).collect(),
-        postings: posting::of_matter(tx, id)?.iter().map(|one| href("postings", one.id)).collect(),
-        projects: projects.iter().filter(|one| one.is_public()).map(|one| href("projects", one.id)).collect(),
-        facilities: facility::of_matter(tx, id)?.iter().map(|one| href("facilities", &one.number)).collect(),
-        surveys: survey::of_matter(tx, id)?.iter().map(|one| href("surveys", one.id)).collect(),
-        rectifications: rectification::of_matter(tx, id)?.iter().map(|one| href("rectifications", one.id)).collect(),
-        cases: cases.iter().filter(|one| one.is_public()).map(|one| href("cases", one.id)).collect(),
+        meetings: published(meeting::of_matter(tx, id)?).iter().map(|one| href("meetings", one.id)).collect(),
+        resolutions: published(resolution::of_matter(tx, id)?).iter().map(|one| href("resolutions", one.id)).collect(),
+        postings: published(posting::of_matter(tx, id)?).iter().map(|one| href("postings", one.id)).collect(),
+        projects: published(project::of_matter(tx, id)?).iter().map(|one| href("projects", one.id)).collect(),
+        facilities: published(facility::of_matter(tx, id)?).iter().map(|one| href("facilities", &one.number)).collect(),
+        surveys: published(survey::of_matter(tx, id)?).iter().map(|one| href("surveys", one.id)).collect(),
+        rectifications: published(rectification::of_matter(tx, id)?)
+            .iter()
+            .map(|one| href("rectifications", one.id))
+            .collect(),
+        cases: published(case::of_matter(tx, id)?).iter().map(|one| href("cases", one.id)).collect(),
     })
 }
 

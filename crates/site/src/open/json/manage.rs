@@ -126,7 +126,7 @@ fn convention_of(one: Agreed) -> Convention {
     responses((status = 200, body = List<Convention>), (status = 404, body = Problem)))]
 async fn conventions(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let (_, all) = of_facility(&visit, &number, convention::of_facility).await?;
-    whole(all.into_iter().filter(Agreed::is_public).map(convention_of).collect())
+    whole(all, convention_of)
 }
 
 fn roster_line(one: Opened) -> RosterLine {
@@ -145,7 +145,7 @@ fn roster_line(one: Opened) -> RosterLine {
     responses((status = 200, body = List<RosterLine>), (status = 404, body = Problem)))]
 async fn rosters(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let (_, all) = of_facility(&visit, &number, roster::of_facility).await?;
-    whole(all.into_iter().map(roster_line).collect())
+    whole(all, roster_line)
 }
 
 fn turn_of(slot: Slot, taken: usize) -> Turn {

@@ -23,6 +23,7 @@ use civic::id::{MatterId, PlaceId};
 use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::{Action, Visibility};
 use civic::programme::evidence::Evidence;
+use civic::public::{Public, published};
 use civic::time::{Day, Timestamp};
 use civic::token::Token;
 use serde::Serialize;
@@ -126,23 +127,33 @@ pub(super) fn after_matter(text: &str) -> Option<(Timestamp, MatterId)> {
     Some((Timestamp::from_millis(at.parse().ok()?), MatterId::parse(id)?))
 }
 
-/// One page of a list that was read with one row more than it has. `mark` says where the page after a row begins, `names` which
-/// parameters lead on with it.
-fn page<R, T: Serialize>(
-    (visit, asked, names): (&Visit, &Fields, &[&str]),
-    mut rows: Vec<R>,
+/// One page of nouns, as [`page_of`]. The statement selects and orders the rows, and each noun's `public()` decides whether it appears.
+fn page<R: Public, T: Serialize>(
+    request: (&Visit, &Fields, &[&str]),
+    rows: Vec<R>,
     mark: impl Fn(&R) -> String,
     shape: impl Fn(R) -> T,
 ) -> Result<Response> {
+    page_of(request, rows, mark, |row| row.public().map(|_| shape(row)))
+}
+
+/// One page of a list that was read with one row more than it has. `mark` says where the page after a row begins, `names` which
+/// parameters lead on with it.
+fn page_of<R, T: Serialize>(
+    (visit, asked, names): (&Visit, &Fields, &[&str]),
+    mut rows: Vec<R>,
+    mark: impl Fn(&R) -> String,
+    shape: impl Fn(R) -> Option<T>,
+) -> Result<Response> {
     let more = cut(&mut rows, ITEMS_MAX);
     let last = rows.last().filter(|_| more).map(mark);
-    let items = rows.into_iter().map(shape).collect();
+    let items = rows.into_iter().filter_map(shape).collect();
     json(&List { items, next: last.map(|after| next(visit, asked, names, &after)) })
 }
 
-/// A list that is never so long that it needs pages.
-fn whole<T: Serialize>(items: Vec<T>) -> Result<Response> {
-    json(&List { items, next: None })
+/// The public nouns of a list that is too short to need pages.
+fn whole<R: Public, T: Serialize>(rows: Vec<R>, shape: impl Fn(R) -> T) -> Result<Response> {
+    json(&List { items: published(rows).into_iter().map(shape).collect(), next: None })
 }
 
 /// The path of the next page: what was asked for, from another row on.

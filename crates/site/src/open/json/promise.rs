@@ -12,6 +12,7 @@ use civic::decide::promise as law;
 use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
 use civic::token::Token;
+use store::Beside;
 use store::decide::matter::Within;
 use store::decide::promise::list::{self, ListedPromise, Mark, Part};
 
@@ -70,13 +71,14 @@ async fn promises(visit: Visit, asked: Fields) -> Result<Response> {
                 mark.clone().filter(|_| first == Some(part)),
                 ITEMS_MAX + 1,
             )?;
-            rows.extend(found.into_iter().map(|row| (part, row)));
+            rows.extend(found.into_iter().map(|row| Beside(row, part)));
         }
         Ok(rows)
     })
     .await?;
-    let mark = |(part, last): &(Part, ListedPromise)| format!("{}.{}", part.as_str(), Mark::of(&last.promise));
-    page((&visit, &asked, &["at", "part"]), rows, mark, |(_, row)| promise_of(row, today))
+    let mark =
+        |Beside(last, part): &Beside<ListedPromise, Part>| format!("{}.{}", part.as_str(), Mark::of(&last.promise));
+    page((&visit, &asked, &["at", "part"]), rows, mark, |Beside(row, _)| promise_of(row, today))
 }
 
 /// One promise.

@@ -1,6 +1,6 @@
 //! The list of everything public in a place.
 
-use super::{ITEMS_MAX, listed, page, read, token};
+use super::{ITEMS_MAX, listed, page_of, read, token};
 use crate::frame::{Fields, Result, Route, Visit};
 use crate::open::shape::public::PublicItem;
 use crate::open::shape::{List, Problem};
@@ -40,5 +40,5 @@ async fn everything(visit: Visit, asked: Fields) -> Result<Response> {
         place: row.place_code,
         number: row.number,
     };
-    page((&visit, &asked, &["at", "kind"]), rows, |last: &Hit| last.after.seat.to_string(), item)
+    page_of((&visit, &asked, &["at", "kind"]), rows, |last: &Hit| last.after.seat.to_string(), |row| Some(item(row)))
 }

@@ -1,7 +1,8 @@
 //! The gates between the stages of a matter, and the register of what was let pass.
 
-use super::{ITEMS_MAX, href, listed, own, page, read, token, whole};
+use super::{ITEMS_MAX, href, listed, own, page, read, token};
 use crate::frame::{Error, Fields, Result, Route, Visit};
+use crate::open::answer::json;
 use crate::open::shape::stage::{Condition, Gate, Waiver};
 use crate::open::shape::{List, Problem};
 use axum::extract::Path;
@@ -54,7 +55,7 @@ async fn gates(visit: Visit, Path(number): Path<String>) -> Result<Response> {
         state: own.stages.get(*stage).as_str().to_owned(),
         conditions: gate(own.kind, *stage, &met, &waivers).into_iter().map(condition).collect(),
     });
-    whole(gates.collect())
+    json(&List { items: gates.collect(), next: None })
 }
 
 fn waiver_of(line: ListedStage) -> Waiver {
