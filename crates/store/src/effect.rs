@@ -37,7 +37,8 @@ impl Deed<'_, '_> {
     /// Ends the stages of a matter that only waited for `condition`.
     pub fn progressed(&mut self, id: MatterId, condition: Condition) -> Result<()> {
         let living = matter::living(self.tx, id)?;
-        let met = progress(self.tx, living.id)?.met(&living, self.today);
+        let waivers = crate::stage::of_matter(self.tx, living.id)?;
+        let met = progress(self.tx, living.id)?.settled(&living, &waivers, self.today);
         self.apply(&law::progressed(&living, condition, &met))
     }
 }

@@ -1,9 +1,9 @@
 //! Waivers: the conditions before a stage that somebody let pass.
 
 use crate::kept::{Field, Kept, fixed};
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{Deed, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{MatterId, PlaceId, WaiverId};
-use civic::record::Recorded;
+use civic::record::{Recorded, Verb};
 use civic::stage::{Condition, Waiver};
 use civic::time::Day;
 use civic::token::Token;
@@ -39,6 +39,13 @@ impl Kept for Waiver {
         fixed("waived_on", |one| one.waived_on.into()),
         fixed("recorded_at", |one| one.recorded_at.into()),
     ];
+
+    fn entail(&self, deed: &mut Deed<'_, '_>, verb: Verb) -> Result<()> {
+        match (verb, self.condition) {
+            (Verb::Waive, Condition::Promises) => deed.progressed(self.matter, self.condition),
+            _ => Ok(()),
+        }
+    }
 }
 
 /// The waivers of a matter, in the order in which they were entered.

@@ -1,14 +1,14 @@
 //! The test of each condition.
 
-use super::{Condition, StageState};
+use super::{Condition, StageState, Waiver};
 use crate::build::acceptance::{Defect, DefectState, accepted};
 use crate::build::final_account::{FinalAccount, accounted};
 use crate::build::project::{Project, funded};
 use crate::decide::matter::{Matter, PlanState};
 use crate::decide::need::Need;
 use crate::decide::objection::{Objection, ObjectionState};
-use crate::decide::promise::Promise;
 use crate::decide::promise::source::SourceKind;
+use crate::decide::promise::{Promise, abandoned};
 use crate::decide::resolution::Resolution;
 use crate::evaluate::rectification::{Rectification, RectificationState};
 use crate::evaluate::survey::{Survey, SurveyState};
@@ -42,6 +42,12 @@ impl Progress {
     /// The conditions that hold on `today`.
     pub fn met(&self, matter: &Matter, today: Day) -> Vec<Condition> {
         Condition::ALL.iter().copied().filter(|condition| self.holds(*condition, matter, today)).collect()
+    }
+
+    /// The conditions that count towards the end of a stage. Promises that were given up count once an office above has waived them.
+    pub fn settled(&self, matter: &Matter, waivers: &[Waiver], today: Day) -> Vec<Condition> {
+        let excused = abandoned(&self.promises) && waivers.iter().any(|one| one.condition == Condition::Promises);
+        self.met(matter, today).into_iter().chain(excused.then_some(Condition::Promises)).collect()
     }
 
     /// The first day after the trial of the latest resolution; `None` without a resolution.

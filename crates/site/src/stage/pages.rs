@@ -106,8 +106,12 @@ struct GatePage {
 fn ways(visit: &Visit, loaded: &Loaded, met: &[Condition], number: &str) -> Vec<(String, String)> {
     let (w, path, own) = (visit.w(), loaded.path(), &loaded.matter);
     let at = |tail: &str| format!("/m/{number}/{tail}");
-    let owed =
-        loaded.progress.resolved_promises().find(|one| one.is_open()).map(|one| format!("/promises/{}/done", one.id));
+    let owed = loaded
+        .progress
+        .resolved_promises()
+        .filter(|one| one.can_be_done())
+        .min_by_key(|one| !one.is_open())
+        .map(|one| format!("/promises/{}/done", one.id));
     let survey = loaded.progress.surveys.is_empty().then(|| at("survey"));
     let all = [
         (Condition::Promises, Stage::Build, Action::OpenStage, owed, "gate-way-promise"),

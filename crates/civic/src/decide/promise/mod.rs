@@ -4,6 +4,7 @@
 
 pub mod source;
 
+use crate::decide::need::{Need, RaisedVia};
 use crate::few::{self, Figure};
 use crate::id::{FileId, MatterId, PlaceId, PromiseId, ResidentId};
 use crate::people::standing::Post;
@@ -99,6 +100,8 @@ refusals! {
         Day { from: Day, until: Day } => Invalid("refusal-promise-day").field("due").values(from, until),
         /// Nobody called it done, or that was too long ago.
         NotAsked => Conflict("refusal-promise-not-asked"),
+        /// The confirmation could come from the staff who owe the promise.
+        OwnWork => Forbidden("refusal-promise-own-work"),
         /// Only a late promise takes reminders.
         NotLate => Conflict("refusal-promise-not-late"),
         /// A promise is public, and this need is not.
@@ -123,6 +126,17 @@ fn ahead(day: Day, from: Day) -> Result<Day, PromiseRefusal> {
 /// An exact number would rise with each press, and so show an onlooker who pressed.
 pub fn reminders_shown(reminders: i64) -> Option<i64> {
     few::group(reminders).map(|all| all - all % Figure::Group.least())
+}
+
+/// Whether the post gave up a matter's resolutions: at least one of their promises is given up, and none is open or kept.
+pub fn abandoned(promises: &[Promise]) -> bool {
+    let states = || {
+        promises
+            .iter()
+            .filter(|one| one.source.kind() == SourceKind::Resolution && one.state != PromiseState::Void)
+            .map(|one| one.state)
+    };
+    states().next().is_some() && states().all(|state| state == PromiseState::GivenUp)
 }
 
 impl Promise {
@@ -173,9 +187,22 @@ impl Promise {
         )
     }
 
+    /// Whether a raiser who holds `posts` may confirm it. `slip` is the need whose code the raiser showed.
+    /// Staff know the code of each need that they typed, so such a slip can only say "not yet".
+    pub fn confirmable(&self, mut posts: impl Iterator<Item = Post>, slip: Option<&Need>) -> bool {
+        // Erasure removes the helper, but keeps the way in which the need came.
+        !posts.any(|post| self.owed_by(post))
+            && slip.is_none_or(|need| need.helper.is_none() && need.via == RaisedVia::Site)
+    }
+
     /// Whether that post may speak for it. A facilitator keeps talks, and so reports on their points.
     pub fn owed_by(&self, post: Post) -> bool {
         post == self.post || (post == Post::Facilitator && matches!(self.source, Source::Point(_)))
+    }
+
+    /// Whether the post can call it done. A resolution still stands after the post gave up, so the post can carry it out later.
+    pub fn can_be_done(&self) -> bool {
+        self.is_open() || (self.state == PromiseState::GivenUp && self.source.kind() == SourceKind::Resolution)
     }
 
     fn open(&self) -> Result<(), PromiseRefusal> {
@@ -188,7 +215,9 @@ impl Promise {
 
     /// The post calls it done, with a sentence, a photo or both.
     pub fn done(&self, note: &str, photo: Option<FileId>, today: Day) -> Result<Self, PromiseRefusal> {
-        self.open()?;
+        if !self.can_be_done() {
+            return Err(PromiseRefusal::NotOpen { state: self.state });
+        }
         let note = text::line_or_none(note, NOTE_MAX).map_err(TextFault::at("note"))?;
         if note.is_none() && photo.is_none() {
             return Err(PromiseRefusal::NothingShown);

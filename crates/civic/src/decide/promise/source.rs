@@ -205,8 +205,8 @@ impl Clause {
     /// Its promise after the source ended; `None` if that changes nothing.
     pub fn ends(&self, promise: &Promise, today: Day) -> Option<Promise> {
         let ends = match self.state {
-            PromiseState::Done => promise.is_open(),
-            PromiseState::Void => promise.is_open() || promise.is_kept(),
+            PromiseState::Done => promise.can_be_done(),
+            PromiseState::Void => promise.can_be_done() || promise.is_kept(),
             _ => false,
         };
         ends.then(|| promise.end(self.state, self.note.clone(), today))

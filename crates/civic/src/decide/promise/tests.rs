@@ -11,7 +11,7 @@ fn may(day: i8) -> Day {
 
 fn clause(state: PromiseState) -> Clause {
     Clause {
-        source: Source::Answer,
+        source: Source::Resolution(Uuid::from_u128(3).into()),
         matter: None,
         place: Uuid::from_u128(1).into(),
         post: Post::Committee,

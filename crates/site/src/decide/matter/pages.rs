@@ -388,7 +388,7 @@ async fn show(visit: Visit, Path(number): Path<String>, fields: Fields) -> Resul
         .read(move |tx| Ok((next::load(tx, &reader, id, &own)?, store::build::works::pictured(tx, &[id])?)))
         .await?;
     let page = MatterPage {
-        lead: present::sentence(&loaded.matter, &loaded.built, &w, visit.today),
+        lead: present::sentence(&loaded.matter, &loaded.built, &loaded.after.promises, &w, visit.today),
         pictures: pictured.iter().map(|note| PictureView::of(note, &w, visit.today)).collect(),
         steps: Steps::of(&waits, &number, &visit),
         history: revision::link(&visit, PageKind::Matter, &number, &path, loaded.revised),

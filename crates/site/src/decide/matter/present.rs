@@ -6,6 +6,7 @@ use civic::build::claim::{Payment, paid};
 use civic::build::project::{Project, ProjectState};
 use civic::build::works::Works;
 use civic::decide::matter::{Matter, PlanState};
+use civic::decide::promise::{Promise, abandoned};
 use civic::stage::{MatterKind, Stage, StageState, Stages};
 use civic::time::Day;
 use civic::token::Token;
@@ -21,7 +22,11 @@ pub fn word(plan: PlanState, stages: Stages, w: &W) -> String {
 }
 
 /// The state in one sentence. Unfinished works speak for the matter.
-pub fn sentence(matter: &Matter, built: &Built, w: &W, today: Day) -> String {
+pub fn sentence(matter: &Matter, built: &Built, promises: &[Promise], w: &W, today: Day) -> String {
+    let undone = matter.plan == PlanState::Disclosed && matches!(matter.stages.present(), None | Some(Stage::Build));
+    if undone && matter.kind != MatterKind::Works && abandoned(promises) {
+        return w.t(if matter.stages.build == StageState::Done { "matter-given-up-waived" } else { "matter-given-up" });
+    }
     let open = matter.stages.present().filter(|stage| matter.stages.get(*stage) == StageState::Open);
     if let Some(stage @ (Stage::Manage | Stage::Evaluate)) = open.filter(|_| matter.kind != MatterKind::Works) {
         return w.t(&format!("matter-now-{}-{}", matter.kind.as_str(), stage.as_str()));

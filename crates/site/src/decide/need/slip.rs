@@ -16,6 +16,7 @@ use civic::decide::answer::Answer;
 use civic::decide::code::{CodeRefusal, PublicNumber, SlipCode};
 use civic::decide::matter::Matter;
 use civic::decide::need::{Clock, Need, NeedState};
+use civic::decide::promise::Promise;
 use civic::people::place::{Level, Place};
 use civic::people::standing::Visibility;
 use civic::record::Verb;
@@ -43,6 +44,7 @@ struct Loaded {
     /// The matter that goes on.
     living: Matter,
     built: Built,
+    promised: Vec<Promise>,
     line: Vec<Place>,
     answer: Option<Answer>,
     same: Option<Matter>,
@@ -111,6 +113,7 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
             let living = matter::living(tx, need.matter)?;
             let line = place::line(tx, need.place)?;
             let built = chain::load(tx, living.id)?;
+            let promised = store::decide::promise::of_matter(tx, living.id)?;
             let answer = answer::of_need(tx, need.id)?;
             let same = match need.same_as {
                 Some(id) => Some(tx.get(id)?),
@@ -127,6 +130,7 @@ async fn load(visit: &Visit, code: SlipCode, alikes: Vec<PublicNumber>) -> Resul
                 need,
                 living,
                 built,
+                promised,
                 line,
                 answer,
                 same,
@@ -284,14 +288,14 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
     };
     let rules = visit.app.rules(visit.county.id).await?;
     let today = visit.today;
-    let Loaded { need, living, built, line, answer, same, alikes, receipt_only } = loaded;
+    let Loaded { need, living, built, promised, line, answer, same, alikes, receipt_only } = loaded;
     let seen = need.by_slip(&living, today);
     let matter = seen.matter.and_then(|matter| {
         let number = matter.number.as_ref()?.to_string();
         Some(MatterView {
             href: format!("/m/{number}"),
             title: matter.title.clone().unwrap_or_default(),
-            state: present::sentence(matter, &built, &w, today),
+            state: present::sentence(matter, &built, &promised, &w, today),
             number,
         })
     });

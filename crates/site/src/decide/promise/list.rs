@@ -91,9 +91,7 @@ pub(super) async fn show(visit: Visit, query: Fields) -> Result<Response> {
     // One question at a time, so that the late promises stay in sight.
     let asked = asked.iter().filter(|one| one.state == PromiseState::Done && one.asks(today)).take(1);
     let page = ListPage {
-        asked: asked
-            .map(|one| PromiseView::of(one, &visit, &[]).asking(one, &visit, format!("/promises/{}/verdict", one.id)))
-            .collect(),
+        asked: asked.map(|one| PromiseView::of(one, &visit, &[]).asking(one, &visit, None)).collect(),
         parts: parts.into_iter().map(part_view).collect(),
         whole: only.is_none(),
         here,

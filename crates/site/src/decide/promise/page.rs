@@ -99,7 +99,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, query: Fields) ->
         saved: query.is("saved", "1"),
         origin: origin(one, &visit),
         whole: (view.what != one.what).then(|| one.what.clone()),
-        promise: if judges { view.asking(one, &visit, format!("/promises/{}/verdict", one.id)) } else { view },
+        promise: if judges { view.asking(one, &visit, None) } else { view },
         links: links.into_iter().flatten().collect(),
         v: placed.view(&visit),
     };

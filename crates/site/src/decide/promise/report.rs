@@ -7,8 +7,8 @@ use crate::people::place::Placed;
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::promise::Promise;
 use civic::decide::promise::source::Source;
+use civic::decide::promise::{Promise, PromiseState};
 use civic::people::standing::Post;
 use civic::record::Verb;
 use store::Deed;
@@ -23,6 +23,8 @@ struct ReportPage {
     origin: String,
     promise: PromiseView,
     gives_up: bool,
+    /// It was given up, so only "done" is left. A refused form stays, with its error.
+    dropped: bool,
 }
 
 /// A promise before the post that owes it.
@@ -40,6 +42,8 @@ impl Owed {
 
     fn page(&self, visit: &Visit, f: Fields) -> Page<ReportPage> {
         let one = &self.placed.noun;
+        let dropped =
+            one.state == PromiseState::GivenUp && ["due", "why", "reason"].iter().all(|field| f.err(field).is_none());
         let gives_up = !matches!(one.source, Source::Task(_));
         Page(ReportPage {
             v: self.placed.view(visit),
@@ -47,6 +51,7 @@ impl Owed {
             origin: origin(one, visit),
             promise: PromiseView::of(one, visit, &[]),
             gives_up,
+            dropped,
         })
     }
 
@@ -78,7 +83,7 @@ impl Owed {
 /// The forms; the promise's own page once it is not owed any more.
 pub(super) async fn form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let owed = Owed::enter(&visit, &id).await?;
-    if !owed.placed.noun.is_open() {
+    if !owed.placed.noun.can_be_done() {
         return Ok(see_other(&format!("/promises/{}", owed.placed.noun.id)));
     }
     owed.page(&visit, Fields::empty(&visit.app)).ok()

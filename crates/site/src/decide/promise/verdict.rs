@@ -1,14 +1,15 @@
 //! A raiser says whether a promise is done: signed in, or with the code of a slip. Both ways leave the same trace.
 
 use super::page::entered;
-use super::view::PromiseView;
+use super::view::{PromiseView, confirms};
 use crate::decide::need::{Whose, whose};
 use crate::frame::{Error, Fields, OrRefuse, Result, Visit, once};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::code::SlipCode;
+use civic::decide::need::Need;
 use civic::decide::promise::source::Source;
-use civic::decide::promise::{Promise, Verdict};
+use civic::decide::promise::{Promise, PromiseRefusal, Verdict};
 use civic::id::PromiseId;
 use civic::people::standing::{Action, Permit, Visibility, permit};
 use civic::record::Actor;
@@ -41,27 +42,29 @@ pub(super) fn judge_of(tx: &mut Tx<'_>, one: &Promise, visit: &Visit) -> Result<
     Ok(need::of_matter(tx, living.id)?.iter().any(|need| need.resident == Some(reader)).then_some(Actor::NOBODY))
 }
 
-/// The promises of the public matter that a slip leads to.
-fn of_slip(tx: &mut Tx<'_>, code: SlipCode, today: Day) -> Result<Vec<Promise>> {
+/// The need of a slip, and the promises of its matter if that is public.
+fn of_slip(tx: &mut Tx<'_>, code: SlipCode, today: Day) -> Result<(Need, Vec<Promise>)> {
     let raised = need::by_code(tx, code)?;
     let living = matter::living(tx, raised.matter)?;
-    match raised.by_slip(&living, today).matter {
-        Some(public) => Ok(promise::of_matter(tx, public.id)?),
-        None => Ok(Vec::new()),
-    }
+    let promises = match raised.by_slip(&living, today).matter {
+        Some(public) => promise::of_matter(tx, public.id)?,
+        None => Vec::new(),
+    };
+    Ok((raised, promises))
 }
 
 /// The promises that the slip of a need shows, each with its question.
 pub(crate) async fn on_slip(visit: &Visit, code: SlipCode) -> Result<Vec<PromiseView>> {
     let today = visit.today;
-    let all = visit.read(move |tx| of_slip(tx, code, today)).await?;
-    let view = |one: &Promise| {
-        PromiseView::of(one, visit, &[]).asking(one, visit, format!("/s/{}/promises/{}", code.digits(), one.id))
-    };
+    let (raised, all) = visit.read(move |tx| of_slip(tx, code, today)).await?;
+    let view = |one: &Promise| PromiseView::of(one, visit, &[]).asking(one, visit, Some(&raised));
     Ok(all.iter().map(view).collect())
 }
 
-fn write(deed: &mut Deed<'_, '_>, one: &Promise, verdict: Verdict) -> Result<()> {
+fn write(deed: &mut Deed<'_, '_>, one: &Promise, verdict: Verdict, may_confirm: bool) -> Result<()> {
+    if verdict == Verdict::Done && !may_confirm {
+        return Err(PromiseRefusal::OwnWork).refuse();
+    }
     let after = one.judged(verdict, deed.today).refuse()?;
     deed.change(&after, verdict.verb())?;
     if let Some(about) = one.matter {
@@ -76,7 +79,7 @@ pub(super) async fn signed_in(visit: Visit, Path(id): Path<String>, f: Fields) -
     once(&visit.nobody(), None, &f, move |deed| {
         let one = deed.get(id)?;
         deed.actor = judge_of(deed.tx, &one, &visit)?.ok_or(Error::Forbidden)?;
-        write(deed, &one, verdict)?;
+        write(deed, &one, verdict, confirms(&one, &visit, None))?;
         Ok(format!("/promises/{id}?saved=1"))
     })
     .await
@@ -90,8 +93,9 @@ pub(super) async fn by_slip(visit: Visit, Path((code, id)): Path<(String, String
         return Err(Error::Hidden);
     }
     once(&visit.nobody(), None, &f, move |deed| {
-        let one = of_slip(deed.tx, code, deed.today)?.into_iter().find(|one| one.id == id).ok_or(Error::Hidden)?;
-        write(deed, &one, verdict)?;
+        let (raised, all) = of_slip(deed.tx, code, deed.today)?;
+        let one = all.into_iter().find(|one| one.id == id).ok_or(Error::Hidden)?;
+        write(deed, &one, verdict, confirms(&one, &visit, Some(&raised)))?;
         Ok(format!("/s/{}#promises", code.digits()))
     })
     .await

@@ -1,6 +1,7 @@
 //! A promise in the reader's words, with the buttons that this reader gets. `decide/promise/parts.html` prints it.
 
 use crate::frame::{Visit, W};
+use civic::decide::need::Need;
 use civic::decide::promise::{self as law, Promise, PromiseState};
 use civic::few::Figure;
 use civic::id::PlaceId;
@@ -35,6 +36,11 @@ pub(crate) fn owing_post(one: &Promise, visit: &Visit, path: &[PlaceId]) -> Opti
     standings.iter().find(|held| path.contains(&held.place) && one.owed_by(held.post)).map(|held| held.post)
 }
 
+/// [`Promise::confirmable`] for this reader.
+pub(super) fn confirms(one: &Promise, visit: &Visit, slip: Option<&Need>) -> bool {
+    one.confirmable(visit.signed.iter().flat_map(|signed| &signed.standings).map(|held| held.post), slip)
+}
+
 /// How often residents reminded the post, as far as it may be told; `None` if nobody did.
 pub(super) fn reminders(count: i64, w: &W) -> Option<String> {
     match law::reminders_shown(count) {
@@ -65,6 +71,8 @@ pub(crate) struct PromiseView {
     pub signs_in: bool,
     /// Where the reader's verdict goes.
     pub verdict: Option<String>,
+    /// Whether the verdict may be "done". Every raiser may say "not yet".
+    pub confirms: bool,
     /// The key of its form.
     pub form: String,
 }
@@ -89,7 +97,7 @@ impl PromiseView {
             note: one.note.as_ref().map(|note| w.t1("promise-note-is", "note", note)),
             photo: one.photo.is_some(),
             confirmed: one.state == PromiseState::Confirmed,
-            reports: one.is_open() && owing_post(one, visit, path).is_some(),
+            reports: one.can_be_done() && owing_post(one, visit, path).is_some(),
             ..Self::default()
         }
     }
@@ -111,8 +119,17 @@ impl PromiseView {
         }
     }
 
-    /// Asks a raiser whether it is done, while the promise takes an answer.
-    pub(super) fn asking(self, one: &Promise, visit: &Visit, action: String) -> Self {
-        Self { verdict: one.asks(visit.today).then_some(action), form: visit.form_key(), ..self }
+    /// Asks a raiser whether it is done, while the promise takes an answer. The raiser is signed in, or shows the `slip` of a need.
+    pub(super) fn asking(self, one: &Promise, visit: &Visit, slip: Option<&Need>) -> Self {
+        let action = match slip {
+            Some(need) => format!("/s/{}/promises/{}", need.code.digits(), one.id),
+            None => format!("/promises/{}/verdict", one.id),
+        };
+        Self {
+            verdict: one.asks(visit.today).then_some(action),
+            confirms: confirms(one, visit, slip),
+            form: visit.form_key(),
+            ..self
+        }
     }
 }
