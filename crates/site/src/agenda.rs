@@ -32,6 +32,10 @@ pub struct WaitView {
     pub title: String,
     /// The step, who owes it, and its day.
     pub text: String,
+    /// The same without the day, for a table that has a column of days.
+    pub undated: String,
+    /// Whether `due` is a deadline, and not the day of an event.
+    pub deadline: bool,
     /// The days left or overdue; empty for an event or a far day.
     pub left: String,
     pub late: bool,
@@ -46,13 +50,17 @@ const fn is_event(kind: WorkKind) -> bool {
 
 /// The second line of a wait: `step`, its details, who owes it, and its day.
 pub fn facts(one: &ListedWait, step: &str, w: &W, today: Day) -> String {
+    line(one, step, one.due.map(|due| w.day(&due, &today)), w)
+}
+
+fn line(one: &ListedWait, step: &str, day: Option<String>, w: &W) -> String {
     let promised = one.title.as_ref().filter(|own| one.kind == WorkKind::PromiseKeep && **own != wait::title(one, w));
     let whole = one.about.as_ref().or(promised).map_or("", |text| text.trim_end_matches(['。', '.']));
     let short: String = whole.chars().take(ABOUT_MAX).chain(whole.chars().nth(ABOUT_MAX).map(|_| '…')).collect();
     let (about, event) = (short.as_str(), is_event(one.kind));
     let step =
         if one.took_part { w.t(if event { "agenda-your-turn" } else { "agenda-took-part" }) } else { step.to_owned() };
-    let when = match (one.post, one.due.map(|due| w.day(&due, &today))) {
+    let when = match (one.post, day) {
         (Some(_), Some(day)) => w.t2("agenda-owes-by", "who", wait::who(one, w), "day", day),
         (Some(_), None) => w.t1("agenda-owes", "who", wait::who(one, w)),
         (None, Some(day)) if event => return w.list(&[step.as_str(), &day, about]),
@@ -76,6 +84,8 @@ impl WaitView {
             href: wait::href(one, visit).unwrap_or_default(),
             title: wait::title(one, &w),
             text: facts(one, &wait::what(one, &w), &w, today),
+            undated: line(one, &wait::what(one, &w), None, &w),
+            deadline: !is_event(one.kind),
             left,
             late: one.is_late(today),
             button: wait::button(one, visit),
@@ -88,6 +98,16 @@ impl WaitView {
 pub struct DayView {
     pub stamp: String,
     pub lines: Vec<WaitView>,
+}
+
+impl DayView {
+    /// Adds a line to the last day, or begins a new day if the stamp differs.
+    pub fn add(days: &mut Vec<Self>, stamp: String, line: WaitView) {
+        match days.last_mut() {
+            Some(day) if day.stamp == stamp => day.lines.push(line),
+            _ => days.push(Self { stamp, lines: vec![line] }),
+        }
+    }
 }
 
 /// The waits of a place, nearest day first in each list.
@@ -168,7 +188,7 @@ impl Agenda {
                 kind if is_event(kind) && one.due > Some(today.plus(1)) => &mut agenda.later,
                 kind if is_event(kind) => {
                     let stamp = w.t(if one.due > Some(today) { "agenda-tomorrow" } else { "agenda-today" });
-                    agenda.happens(stamp, WaitView::of(one, visit));
+                    DayView::add(&mut agenda.soon, stamp, WaitView::of(one, visit));
                     continue;
                 }
                 _ if one.took_part => &mut agenda.answered,
@@ -178,12 +198,5 @@ impl Agenda {
             list.push(WaitView::of(one, visit));
         }
         agenda
-    }
-
-    fn happens(&mut self, stamp: String, line: WaitView) {
-        match self.soon.last_mut() {
-            Some(day) if day.stamp == stamp => day.lines.push(line),
-            _ => self.soon.push(DayView { stamp, lines: vec![line] }),
-        }
     }
 }

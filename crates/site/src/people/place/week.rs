@@ -1,6 +1,6 @@
 //! The sheet for the notice board. It shows the public waits of a place, no matter who prints it.
 
-use crate::agenda::{Agenda, NEAR_DAYS, WaitView};
+use crate::agenda::{Agenda, DayView, NEAR_DAYS, WaitView};
 use crate::frame::{Error, Page, Result, View, Visit, address};
 use askama::Template;
 use axum::extract::Path;
@@ -12,10 +12,10 @@ use store::people::place;
 /// With more lines than this, the sheet is set smaller.
 const LARGE_MAX: usize = 4;
 
-/// A table of the sheet. Each line begins with its day.
+/// A table of the sheet. Lines of one day share its heading.
 struct PartView {
     title: String,
-    lines: Vec<(String, WaitView)>,
+    days: Vec<DayView>,
     /// The number of lines left out.
     more: usize,
 }
@@ -44,8 +44,17 @@ pub(super) async fn sheet(visit: Visit, Path(code): Path<String>) -> Result<Resp
     let Agenda { soon, later, mut asked, open, owed, .. } = Agenda::of(&waits, &[], &visit);
     asked.extend(open);
     let soon: Vec<WaitView> = soon.into_iter().flat_map(|day| day.lines).chain(later).collect();
-    let dated = |one: WaitView| {
-        (one.due.map(|day| format!("{} {}", w.day(&day, &today), w.weekday(&day))).unwrap_or_default(), one)
+    let day_of = |one: &WaitView| match one.due {
+        Some(day) if one.deadline => w.t1("agenda-until", "day", w.day(&day, &today)),
+        Some(day) => format!("{} {}", w.day(&day, &today), w.weekday(&day)),
+        None => String::new(),
+    };
+    let by_day = |lines: Vec<WaitView>, max: usize| {
+        let mut days: Vec<DayView> = Vec::new();
+        for one in lines.into_iter().take(max) {
+            DayView::add(&mut days, day_of(&one), one);
+        }
+        days
     };
     // So many lines of each part fit on one sheet.
     let parts: Vec<PartView> = [("week-soon", soon, 6), ("week-asked", asked, 3), ("agenda-owed-label", owed, 3)]
@@ -54,14 +63,14 @@ pub(super) async fn sheet(visit: Visit, Path(code): Path<String>) -> Result<Resp
         .map(|(key, lines, max)| PartView {
             title: w.t(key),
             more: lines.len().saturating_sub(max),
-            lines: lines.into_iter().take(max).map(dated).collect(),
+            days: by_day(lines, max),
         })
         .collect();
     let span = w.t2("matter-span", "from", w.full_day(&today), "until", w.day(&today.plus(NEAR_DAYS - 1), &today));
     let qr = paper::qr::svg(&address(&visit.app, &format!("/p/{code}")), &w.t("week-qr"));
     let page = WeekPage {
         head: w.list(&[&whole_name(&line), &span]),
-        much: parts.iter().map(|part| part.lines.len()).sum::<usize>() > LARGE_MAX,
+        much: parts.iter().flat_map(|part| &part.days).map(|day| day.lines.len()).sum::<usize>() > LARGE_MAX,
         parts,
         replace: w.t1("week-replace", "day", w.day(&today.plus(NEAR_DAYS), &today)),
         qr: qr.map_err(|error| Error::Broken(error.to_string()))?,

@@ -42,6 +42,7 @@ mine-posts = My posts
 mine-post-until = until { $day }
 mine-needs = What I reported
 mine-stamp-said = Said
+mine-stamp-objected = Object
 mine-stamp-given = Gave
 mine-stamp-taken = Turns
 mine-stamp-answered = Joined

@@ -39,6 +39,7 @@ mine-posts = 我的职务
 mine-post-until = 到{ $day }为止
 mine-needs = 我反映的
 mine-stamp-said = 说的
+mine-stamp-objected = 异议
 mine-stamp-given = 出的
 mine-stamp-taken = 接的
 mine-stamp-answered = 答的
