@@ -139,6 +139,7 @@ fn another_seed_makes_another_county_and_any_size_is_reached() {
 #[test]
 fn every_state_that_a_person_can_meet_is_there() {
     let (town, county) = shared();
+    assert_eq!(number(town, county, "SELECT COUNT(*) FROM revision WHERE county_id = $1"), 1);
     all::<PlanState>(town, county, "SELECT DISTINCT plan FROM matter WHERE county_id = $1");
     all::<NeedState>(town, county, "SELECT DISTINCT state FROM need WHERE county_id = $1");
     all::<RaisedVia>(town, county, "SELECT DISTINCT via FROM need WHERE county_id = $1");

@@ -115,7 +115,10 @@ fn tomorrows_water_cut_stands_before_newer_announcements() {
             let text = reader.get(HOME).ok().text();
             assert!(["明天", "停水一天", "电工班"].map(|word| text.find(word).unwrap()).is_sorted(), "{text}");
         }
-        reader.get(&format!("{HOME}/week")).ok().says("4月13日").says("停水一天").hides("电工班");
+        town.wait_minutes(30);
+        water_cut(town, "2026-04-13").is(303);
+        let sheet = reader.get(&format!("{HOME}/week")).ok().hides("电工班").text();
+        assert_eq!(["4月13日", "停水一天"].map(|words| sheet.matches(words).count()), [1, 2], "{sheet}");
     });
 }
 

@@ -56,6 +56,7 @@ mod need_work;
 mod newcomer;
 mod nonsense;
 mod open;
+mod open_agree;
 mod opening;
 mod operation;
 mod opinion;
@@ -94,6 +95,7 @@ mod stage_kind;
 mod stage_place;
 mod story;
 mod survey;
+mod take_down;
 mod topic;
 #[allow(dead_code, reason = "what stories need; each uses a part")]
 mod town;

@@ -136,6 +136,9 @@ fn a_resident_who_used_everything_sees_every_kind_and_a_newer_sign_in_does_not()
             ]
         );
         she.browser.get("/mine/data").says(OBJECTION).hides("从后山绕一条沟");
+        let link = she.browser.get("/mine").ok().links(OBJECTION).remove(0);
+        let (page, anchor) = link.split_once('#').unwrap();
+        assert!(she.browser.get(page).ok().html().contains(&format!("id=\"{anchor}\"")));
         she.browser.get("/mine/openings").says("提的异议，1次");
 
         town.wait_minutes(60 * 24 * 3);
@@ -143,6 +146,7 @@ fn a_resident_who_used_everything_sees_every_kind_and_a_newer_sign_in_does_not()
         for chair in [town.resident(she.id), by_card(town, &town.card(she.id))] {
             assert_eq!(&shown(&chair, "holdings") & &guarded, BTreeSet::new());
             assert_eq!(shown(&chair, "withheld_if_earlier"), guarded);
+            chair.get("/mine").ok().hides(OBJECTION);
             chair.get("/mine/data").hides(OBJECTION);
             chair.get("/mine/openings").ok().hides("提的异议");
         }

@@ -37,7 +37,8 @@ pub fn answer(town: &Town, code: SlipCode, due: &str) -> Form {
     form.set("adoption", "adopted").set("reply", GRAVEL).set("due", due)
 }
 
-fn raised(town: &Town, raiser: &Visitor) -> SlipCode {
+/// The slip of a public need that waits for its answer.
+pub fn raised(town: &Town, raiser: &Visitor) -> SlipCode {
     let code = code_of(&filled(raiser, "巷口有个大坑", "西巷口").send().is(303));
     sort(&committee(town), &row(town, code), "巷口的坑", "巷口有坑，不好走。").is(303);
     code
@@ -82,6 +83,13 @@ fn late_work(town: &Town, words: &str) -> [usize; 2] {
         let page = who.get("/work?tab=over").ok().html();
         page.split("<li").flat_map(|part| part.split("<tr")).filter(|line| line.contains(words)).count()
     })
+}
+
+fn cannot_confirm(who: &Visitor, code: SlipCode, promise: &str) {
+    let form = who.get(&format!("/s/{}", code.digits())).ok().says("不能给自己作证").form_ending(promise);
+    assert_eq!(form.buttons(), [("is", "not")]);
+    let key = form.value("form").unwrap();
+    who.post(&form.action, &[("csrf", &who.csrf()), ("form", key), ("is", "done")]).is(403);
 }
 
 fn verifies(town: &Town) {
@@ -136,6 +144,58 @@ fn only_a_raiser_judges_and_the_verdict_names_nobody() {
             count(town, "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'promise' AND actor IS NULL"),
             2
         );
+    });
+}
+
+#[test]
+fn a_slip_that_staff_typed_says_not_yet_but_cannot_confirm() {
+    on_both(|town| {
+        let who = committee(town);
+        let form = who
+            .get("/need/help?at=429990101201-H01")
+            .ok()
+            .form("/need/help")
+            .set("what", "巷口有个大坑")
+            .set("where", "西巷口");
+        let code = code_of(&form.set("name", "葛婆婆").tick("helped", "1").send().is(303));
+        sort(&who, &row(town, code), "巷口的坑", "巷口有坑，不好走。").is(303);
+        answer(town, code, "2026-04-13").send().is(303);
+        let promise = newest(town);
+        done(&who, &promise).send().is(303);
+        cannot_confirm(&town.visitor(), code, &promise);
+        // The slip also lets its holder erase the helper from the need.
+        let need = row(town, code);
+        town.deed(move |deed| store::people::erasure::need(deed, &need));
+        cannot_confirm(&town.visitor(), code, &promise);
+        judge(town, code, &promise, "not").says("提的人说还没好");
+    });
+}
+
+#[test]
+fn the_committee_cannot_confirm_with_a_residents_slip() {
+    on_both(|town| {
+        let (code, promise) = asking(town, &town.visitor());
+        cannot_confirm(&committee(town), code, &promise);
+        assert_eq!(api(town, &promise)["state"], "done");
+    });
+}
+
+#[test]
+fn works_that_an_older_release_finished_get_no_promise() {
+    on_both(|town| {
+        let (who, supervision, _, project) = crate::acceptance::finished(town);
+        crate::acceptance::said(crate::acceptance::form(&who, &project)).set("verdict", "pass").send().is(303);
+        supervision.get(&format!("{project}/acceptance")).ok().form_ending("/confirm").send().is(303);
+        town.deed(|deed| {
+            // An older release made no promise. The upgrade's job runs, and later a take-down rewrites the resolution.
+            deed.tx.change("DELETE FROM promise WHERE county_id = $1", &[])?;
+            store::decide::promise::source::fill(deed, Uuid::nil())?;
+            let (id,): (civic::id::ResolutionId,) =
+                deed.tx.one("SELECT id FROM resolution WHERE county_id = $1", &[])?;
+            let resolution = deed.get(id)?;
+            deed.erase(&resolution)
+        });
+        town.visitor().get(LIST).ok().says("还没有答应过的事");
     });
 }
 

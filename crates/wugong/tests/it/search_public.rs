@@ -1,7 +1,6 @@
 //! Every public noun reaches the search, the feed and the API's list. Drafts, private words and names reach none of them.
 
 use crate::matrix::Scene;
-use crate::open::json;
 use crate::resolution::committee;
 use crate::search::look;
 use crate::town::{Town, on_both};
@@ -16,13 +15,7 @@ use store::record::verify::Problem;
 
 /// All pages of the API's list.
 fn listed(town: &Town, query: &str) -> Vec<Value> {
-    let (mut items, mut next) = (Vec::new(), Some(format!("/api/v1/public?{query}")));
-    while let Some(path) = next {
-        let page = json(town, &path);
-        items.extend(page["items"].as_array().unwrap().iter().cloned());
-        next = page["next"].as_str().map(str::to_owned);
-    }
-    items
+    crate::open_agree::items(town, &format!("public?{query}"))
 }
 
 fn run(town: &Town, sql: &'static str) {

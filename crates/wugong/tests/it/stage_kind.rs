@@ -50,6 +50,37 @@ impl<'t> Walk<'t> {
         walk
     }
 
+    /// A service whose only promise the committee gave up.
+    fn given_up(town: &'t Town) -> Self {
+        let walk = Self::disclosed(town, "service");
+        walk.open("build");
+        walk.page("/stages/build")
+            .click("决议办到了")
+            .ok()
+            .form_ending("/give-up")
+            .set("reason", "请不到人")
+            .send()
+            .is(303);
+        walk.page("").says("村委会说办不成了").hides("定下来了，正在办");
+        walk.shut("manage", "决议里答应的事都办到了");
+        assert_eq!(walk.matter().stages.build, StageState::Open);
+        walk
+    }
+
+    fn waive_promises(&self) {
+        let gate = self
+            .town
+            .staff(Post::Township, self.town.township)
+            .get(&format!("/m/{}/stages/manage", self.passed.number))
+            .ok();
+        gate.form_ending("/waive")
+            .set("condition", "promises")
+            .set("name", "李国平 副镇长")
+            .set("reason", "改由学校来办")
+            .send()
+            .is(303);
+    }
+
     fn matter(&self) -> Matter {
         let id = self.passed.matter;
         self.town.read(move |tx| tx.get(id))
@@ -125,6 +156,40 @@ impl<'t> Walk<'t> {
         self.town.visitor().get("/waivers").ok().says("没有放行过");
         assert_eq!(self.town.verify().problems, []);
     }
+}
+
+#[test]
+fn a_service_that_was_given_up_is_carried_out_after_all() {
+    on_both(|town| {
+        let walk = Walk::given_up(town);
+        walk.page("/stages/build").click("决议办到了").ok().hides("记为没做到").hides("要到哪天");
+        walk.keep_promise();
+        assert_eq!(walk.matter().stages.build, StageState::Done);
+        walk.open("manage");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_waiver_ends_the_building_of_a_service_that_was_given_up() {
+    on_both(|town| {
+        let walk = Walk::given_up(town);
+        walk.waive_promises();
+        assert_eq!(walk.matter().stages.build, StageState::Done);
+        walk.page("").says("没照原样办成").says("没做到，不办了");
+        walk.open("manage");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_waiver_does_not_end_the_building_while_a_promise_is_owed() {
+    on_both(|town| {
+        let walk = Walk::disclosed(town, "service");
+        walk.open("build");
+        walk.waive_promises();
+        assert_eq!(walk.matter().stages.build, StageState::Open);
+    });
 }
 
 #[test]
