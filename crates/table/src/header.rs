@@ -1,0 +1,227 @@
+//! Finds the header among the first rows, and tells data from the other rows below it.
+
+use crate::names::{before_bracket, header_key};
+use crate::{Error, Records, Row, SEPARATORS, footer, separator};
+
+/// The header must be among this many filled rows.
+pub const HEADER_ROWS_MAX: usize = 40;
+/// Longer cells are never names of columns. In bytes.
+const NAME_MAX: usize = 1000;
+
+/// A column that the caller wants.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Column<'n> {
+    /// Its names, compared by [`crate::header_name`]. Errors show the first. If a table has several of them, the earliest in this list wins.
+    pub names: &'n [&'n str],
+    /// Whether a table without it is refused.
+    pub needed: bool,
+    /// See [`Self::once`].
+    pub once: bool,
+}
+
+impl<'n> Column<'n> {
+    /// A column that must be there.
+    pub const fn needed(names: &'n [&'n str]) -> Self {
+        Self { names, needed: true, once: false }
+    }
+
+    /// A column that may be missing.
+    pub const fn optional(names: &'n [&'n str]) -> Self {
+        Self { names, needed: false, once: false }
+    }
+
+    /// A cell merged over several rows counts only in the first. Use it for amounts, which would otherwise multiply.
+    pub const fn once(self) -> Self {
+        Self { once: true, ..self }
+    }
+}
+
+/// The kind of a row below the header.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A record.
+    Data,
+    /// The header or a title again, as on each printed page or where two files were joined.
+    Repeated,
+    /// A total or subtotal.
+    Total,
+    /// A signature, a remark, or the units below the header.
+    Note,
+}
+
+/// The header of a table.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Header {
+    /// The names as they are written. A header of two rows is joined and has the number of the lower row.
+    pub row: Row,
+    /// For each wanted column its index in a row, from 0.
+    pub columns: Vec<Option<usize>>,
+    /// Titles and metadata above the header.
+    pub above: Vec<Row>,
+    /// The lowest row of the header as it is compared.
+    keys: Vec<String>,
+}
+
+fn keys(row: &Row) -> Vec<String> {
+    row.cells.iter().map(|cell| if cell.len() > NAME_MAX { String::new() } else { header_key(cell) }).collect()
+}
+
+/// For each wanted column, the indexes of the cells that carry its best name. A name with its brackets beats a name without them.
+fn matches(row: &Row, wanted: &[Vec<String>]) -> Vec<Vec<usize>> {
+    let keys = keys(row);
+    let all = |name: &str, whole: bool| -> Vec<usize> {
+        let fits = |key: &str| !key.is_empty() && name == if whole { key } else { before_bracket(key) };
+        keys.iter().enumerate().filter(|(_, key)| fits(key)).map(|(at, _)| at).collect()
+    };
+    let best = |names: &Vec<String>| {
+        names.iter().flat_map(|name| [all(name, true), all(name, false)]).find(|found| !found.is_empty())
+    };
+    wanted.iter().map(|names| best(names).unwrap_or_default()).collect()
+}
+
+/// Two rows as one header. An upper name fills a gap below it, and `户主` over `姓名` gives `户主姓名` if that name is wanted.
+fn joined(upper: &Row, lower: &Row, wanted: &[Vec<String>]) -> Row {
+    let mut group = "";
+    let cell = |at| {
+        let (over, under) = (upper.get(at), lower.get(at));
+        group = if over.is_empty() { group } else { over };
+        if under.is_empty() {
+            return over.to_owned();
+        }
+        let both = (group.len() + under.len() <= 100).then(|| format!("{group}{under}"));
+        let is_wanted = |both: &String| {
+            let name = crate::header_name(both);
+            name != crate::header_name(group) && wanted.iter().any(|names| names.contains(&name))
+        };
+        both.filter(is_wanted).unwrap_or_else(|| under.to_owned())
+    };
+    Row { cells: (0..upper.cells.len().max(lower.cells.len())).map(cell).collect(), ..*lower }
+}
+
+impl Header {
+    /// Finds the first row, or pair of rows, that names the most wanted columns.
+    ///
+    /// # Errors
+    /// `Empty`, `Missing`, `Doubled` or `Turned`.
+    pub fn find(rows: &[Row], columns: &[Column<'_>]) -> Result<Self, Error> {
+        let rows = rows.get(..HEADER_ROWS_MAX).unwrap_or(rows);
+        let wanted: Vec<Vec<String>> =
+            columns.iter().map(|column| column.names.iter().map(|name| header_key(name)).collect()).collect();
+        let score = |row: &Row| {
+            let found = matches(row, &wanted);
+            let present = || columns.iter().zip(&found).filter(|(_, found)| !found.is_empty());
+            (present().filter(|(column, _)| column.needed).count(), present().count())
+        };
+        let needed = columns.iter().filter(|column| column.needed).count();
+        let first = rows.first().ok_or(Error::Empty)?;
+        let (mut best, mut row, mut lowest) = ((0, 0), first.clone(), first);
+        let mut upper: Option<&Row> = None;
+        for lower in rows {
+            let alone = score(lower);
+            // A record such as `户主` in a column of relations must not complete the header above it.
+            let is_names = alone.1 > 1 || (alone.1 == 1 && best.0 < needed);
+            let pair = upper
+                .filter(|upper| is_names && upper.number + 1 == lower.number)
+                .map(|upper| joined(upper, lower, &wanted));
+            if alone > best {
+                (best, row, lowest) = (alone, lower.clone(), lower);
+            }
+            if let Some(pair) = pair.filter(|pair| score(pair) > best) {
+                (best, row, lowest) = (score(&pair), pair, lower);
+            }
+            // Stopping early keeps the header of a second table from hiding the first table.
+            if best.1 == columns.len() || (best.0 == needed && best.1 > 1 && alone.1 < 2 && lower.filled().count() > 1)
+            {
+                break;
+            }
+            upper = Some(lower);
+        }
+        let down =
+            |at| score(&Row { cells: rows.iter().map(|row| row.get(at).to_owned()).collect(), ..Row::default() });
+        if best.1 == 1 && columns.len() > 1 && (0..3).map(down).any(|down| down.0 == needed && down.1 > 1) {
+            return Err(Error::Turned);
+        }
+        let found = matches(&row, &wanted);
+        let name = |column: &Column<'_>| column.names.first().copied().unwrap_or_default().to_owned();
+        if best.0 < needed {
+            let missing = columns.iter().zip(&found).filter(|(column, found)| column.needed && found.is_empty());
+            return Err(Error::Missing { row: row.number, names: missing.map(|(column, _)| name(column)).collect() });
+        }
+        if let Some((column, second)) =
+            columns.iter().zip(&found).find_map(|(column, found)| Some((column, found.get(1)?)))
+        {
+            return Err(Error::Doubled { row: row.number, column: second + 1, name: name(column) });
+        }
+        let above = rows.iter().take_while(|above| above.number < row.number).cloned().collect();
+        Ok(Self { columns: found.iter().map(|found| found.first().copied()).collect(), above, keys: keys(lowest), row })
+    }
+
+    /// Finds the header of a text and the separator under which it has most of the wanted columns. It reads only the first rows.
+    ///
+    /// # Errors
+    /// As [`Self::find`], and `OpenQuote`.
+    pub fn of_text(text: &str, columns: &[Column<'_>]) -> Result<(Self, char), Error> {
+        let attempt = |separator: char| {
+            let (mut records, mut rows, mut cells) = (Records::new(text, separator), Vec::new(), 0);
+            while rows.len() < HEADER_ROWS_MAX
+                && cells < 1 << 13
+                && let Some(row) = records.row()?
+            {
+                cells += row.cells.len();
+                rows.push(row);
+            }
+            Ok((Self::find(&rows, columns)?, separator))
+        };
+        let found = |result: &Result<(Self, char), Error>| {
+            result.as_ref().map_or(0, |(header, _)| header.columns.iter().flatten().count())
+        };
+        let mut best = attempt(separator(text));
+        for other in SEPARATORS {
+            if found(&best) < columns.len().min(2) {
+                best = std::cmp::max_by_key(attempt(other), best, found);
+            }
+        }
+        best
+    }
+
+    /// The index in a row of a wanted column, given by its index in the wanted list.
+    pub fn index(&self, wanted: usize) -> Option<usize> {
+        self.columns.get(wanted).copied().flatten()
+    }
+
+    /// The kind of a filled row below the header.
+    ///
+    /// # Errors
+    /// [`Error::SecondTable`].
+    pub fn kind(&self, row: &Row) -> Result<Kind, Error> {
+        let wanted = || {
+            self.columns
+                .iter()
+                .flatten()
+                .filter_map(|at| Some((*at, self.keys.get(*at).filter(|key| !key.is_empty())?)))
+        };
+        let own = keys(row);
+        if wanted().next().is_some() && wanted().all(|(at, key)| own.get(at) == Some(key)) {
+            return Ok(Kind::Repeated);
+        }
+        if wanted().count() > 1 && wanted().all(|(_, key)| own.contains(key)) {
+            return Err(Error::SecondTable { row: row.number });
+        }
+        Ok(if self.above.iter().any(|above| above.cells == row.cells) {
+            Kind::Repeated
+        } else if footer::is_total(row) {
+            Kind::Total
+        } else if footer::is_note(row) || self.is_units(row) {
+            Kind::Note
+        } else {
+            Kind::Data
+        })
+    }
+
+    /// Whether this is a row of units such as `(元)` directly below the header.
+    pub(crate) fn is_units(&self, row: &Row) -> bool {
+        let bracketed = |cell: &str| cell.starts_with(['(', '（', '[']) && cell.ends_with([')', '）', ']']);
+        let is_unit = |cell: &str| bracketed(cell) || ["元", "万元", "天", "人", "户", "岁"].contains(&cell);
+        row.number == self.row.number + 1 && row.filled().all(is_unit)
+    }
+}

@@ -1,0 +1,55 @@
+//! Text as people see it.
+
+use unicode_normalization::UnicodeNormalization as _;
+
+/// Whether a character shows nothing: controls other than white space, direction marks, joiners, fillers and variation selectors.
+pub fn is_invisible(c: char) -> bool {
+    (c.is_control() && !c.is_whitespace())
+        || matches!(c, '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}')
+        || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{3164}' | '\u{fe00}'..='\u{fe0f}' | '\u{feff}' | '\u{ffa0}')
+        || matches!(c, '\u{e0000}'..='\u{e0fff}')
+}
+
+/// The text to keep: NFC, without invisible characters, trimmed, and with one space for each run of white space.
+pub fn visible(text: &str) -> String {
+    let seen: String = text.chars().filter(|c| !is_invisible(*c)).nfc().collect();
+    seen.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Trimmed text without invisible characters, with ASCII for full-width characters (NFKC) and dashes.
+pub fn narrow(text: &str) -> String {
+    if text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+        return text.trim().to_owned();
+    }
+    let dash = |c| if matches!(c, '\u{2010}'..='\u{2015}' | '\u{2212}') { '-' } else { c };
+    text.chars().filter(|c| !is_invisible(*c)).nfkc().map(dash).collect::<String>().trim().to_owned()
+}
+
+/// The form in which names and addresses are compared: [`narrow`], lower case, no spaces, one kind of middle dot. It is never shown.
+pub fn plain(text: &str) -> String {
+    let dot = |c| if matches!(c, '•' | '‧' | '∙' | '⋅' | '・') { '·' } else { c };
+    narrow(text).chars().filter(|c| !c.is_whitespace()).flat_map(char::to_lowercase).map(dot).collect()
+}
+
+/// The form in which headers are compared: [`plain`] without `_-:*/` and without a remark in brackets. `姓 名（必填）` gives `姓名`.
+pub fn header_name(text: &str) -> String {
+    before_bracket(&header_key(text)).to_owned()
+}
+
+/// Like [`header_name`], but the remark stays.
+pub(crate) fn header_key(text: &str) -> String {
+    let mut key = plain(text);
+    key.retain(|c| !matches!(c, '_' | '-' | ':' | '*' | '/'));
+    key
+}
+
+pub(crate) fn before_bracket(key: &str) -> &str {
+    key.split(['(', '[', '【']).next().unwrap_or_default()
+}
+
+/// The text without white space and invisible characters at its ends. A variation selector belongs to the character before it and stays.
+pub(crate) fn trimmed(text: &str) -> &str {
+    let blank = |c: char| c.is_whitespace() || is_invisible(c);
+    text.trim_start_matches(blank)
+        .trim_end_matches(|c| blank(c) && !matches!(c, '\u{fe00}'..='\u{fe0f}' | '\u{e0000}'..))
+}

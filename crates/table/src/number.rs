@@ -1,0 +1,242 @@
+//! Exact numbers as people and spreadsheets write them.
+
+use crate::{narrow, numerals};
+
+/// Why a cell gives no number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
+pub enum NumberError {
+    /// The cell is empty.
+    #[error("the cell is empty")]
+    Empty,
+    /// It is no number, or has a unit that does not fit.
+    #[error("not a number")]
+    NotANumber,
+    /// It can be read in two ways: `12,50`, `两三天`.
+    #[error("the number can be read in two ways")]
+    Ambiguous,
+    /// A spreadsheet has rounded digits away: `4.21221E+11`.
+    #[error("a spreadsheet has dropped digits")]
+    LostDigits,
+    /// It has more decimal places than the caller keeps.
+    #[error("too many decimal places")]
+    TooFine,
+    /// It does not fit into 64 bits.
+    #[error("the number is too large")]
+    TooLarge,
+}
+
+use NumberError::{Ambiguous, Empty, LostDigits, NotANumber, TooFine, TooLarge};
+
+/// The exact value `digits / 10^places`, with as few places as possible.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Number {
+    pub digits: i64,
+    pub places: u32,
+}
+
+impl Number {
+    /// The value in units of `10^-places`: `scaled(2)` turns yuan into fen.
+    ///
+    /// # Errors
+    /// `TooFine` or `TooLarge`. It never rounds.
+    pub fn scaled(self, places: u32) -> Result<i64, NumberError> {
+        let more = places.checked_sub(self.places).ok_or(TooFine)?;
+        10_i64.checked_pow(more).and_then(|factor| self.digits.checked_mul(factor)).ok_or(TooLarge)
+    }
+
+    /// The value times `10^power`.
+    pub(crate) fn shifted(self, power: i16) -> Result<Self, NumberError> {
+        let places = i64::from(self.places) - i64::from(power);
+        let Ok(mut places) = u32::try_from(places) else {
+            return Ok(Self { digits: self.scaled(power.unsigned_abs().into())?, places: 0 });
+        };
+        let mut digits = self.digits;
+        while places > 0 && digits % 10 == 0 {
+            (digits, places) = (digits / 10, places - 1);
+        }
+        Ok(Self { digits, places })
+    }
+}
+
+fn is_digits(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Whether the text is groups of three digits with this mark between them.
+fn is_grouped(text: &str, mark: char) -> bool {
+    text.split_once(mark).is_some_and(|(first, rest)| {
+        (1..=3).contains(&first.len())
+            && is_digits(first)
+            && !first.starts_with('0')
+            && rest.split(mark).all(|group| group.len() == 3 && is_digits(group))
+    })
+}
+
+/// Digits with this decimal mark, and optionally one kind of mark between thousands.
+fn decimal(text: &str, point: char) -> Result<Number, NumberError> {
+    let (whole, fraction) = text.split_once(point).unwrap_or((text, ""));
+    let regular = is_digits(whole) || [',', '.', ' ', '\''].into_iter().any(|mark| is_grouped(whole, mark));
+    if !regular || !is_digits(fraction) || (whole.is_empty() && fraction.is_empty()) {
+        return Err(NotANumber);
+    }
+    let fraction = fraction.trim_end_matches('0');
+    let mut all = whole.chars().chain(fraction.chars()).filter_map(|c| c.to_digit(10));
+    let digits = all.try_fold(0_i64, |sum, digit| sum.checked_mul(10)?.checked_add(digit.into())).ok_or(TooLarge)?;
+    Ok(Number { digits, places: u32::try_from(fraction.len()).map_err(|_| TooFine)? })
+}
+
+/// Reads the figures at the start of a text, with an exponent if there is one, and answers the rest.
+fn figures(text: &str, decimal_comma: bool) -> Result<(Number, &str), NumberError> {
+    let (body, rest) =
+        text.split_at(text.find(|c: char| !c.is_ascii_digit() && !",. '".contains(c)).unwrap_or(text.len()));
+    let body = body.trim_end();
+    let power = rest.strip_prefix(['e', 'E']).and_then(|power| power.parse::<i16>().ok());
+    let value = match decimal(body, if power.is_some() && body.contains(',') { ',' } else { '.' }) {
+        Err(NotANumber) => {
+            let value = decimal(body, ',')?;
+            (decimal_comma || body.contains(['.', ' '])).then_some(value).ok_or(Ambiguous)?
+        }
+        other => other?,
+    };
+    let Some(power) = power else { return Ok((value, rest)) };
+    // Spreadsheets switch to exponents at twelve digits, and then save only the digits that they show.
+    let written = body.split_once(['.', ',']).map_or(0, |(_, fraction)| fraction.len());
+    if power >= 11 && written < usize::from(power.unsigned_abs()) {
+        return Err(LostDigits);
+    }
+    Ok((value.shifted(power)?, ""))
+}
+
+/// The power of ten that a text begins with, and the rest.
+fn multiplier(text: &str) -> (i16, &str) {
+    let all = [("千万", 7), ("百万", 6), ("亿", 8), ("万", 4), ("萬", 4), ("千", 3), ("百", 2)];
+    let is_unit = ["千克", "千米", "千瓦"].iter().any(|unit| text.starts_with(unit));
+    all.into_iter()
+        .find_map(|(word, power)| Some((power, text.strip_prefix(word).filter(|_| !is_unit)?)))
+        .unwrap_or((0, text))
+}
+
+fn without_currency(text: &str) -> &str {
+    ["¥", "人民币", "RMB", "CNY"].iter().fold(text, |text, sign| text.strip_prefix(sign).unwrap_or(text).trim_start())
+}
+
+fn read(text: &str, decimal_comma: bool) -> Result<(Number, String), NumberError> {
+    let text = narrow(text).replace('。', ".");
+    if text.is_empty() {
+        return Err(Empty);
+    }
+    let text = without_currency(text.trim_start_matches('\''));
+    let negated = text
+        .strip_prefix(['-', '负'])
+        .or_else(|| text.strip_suffix('-'))
+        .or_else(|| text.strip_prefix('(')?.strip_suffix(')'));
+    let text = without_currency(negated.or_else(|| text.strip_prefix('+')).unwrap_or(text));
+    let (mut value, unit) = if text.starts_with(|c: char| c.is_ascii_digit() || c == '.') {
+        let (value, rest) = figures(text, decimal_comma)?;
+        let (power, unit) = multiplier(rest);
+        (value.shifted(power)?, unit)
+    } else {
+        numerals::read(text)?
+    };
+    let mut unit = unit.trim().to_owned();
+    // `两天半`, `一个半工`
+    if value.places == 0 && ((unit.ends_with('半') && unit != "半") || unit.starts_with("个半")) {
+        if unit == "个半天" {
+            return Err(Ambiguous);
+        }
+        value = Number { digits: value.scaled(1)?.checked_add(5).ok_or(TooLarge)?, places: 1 };
+        unit = unit.replacen('半', "", 1);
+    }
+    if let Some(fen) = numerals::change(&unit).filter(|_| value.places == 0) {
+        value = Number { digits: value.scaled(2)?.checked_add(fen).ok_or(TooLarge)?, places: 2 }.shifted(0)?;
+        unit = "元".to_owned();
+    }
+    if unit.contains(|c: char| numerals::digit(c).is_some() || "多余几".contains(c))
+        && !["m2", "m3"].contains(&unit.as_str())
+    {
+        return Err(Ambiguous);
+    }
+    Ok((Number { digits: if negated.is_some() { -value.digits } else { value.digits }, ..value }, unit))
+}
+
+/// A number and the unit behind it: `4.4万元` gives 44000 and `元`; `两天半` gives 2.5 and `天`.
+///
+/// # Errors
+/// [`NumberError`].
+pub fn quantity(text: &str) -> Result<(Number, String), NumberError> {
+    read(text, false)
+}
+
+fn with_unit((value, unit): (Number, String), units: &[&str]) -> Result<Number, NumberError> {
+    (unit.is_empty() || units.iter().any(|known| known.eq_ignore_ascii_case(&unit))).then_some(value).ok_or(NotANumber)
+}
+
+/// A number without a unit: `12,500`, `１２.５`, `1 234,5`, `1.25E+3`, `(40)`, `4.4万`, `十二`.
+///
+/// # Errors
+/// [`NumberError`]. A lone comma that is not followed by three digits is ambiguous.
+pub fn number(text: &str) -> Result<Number, NumberError> {
+    with_unit(quantity(text)?, &[])
+}
+
+/// Like [`number`], for formats from countries with a decimal comma: `12,5` is 12.5. `12,500` is still 12500.
+///
+/// # Errors
+/// [`NumberError`]. `12.500` is ambiguous.
+pub fn foreign_number(text: &str) -> Result<Number, NumberError> {
+    refuse_thousands_point(text)?;
+    with_unit(read(text, true)?, &[])
+}
+
+fn refuse_thousands_point(text: &str) -> Result<(), NumberError> {
+    let text = narrow(text);
+    let body = text.trim_matches(|c: char| !c.is_ascii_digit() && !"百千万萬亿".contains(c));
+    if body.len() <= 7 && is_grouped(body, '.') { Err(Ambiguous) } else { Ok(()) }
+}
+
+/// A whole number; `12.0` is one.
+///
+/// # Errors
+/// [`NumberError`]. `12.000` is ambiguous.
+pub fn whole(text: &str) -> Result<i64, NumberError> {
+    refuse_thousands_point(text)?;
+    number(text)?.scaled(0)
+}
+
+/// An amount in fen; it may be negative. `unit` is [`crate::Table::unit`] or empty. It applies unless the cell has a unit of its own.
+///
+/// # Errors
+/// [`NumberError`]. `12.500` yuan is ambiguous.
+pub fn money(text: &str, unit: &str) -> Result<i64, NumberError> {
+    let (value, own) = quantity(text)?;
+    let bare = own.is_empty() && !text.contains(['万', '萬', '亿']);
+    let power = if bare { multiplier(without_currency(unit)).0 } else { 0 };
+    if power == 0 {
+        refuse_thousands_point(text)?;
+    }
+    with_unit((value, own), &["元", "圆", "块", "块钱", "元整", "yuan", "rmb", "cny"])?.shifted(power)?.scaled(2)
+}
+
+/// A number of working days: `2`, `两天`, `半天`, `一天半`, `3个工`.
+///
+/// # Errors
+/// [`NumberError`].
+pub fn days(text: &str) -> Result<Number, NumberError> {
+    with_unit(quantity(text)?, &["天", "日", "工", "个", "个工", "工日", "个工日", "d", "day", "days"])
+}
+
+/// The digits of a code or telephone number. Leading zeros stay. Spaces, hyphens, an apostrophe and a spreadsheet's `.0` go.
+///
+/// # Errors
+/// `Empty`, `NotANumber`, or `LostDigits` if an exponent stands for digits that are not written.
+pub fn digits(text: &str) -> Result<String, NumberError> {
+    let text: String = narrow(text).chars().filter(|c| !c.is_whitespace() && !"'`".contains(*c)).collect();
+    let joined = text.replace('-', "");
+    if is_digits(&joined) {
+        return if joined.is_empty() { Err(Empty) } else { Ok(joined) };
+    }
+    let (value, "") = figures(&text, false)? else { return Err(NotANumber) };
+    let all = value.scaled(0).map_err(|_| NotANumber)?.to_string();
+    let written = text.chars().take_while(|c| !c.is_alphabetic()).filter(char::is_ascii_digit).count();
+    if written < all.len() { Err(LostDigits) } else { Ok(all) }
+}

@@ -1,0 +1,211 @@
+//! Files as sheets of rows, before any header is known.
+
+use crate::names::trimmed;
+use crate::{Column, Error, Header, Records, decode, is_workbook, quoted, separator, workbook};
+
+/// Bounds on one file. Empty rows and empty cells at the end of a row do not count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Limits {
+    /// Bytes of the file, and bytes of the text of all cells. A workbook may unpack to eight times as much.
+    pub bytes: usize,
+    /// Filled rows of one sheet.
+    pub rows: usize,
+    /// Cells of all sheets.
+    pub cells: usize,
+}
+
+impl Limits {
+    /// For uploads. A village of 5,000 people with 15 columns needs a quarter of the rows and about a tenth of the rest.
+    pub const OFFICE: Self = Self { bytes: 8 << 20, rows: 20_000, cells: 1_000_000 };
+    /// For files that a person reads on their own computer.
+    pub const LARGE: Self = Self { bytes: 1 << 30, rows: 2_000_000, cells: 50_000_000 };
+
+    /// Subtracts from what is left.
+    pub(crate) fn spend(&mut self, cells: usize, bytes: usize) -> Result<(), Error> {
+        self.cells = self.cells.checked_sub(cells).ok_or(Error::TooLarge)?;
+        self.bytes = self.bytes.checked_sub(bytes).ok_or(Error::TooLarge)?;
+        Ok(())
+    }
+}
+
+/// One filled row.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Row {
+    /// The row as a spreadsheet counts it, from 1. Empty rows count.
+    pub number: usize,
+    /// The line of a text file on which it begins. It exceeds `number` after a quoted line break.
+    pub line: usize,
+    /// The cells up to the last filled one, without white space and invisible characters at their ends.
+    pub cells: Vec<String>,
+}
+
+impl Row {
+    /// Trims a record. Banks write `="007"` to keep digits as text; that gives `007`.
+    pub fn new(number: usize, line: usize, cells: &[impl AsRef<str>]) -> Self {
+        let cells = cells.iter().map(|cell| trimmed(cell.as_ref()));
+        let used = cells.clone().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1);
+        let unwrapped = |cell: &str| {
+            let inner = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
+            inner.filter(|inner| !inner.contains('"')).unwrap_or(cell).to_owned()
+        };
+        Self { number, line, cells: cells.take(used).map(unwrapped).collect() }
+    }
+
+    /// The cell at an index from 0; empty where the row is shorter.
+    pub fn get(&self, index: usize) -> &str {
+        self.cells.get(index).map_or("", String::as_str)
+    }
+
+    /// The cells that are not empty.
+    pub fn filled(&self) -> impl Iterator<Item = &str> {
+        self.cells.iter().map(String::as_str).filter(|cell| !cell.is_empty())
+    }
+
+    /// The filled cells joined by spaces, for a message.
+    pub fn text(&self) -> String {
+        self.filled().collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// A merged area. Rows and columns count from 1 and include both ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Area {
+    pub top: usize,
+    pub left: usize,
+    pub bottom: usize,
+    pub right: usize,
+}
+
+impl Area {
+    /// The rows of the area below its first one. `rows` are in ascending order.
+    pub(crate) fn lower<'r>(&self, rows: &'r mut [Row]) -> &'r mut [Row] {
+        let end = |number| rows.partition_point(|row| row.number <= number);
+        let range = end(self.top)..end(self.bottom);
+        rows.get_mut(range).unwrap_or_default()
+    }
+}
+
+/// One sheet of a workbook, or a whole text.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Sheet {
+    /// Empty for text.
+    pub name: String,
+    /// The filled rows, including hidden ones. The value of a merged area stands in each of its rows, in its first column.
+    pub rows: Vec<Row>,
+    /// Numbers of the filled rows that are hidden or filtered out.
+    pub hidden_rows: Vec<usize>,
+    /// The filled columns that are hidden, from 1.
+    pub hidden_columns: Vec<usize>,
+    pub merged: Vec<Area>,
+    /// The decoded text, if the sheet came from a text file.
+    pub source: Option<String>,
+}
+
+impl Sheet {
+    /// The sheet as text that [`crate::Table::read`] reads with the same row numbers. A text file stays as it is; a workbook gets tabs.
+    /// `columns` is needed only for [`Column::once`] and may be empty.
+    pub fn to_text(&self, columns: &[Column<'_>]) -> String {
+        self.source.clone().unwrap_or_else(|| rows_to_text(&self.rows_for(columns)))
+    }
+
+    /// All rows from row 1 on, with an empty list for each empty row.
+    pub fn grid(&self) -> Vec<Vec<String>> {
+        let mut grid = Vec::new();
+        for row in &self.rows {
+            grid.resize(row.number.saturating_sub(1), Vec::new());
+            grid.push(row.cells.clone());
+        }
+        grid
+    }
+
+    /// The rows, with merged values only in their first row where the column counts once.
+    pub(crate) fn rows_for(&self, columns: &[Column<'_>]) -> Vec<Row> {
+        let mut rows = self.rows.clone();
+        let Ok(header) = Header::find(&rows, columns) else { return rows };
+        for index in columns.iter().zip(&header.columns).filter_map(|(column, index)| index.filter(|_| column.once)) {
+            for area in self.merged.iter().filter(|area| area.left == index + 1 && area.top > header.row.number) {
+                area.lower(&mut rows).iter_mut().filter_map(|row| row.cells.get_mut(index)).for_each(String::clear);
+            }
+        }
+        rows
+    }
+}
+
+/// Rows as tab-separated text. Empty lines keep each row at its number.
+pub fn rows_to_text(rows: &[Row]) -> String {
+    let (mut text, mut next) = (String::new(), 1);
+    for row in rows {
+        text.extend((next..row.number).map(|_| '\n'));
+        text.push_str(&row.cells.iter().map(|cell| quoted(cell, '\t')).collect::<Vec<_>>().join("\t"));
+        text.push('\n');
+        next = row.number + 1;
+    }
+    text
+}
+
+/// All filled rows of a text.
+pub(crate) fn split(text: &str, separator: char, mut limits: Limits) -> Result<Vec<Row>, Error> {
+    limits.spend(0, text.len())?;
+    let (mut records, mut rows) = (Records::new(text, separator), Vec::new());
+    while let Some(row) = records.row()? {
+        limits.spend(row.cells.len(), 0)?;
+        if rows.len() == limits.rows {
+            return Err(Error::TooManyRows { max: limits.rows });
+        }
+        rows.push(row);
+    }
+    Ok(rows)
+}
+
+/// A file. A text file has one sheet without a name.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Book {
+    /// The visible sheets that have a filled cell; at least one.
+    pub sheets: Vec<Sheet>,
+    /// Names of the hidden sheets that have a filled cell. They are not read.
+    pub hidden_sheets: Vec<String>,
+}
+
+impl Book {
+    /// Reads a workbook or a text file. The content decides which, never the file's name.
+    ///
+    /// # Errors
+    /// `Encoding`, `Broken`, `OldOrLocked`, `TooLarge`, `TooManyRows` or `Empty`. A text with an open quote gives a sheet without rows,
+    /// so that a person can still correct it; [`crate::Table`] then names the quote.
+    pub fn read(bytes: &[u8], limits: Limits) -> Result<Self, Error> {
+        if bytes.len() > limits.bytes {
+            return Err(Error::TooLarge);
+        }
+        if is_workbook(bytes) {
+            return workbook::read(bytes, limits);
+        }
+        let text = decode(bytes)?;
+        let start = text.trim_start().chars().take(9).collect::<String>().to_lowercase();
+        if ["<html", "<!doctype", "<?xml", "<table", "%pdf-"].iter().any(|mark| start.starts_with(mark)) {
+            return Err(Error::Broken);
+        }
+        let rows = match split(&text, separator(&text), limits) {
+            Err(Error::OpenQuote { .. }) => Vec::new(),
+            Ok(rows) if rows.is_empty() => return Err(Error::Empty),
+            other => other?,
+        };
+        let sheet = Sheet { rows, source: Some(text.into_owned()), ..Sheet::default() };
+        Ok(Self { sheets: vec![sheet], hidden_sheets: Vec::new() })
+    }
+
+    /// The sheet with this name. Without a name: the only sheet, or the only one that has the needed `columns`.
+    ///
+    /// # Errors
+    /// [`Error::Several`], with the names of all visible sheets.
+    pub fn choose(&self, name: Option<&str>, columns: &[Column<'_>]) -> Result<&Sheet, Error> {
+        let fits = |sheet: &&Sheet| match name {
+            Some(name) => sheet.name == name,
+            None => !matches!(Header::find(&sheet.rows, columns), Err(Error::Missing { .. })),
+        };
+        let mut fitting = self.sheets.iter().filter(|sheet| self.sheets.len() == 1 || fits(sheet));
+        match (fitting.next(), fitting.next()) {
+            (Some(sheet), None) => Ok(sheet),
+            _ => Err(Error::Several(self.sheets.iter().map(|sheet| sheet.name.clone()).collect())),
+        }
+    }
+}

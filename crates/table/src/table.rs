@@ -1,0 +1,208 @@
+//! A table whose columns are known.
+
+use crate::sheet::split;
+use crate::{Book, Column, Error, Header, Kind, Limits, Mismatch, Records, Row, Sheet, Total, cell_name, plain};
+
+/// One cell with its place. Row and column count from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cell<'t> {
+    pub row: usize,
+    pub column: usize,
+    /// Trimmed; may be empty, and may hold line breaks.
+    pub text: &'t str,
+}
+
+impl Cell<'_> {
+    /// Its name in a spreadsheet, such as `C12`.
+    pub fn name(&self) -> String {
+        cell_name(self.row, self.column)
+    }
+}
+
+/// A table. Each filled row of the input is in exactly one field. `wanted` is always an index in the caller's list of [`Column`]s.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Table {
+    pub header: Header,
+    /// The data; may be empty.
+    pub rows: Vec<Row>,
+    pub totals: Vec<Total>,
+    /// Signatures, remarks and a row of units.
+    pub notes: Vec<Row>,
+    /// Numbers of the rows that repeat the header or a title. The file may hold its data twice.
+    pub repeated: Vec<usize>,
+    units: Vec<String>,
+}
+
+impl Table {
+    /// Reads pasted or decoded text.
+    ///
+    /// # Errors
+    /// `TooLarge`, `TooManyRows`, `Empty`, `OpenQuote`, `Missing`, `Doubled`, `SecondTable`, `Turned` or `SplitNumber`.
+    pub fn read(text: &str, columns: &[Column<'_>], limits: Limits) -> Result<Self, Error> {
+        if text.len() > limits.bytes {
+            return Err(Error::TooLarge);
+        }
+        let (header, separator) = Header::of_text(text, columns)?;
+        let table = Self::below(header, split(text, separator, limits)?)?;
+        if matches!(separator, ',' | '，') {
+            table.refuse_split_numbers(Records::new(text, separator))?;
+        }
+        Ok(table)
+    }
+
+    /// Reads a sheet.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn find(sheet: &Sheet, columns: &[Column<'_>]) -> Result<Self, Error> {
+        match &sheet.source {
+            // `Book::read` has applied the caller's limits.
+            Some(text) => Self::read(text, columns, Limits::LARGE),
+            None => Self::below(Header::find(&sheet.rows, columns)?, sheet.rows_for(columns)),
+        }
+    }
+
+    /// Reads the one sheet of a file that has the columns. It does not report hidden rows; use [`Book`] for that.
+    ///
+    /// # Errors
+    /// Any [`Error`].
+    pub fn of_file(bytes: &[u8], columns: &[Column<'_>], limits: Limits) -> Result<Self, Error> {
+        Self::find(Book::read(bytes, limits)?.choose(None, columns)?, columns)
+    }
+
+    fn below(header: Header, rows: Vec<Row>) -> Result<Self, Error> {
+        let start = header.row.number;
+        let mut table = Self { header, ..Self::default() };
+        let mut in_footer = false;
+        for row in rows.into_iter().filter(|row| row.number > start) {
+            // A remark may run over several rows, and a date often stands alone below the signatures.
+            let is_prose = |cell: &str| cell.contains(['。', '；', '：', '、']) || crate::date(cell).is_ok();
+            let continued = in_footer && row.filled().count() == 1 && row.filled().all(is_prose);
+            let kind = table.header.kind(&row)?;
+            in_footer = continued || matches!(kind, Kind::Total | Kind::Note);
+            match kind {
+                Kind::Data if !continued => table.rows.push(row),
+                Kind::Data | Kind::Note => table.notes.push(row),
+                Kind::Repeated => table.repeated.push(row.number),
+                Kind::Total => {
+                    let from = table.totals.last().map_or(0, |total| total.section.end);
+                    table.totals.push(Total::new(row, from..table.rows.len()));
+                }
+            }
+        }
+        table.units = table
+            .header
+            .columns
+            .iter()
+            .map(|index| index.and_then(|index| table.unit_at(index)).unwrap_or_default())
+            .collect();
+        Ok(table)
+    }
+
+    fn unit_at(&self, index: usize) -> Option<String> {
+        let bare = |text: &str| text.trim_matches(['(', ')', '[', ']']).trim_start_matches("单位:").to_owned();
+        let own = plain(self.header.row.get(index)).split_once(['(', '[']).map(|(_, unit)| bare(unit));
+        let below = self.notes.first().filter(|row| self.header.is_units(row)).map(|row| bare(&plain(row.get(index))));
+        let above = self.header.above.iter().map(|row| plain(&row.text()).replace("人民币", "")).find_map(|text| {
+            ["元", "千元", "万元", "亿元"]
+                .into_iter()
+                .find(|unit| text.contains(&format!("单位:{unit}")) || text.contains(&format!("({unit})")))
+        });
+        // A remark such as `(必填)` must not hide the unit above the table.
+        let own = own.filter(|own| above.is_none() || own.contains(['元', '万', '天', '日', '时']));
+        own.or(below.filter(|unit| !unit.is_empty())).or(above.map(str::to_owned))
+    }
+
+    /// Looks for a record that is longer than the header and has digits on both sides of a comma.
+    fn refuse_split_numbers(&self, mut records: Records<'_>) -> Result<(), Error> {
+        let (mut cells, mut width, mut narrowest) = (Vec::new(), usize::MAX, usize::MAX);
+        let mut suspect = None;
+        let run = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
+        while records.read(&mut cells)? {
+            let row = records.number();
+            if row == self.header.row.number {
+                width = cells.len().max(self.header.row.cells.len());
+            }
+            if self.rows.binary_search_by_key(&row, |row| row.number).is_err() {
+                continue;
+            }
+            narrowest = narrowest.min(cells.len());
+            for (at, (left, right)) in
+                cells.iter().zip(cells.iter().skip(1)).enumerate().filter(|_| cells.len() > width)
+            {
+                let left = left.trim_start_matches([' ', '-', '¥', '￥']);
+                if (1..=3).contains(&left.len()) && run(left) == left.len() && run(right) == 3 {
+                    let error = Error::SplitNumber { row, column: at + 1, found: format!("{left},{right}") };
+                    if cells.iter().skip(width).any(|cell| !cell.trim().is_empty()) {
+                        return Err(error);
+                    }
+                    suspect.get_or_insert(error);
+                }
+            }
+        }
+        // Some programs end every record, but not the header, with a comma.
+        suspect.filter(|_| narrowest <= width || self.rows.len() == 1).map_or(Ok(()), Err)
+    }
+
+    /// Whether the table has a wanted column.
+    pub fn has(&self, wanted: usize) -> bool {
+        self.header.index(wanted).is_some()
+    }
+
+    /// The cell of a row in a wanted column; `None` if the table lacks the column.
+    pub fn cell<'r>(&self, row: &'r Row, wanted: usize) -> Option<Cell<'r>> {
+        self.header.index(wanted).map(|index| Cell { row: row.number, column: index + 1, text: row.get(index) })
+    }
+
+    /// The text of that cell; empty if the table lacks the column.
+    pub fn text<'r>(&self, row: &'r Row, wanted: usize) -> &'r str {
+        self.cell(row, wanted).map_or("", |cell| cell.text)
+    }
+
+    /// The unit of a wanted column: from `金额（万元）`, from a row of units, or from `单位：万元` above the header. Empty if there is none.
+    pub fn unit(&self, wanted: usize) -> &str {
+        self.units.get(wanted).map_or("", String::as_str)
+    }
+
+    /// The header cells of the columns that the caller did not ask for.
+    pub fn unread(&self) -> impl Iterator<Item = Cell<'_>> {
+        let Header { row, columns, .. } = &self.header;
+        let unread =
+            row.cells.iter().enumerate().filter(|(index, name)| !name.is_empty() && !columns.contains(&Some(*index)));
+        unread.map(|(index, text)| Cell { row: row.number, column: index + 1, text })
+    }
+
+    /// The first total that disagrees with a wanted column. `value` reads a cell; a cell that it cannot read counts as nothing.
+    pub fn check_sum(&self, wanted: usize, value: impl Fn(&str) -> Option<i64>) -> Option<Mismatch> {
+        let of = |row: &Row| value(self.text(row, wanted));
+        self.check(|total| of(&total.row), |row| of(row).unwrap_or(0))
+    }
+
+    /// The first total whose count with this unit, such as `96人`, is not the number of rows.
+    pub fn check_count(&self, unit: &str) -> Option<Mismatch> {
+        self.check(|total| total.count(unit), |_| 1)
+    }
+
+    /// A total may cover its section, all rows above it, or the whole table. Where totals head their sections, it covers the rows below.
+    fn check(&self, stated: impl Fn(&Total) -> Option<i64>, value: impl Fn(&Row) -> i64) -> Option<Mismatch> {
+        let mut sums = vec![0_i64];
+        for row in &self.rows {
+            sums.push(sums.last().unwrap_or(&0).saturating_add(value(row)));
+        }
+        let sum = |from: usize, to: usize| sums.get(to).unwrap_or(&0).saturating_sub(*sums.get(from).unwrap_or(&0));
+        let heading = self.totals.first().is_some_and(|total| total.section.is_empty());
+        self.totals.iter().enumerate().find_map(|(at, total)| {
+            let (stated, end) = (stated(total)?, total.section.end);
+            let next = self.totals.get(at + 1).map_or(self.rows.len(), |next| next.section.end);
+            let (section, all) = (sum(total.section.start, end), sum(0, self.rows.len()));
+            let agrees =
+                stated == all || (!total.section.is_empty() && stated == section) || (end > 0 && stated == sum(0, end));
+            let found = if total.partial { section } else { all };
+            (!(agrees || (heading && stated == sum(end, next)))).then_some(Mismatch {
+                row: total.row.number,
+                stated,
+                found,
+            })
+        })
+    }
+}
