@@ -237,6 +237,7 @@ ids! {
     RemovalTag RemovalId "a request to take words down";
     DisclosureTag DisclosureId "a disclosure of a village's affairs";
     ActivationTag ActivationId "an activation of a rule pack";
+    OverlayTag OverlayId "a version of a rule pack written by form";
     DossierTag DossierId "a dossier of a matter";
     EntryTag EntryId "a record entry";
     JobTag JobId "a job";

@@ -221,4 +221,5 @@ unlisted! {
     people::place::Place,
     people::should_build::ShouldBuild,
     rules::Activated,
+    rules::overlay::Overlay,
 }

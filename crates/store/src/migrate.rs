@@ -85,6 +85,8 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     180 "0180_persons"
     185 "0185_matter_kind"
     190 "0190_revision"
+    225 "0225_overlay"
+    226 "0226_place_phone"
 };
 
 /// The text of a migration for one engine, and its digest.

@@ -97,6 +97,7 @@ pub fn prepare(new: &New<'_>, rows: &[PlaceRow], now: Timestamp, chance: &mut dy
             valid_from: today,
             valid_until: None,
             became: None,
+            phone: None,
             version: 1,
         };
         ids.insert(place.code, place.id);

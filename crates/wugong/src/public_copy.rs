@@ -113,7 +113,7 @@ fn fetch(app: &App, county: &County, folder: &Path) -> Result<BTreeMap<String, S
 
 /// The file ending by which a browser knows a media type.
 fn ending(media_type: &str) -> &'static str {
-    let known = ["html", "css", "svg", "jpeg", "png", "webp", "json", "csv", "pdf"];
+    let known = ["html", "css", "svg", "jpeg", "png", "webp", "json", "csv", "pdf", "toml"];
     known.into_iter().find(|ending| media_type.contains(ending)).unwrap_or("txt")
 }
 

@@ -162,7 +162,11 @@ async fn beside(app: App) {
 fn check_rules(app: &App, db: &Db) -> Result<()> {
     for county in installation::counties(db)? {
         let activations = db.read_now(county.id, store::rules::all)?;
-        civic::rules::Rules::new(app.setup().packs.clone(), activations)
+        let own = db.read_now(county.id, store::rules::overlay::all)?;
+        let packs = civic::rules::overlay::packs(&app.setup().packs, &own).with_context(|| {
+            format!("a rule pack in the database of {} is damaged; run `wugong verify`", county.name)
+        })?;
+        civic::rules::Rules::new(packs, activations)
             .with_context(|| format!("the rules of {} do not fit together", county.name))?;
     }
     Ok(())

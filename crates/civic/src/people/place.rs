@@ -186,6 +186,8 @@ pub struct Place {
     pub valid_until: Option<Day>,
     /// What it became when it ended: merged, renamed, given another code.
     pub became: Option<PlaceId>,
+    /// The public telephone number of a village's office. Its hamlets show it too.
+    pub phone: Option<String>,
     pub version: i64,
 }
 
@@ -198,6 +200,8 @@ refusals! {
         NoLetters => Invalid("refusal-place-no-letters").field("letters"),
         /// The public numbers of another place begin with these letters.
         LettersTaken => Invalid("refusal-place-letters-taken").field("letters"),
+        /// This is no telephone number.
+        NoPhone => Invalid("refusal-place-no-phone").field("office"),
         /// This is no code.
         NoCode => Invalid("refusal-place-no-code").field("code"),
         /// The code belongs elsewhere.
@@ -321,6 +325,7 @@ impl Place {
                 valid_from: today,
                 valid_until: None,
                 became: None,
+                phone: None,
                 version: 1,
             }),
             Ok(_) => Err(refusals),
@@ -342,6 +347,22 @@ impl Place {
             refusals.push(PlaceRefusal::Ended { until });
         }
         if refusals.is_empty() { Ok(Self { name, abbreviation, ..self.clone() }) } else { Err(refusals) }
+    }
+
+    /// The place with that telephone number, or with none if `typed` is empty.
+    ///
+    /// A number has 5 to 15 digits and may begin with `+`. Spaces, brackets and dashes between digits become one hyphen.
+    pub fn with_phone(&self, typed: &str) -> Result<Self, PlaceRefusal> {
+        let plain = text::plain_digits(typed);
+        let plain = plain.trim();
+        let (plus, rest) = plain.strip_prefix('+').map_or(("", plain), |rest| ("+", rest));
+        let groups: Vec<&str> = rest.split([' ', '(', ')', '-', '–', '—']).filter(|group| !group.is_empty()).collect();
+        let digits = groups.concat();
+        let fits = (5..=15).contains(&digits.len()) && digits.bytes().all(|b| b.is_ascii_digit());
+        if !fits && !plain.is_empty() {
+            return Err(PlaceRefusal::NoPhone);
+        }
+        Ok(Self { phone: fits.then(|| format!("{plus}{}", groups.join("-"))), ..self.clone() })
     }
 
     /// Ends it on the day `until`, with what it became, once nothing is `left` there. Nothing that happened there moves: old matters keep
@@ -401,6 +422,10 @@ impl Recorded for Place {
         sheet.day("valid_from", self.valid_from);
         sheet.day_or_none("valid_until", self.valid_until);
         sheet.id_or_none("became", self.became);
+        // Absent without a number, so that older entries still match.
+        if let Some(phone) = &self.phone {
+            sheet.text("phone", phone);
+        }
     }
 }
 
@@ -692,6 +717,7 @@ mod tests {
             valid_from: day("2020-01-01"),
             valid_until: None,
             became: None,
+            phone: None,
             version: 1,
         }
     }

@@ -42,6 +42,7 @@ nobody! {
     crate::retirement::Retirement,
     crate::revision::Revision,
     crate::rules::Activated,
+    crate::rules::overlay::Overlay,
     crate::share::benefit::Benefit,
     crate::share::case::Case,
 }

@@ -147,6 +147,8 @@ tokens! {
         File = "file",
         /// A rule pack taken into force by a county.
         RulePack = "rule_pack",
+        /// A version of a rule pack written by form.
+        Overlay = "overlay",
         /// A notice that a function or the installation ends.
         Retirement = "retirement",
         /// A dossier: everything of a matter that can be checked, taken as one archive.

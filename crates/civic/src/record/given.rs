@@ -46,6 +46,7 @@ const PUBLIC: &[Noun] = &[
     Noun::Motion,
     Noun::Option,
     Noun::Organisation,
+    Noun::Overlay,
     Noun::Panel,
     Noun::Payment,
     Noun::Place,

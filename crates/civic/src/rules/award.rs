@@ -110,6 +110,14 @@ pub struct AwardScheme {
     pub document: String,
 }
 
+impl AwardScheme {
+    /// Whether instalments and retention add up to the whole award. A scheme may have neither.
+    pub fn pays_all(&self) -> bool {
+        let parts = self.instalments.iter().map(|one| &one.share).chain(self.retention.iter().map(|one| &one.share));
+        matches!(sum_of(parts), Some((0 | 1, 1)))
+    }
+}
+
 /// The sum of shares as one fraction, numerator and denominator; `None` past 128 bits.
 pub(super) fn sum_of<'a>(shares: impl Iterator<Item = &'a Fraction>) -> Option<(u128, u128)> {
     let mut sum = (0_u128, 1_u128);

@@ -2,6 +2,7 @@
 
 use super::award::AwardScheme;
 use super::body::{Body, Convener, Item, Mode, Petitioner};
+use super::overlay::by_form;
 use super::pack::{Label, Pack, PackSort, Rule, Scope};
 use super::value::{
     Composition, Concern, Disclosure, EffectiveCoverage, Evidence, Fraction, Kind, Notice, Period, Quorum, Share,
@@ -105,6 +106,18 @@ refusals! {
 }
 
 impl Activated {
+    /// This activation, ended on the day before `new` begins. `None` unless `new` is another version of the same form-written pack at the same place.
+    pub fn replaced_by(&self, new: &Activation) -> Option<Self> {
+        let old = &self.activation;
+        let replaced = by_form(&old.pack)
+            && old.pack == new.pack
+            && old.place == new.place
+            && old.version != new.version
+            && old.until.is_none();
+        replaced
+            .then(|| Self { activation: Activation { until: Some(new.from.plus(-1)), ..old.clone() }, ..self.clone() })
+    }
+
     /// Ends it after its last day, today or later, for good: who wants it again activates it again. What was decided before keeps the
     /// rules of its day ([`RuleRef`]). One that has not begun by its last day never does.
     pub fn ended(&self, until: Day, reason: String, today: Day) -> Result<Self, EndRefusal> {
@@ -219,6 +232,11 @@ impl Rules {
         &self.packs
     }
 
+    /// Every activation, ended or not.
+    pub fn activations(&self) -> &[Activation] {
+        &self.activations
+    }
+
     /// What is in force on `day` at a place; `path` is the place and everything above it, innermost first. A narrower place's
     /// rule goes before a wider one's, a later activation before an earlier one, and national law comes last.
     pub fn on<'a>(&'a self, path: &[PlaceId], day: Day) -> InForce<'a> {
@@ -238,10 +256,16 @@ impl Rules {
                 }
             }
         }
-        found.sort_by_key(|(depth, from, version, pack)| (*depth, *from, *version, pack.name.as_str()));
+        found.sort_by_key(|(depth, from, version, pack)| {
+            (*depth, *from, !by_form(&pack.name), *version, pack.name.as_str())
+        });
         let mut packs: Vec<&Pack> = Vec::with_capacity(found.len());
         for (.., pack) in found {
-            if !packs.iter().any(|known| std::ptr::eq(*known, pack)) {
+            // Of a pack written by form only one version counts, or a changed award scheme would stand beside its old self.
+            if !packs
+                .iter()
+                .any(|known| known.name == pack.name && (known.version == pack.version || by_form(&pack.name)))
+            {
                 packs.push(pack);
             }
         }
@@ -577,11 +601,12 @@ impl<'a> InForce<'a> {
         })
     }
 
-    /// Whether people work on `day`, by the narrowest calendar of its year.
+    /// Whether people work on `day`, by the narrowest calendar of its year. An announced calendar goes before an expected one.
     pub fn works_on(&self, day: Day) -> Result<bool, RuleRefusal> {
         self.packs
             .iter()
-            .find_map(|pack| pack.calendars.iter().find(|calendar| calendar.year == day.year()))
+            .filter_map(|pack| pack.calendars.iter().find(|calendar| calendar.year == day.year()))
+            .min_by_key(|calendar| calendar.evidence == Evidence::Memory)
             .map(|calendar| calendar.works_on(day))
             .ok_or(RuleRefusal::NoCalendar { year: day.year() })
     }

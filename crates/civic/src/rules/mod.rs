@@ -18,15 +18,17 @@
 pub mod award;
 mod body;
 mod force;
+pub mod overlay;
 mod pack;
 mod value;
+mod writing;
 
 pub use body::{Body, Convener, Item, Mode, Petitioner, StepBody};
 pub use force::{
     Activated, Activation, Cited, END_REASON_MAX, EndRefusal, InForce, Listed, RuleRef, RuleRefusal, Ruled, Rules,
     RulesError,
 };
-pub use pack::{Calendar, Label, Pack, PackError, PackFault, PackSort, Rule, Scope};
+pub use pack::{Calendar, Label, PARTS_MAX, Pack, PackError, PackFault, PackSort, Rule, Scope};
 pub use value::{
     Composition, Concern, Disclosure, Duty, EffectiveCoverage, Every, Evidence, Fraction, Kind, Measure, Notice, Of,
     Period, Quorum, Share, StandIn, Step, Unit, Value, Window,
@@ -34,6 +36,9 @@ pub use value::{
 
 /// National law as it stands in 2026, first-hand only.
 pub const NATIONAL_2026: &str = include_str!("../../rules/national-2026.toml");
+
+/// The days off of 2026 and 2027. It is a national pack, so no county has to activate it.
+pub const CALENDAR_CN: &str = include_str!("../../rules/calendar-cn.toml");
 
 /// The demo county's overlay: made up for the demo, not law.
 pub const DEMO: &str = include_str!("../../rules/overlays/demo.toml");

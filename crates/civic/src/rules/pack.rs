@@ -1,6 +1,6 @@
 //! Rule packs as text: read once, checked whole, refused with the line and the rule.
 
-use super::award::{AwardBase, AwardScheme, Instalment, Retention, Satisfaction, Tier, sum_of};
+use super::award::{AwardBase, AwardScheme, Instalment, Retention, Satisfaction, Tier};
 use super::body::{Body, Item, Mode, Petitioner, StepBody};
 use super::value::{
     Composition, Disclosure, Duty, EffectiveCoverage, Every, Evidence, Fraction, Kind, Measure, Notice, Of, Period,
@@ -731,7 +731,7 @@ fn value(kind: Kind, unit: Unit, raw: toml::Table) -> Result<Value, PackFault> {
 }
 
 /// The most tiers and the most instalments of a scheme: the product of their denominators fits into 128 bits.
-const PARTS_MAX: usize = 6;
+pub const PARTS_MAX: usize = 6;
 
 fn scheme(raw: SchemeToml) -> Result<AwardScheme, PackFault> {
     let wrong = |message: &str| PackFault::Toml { message: message.to_owned() };
@@ -770,12 +770,6 @@ fn scheme(raw: SchemeToml) -> Result<AwardScheme, PackFault> {
         .retention
         .map(|one| Ok::<_, PackFault>(Retention { share: share(&one.share)?, months: months("months", one.months)? }))
         .transpose()?;
-    if !instalments.is_empty() || retention.is_some() {
-        let parts = instalments.iter().map(|one| &one.share).chain(retention.iter().map(|one| &one.share));
-        if sum_of(parts) != Some((1, 1)) {
-            return Err(wrong("instalments and retention together are the whole award"));
-        }
-    }
     let satisfaction = raw
         .min_satisfaction
         .map(|one| Ok::<_, PackFault>(Satisfaction { share: fraction(&one.share)?, asked: one.asked }))
@@ -784,7 +778,7 @@ fn scheme(raw: SchemeToml) -> Result<AwardScheme, PackFault> {
     if raw.document.trim().is_empty() {
         return Err(PackFault::Blank { field: "document" });
     }
-    Ok(AwardScheme {
+    let scheme = AwardScheme {
         base,
         amount: money_or_none(raw.amount_fen)?,
         labour_day: money_or_none(raw.labour_day_fen)?,
@@ -800,7 +794,8 @@ fn scheme(raw: SchemeToml) -> Result<AwardScheme, PackFault> {
         instalments,
         retention,
         document: raw.document,
-    })
+    };
+    if scheme.pays_all() { Ok(scheme) } else { Err(wrong("instalments and retention together are the whole award")) }
 }
 
 fn check_scope(kind: Kind, scope: &Scope) -> Result<(), PackFault> {

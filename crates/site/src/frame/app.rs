@@ -10,7 +10,7 @@ use super::words::{Lang, W, Words};
 use crate::decide::promise::Reminded;
 use civic::id::{Chance, CountyId};
 use civic::people::sign_in::{Secret, keyed};
-use civic::rules::{Pack, Rules};
+use civic::rules::{Pack, Rules, overlay};
 use civic::time::{Timestamp, Zone};
 use std::collections::HashMap;
 use std::path::PathBuf;
@@ -38,7 +38,7 @@ pub trait Passage: Send + Sync {
 }
 
 /// How long a county's rules are kept in memory before its activations are read again.
-const RULES_KEPT_MS: i64 = 60_000;
+const RULES_KEPT_MS: i64 = 3_000;
 
 /// How long a county without a host name counts as the only one before the list is read again. `wugong county create` waits longer
 /// than this before it makes a second one.
@@ -66,7 +66,7 @@ pub struct Setup {
     /// The installation's secret: form tokens and the hashes of codes that people type rest on it. It is kept in a file outside the
     /// database and stays the same at every start, for a printed card must still open after one.
     pub secret: [u8; 32],
-    /// Every rule pack of the installation; a county's activations are read from its tables.
+    /// Every rule pack of the installation; a county's activations and its form-written packs are read from its tables.
     pub packs: Vec<Pack>,
     /// The folder beside the database.
     pub data: PathBuf,
@@ -160,9 +160,11 @@ impl App {
     }
     /// The rules of the county of this unit of work, read anew.
     pub fn rules_in(&self, tx: &mut Tx<'_>) -> Result<Rules> {
-        Rules::new(self.0.setup.packs.clone(), store::rules::all(tx)?).map_err(|e| Error::Broken(e.to_string()))
+        let own = store::rules::overlay::all(tx)?;
+        let packs = overlay::packs(&self.0.setup.packs, &own).map_err(|e| Error::Broken(e.to_string()))?;
+        Rules::new(packs, store::rules::all(tx)?).map_err(|e| Error::Broken(e.to_string()))
     }
-    /// The rules of a county. Activations are read again after a minute, so that several server processes agree soon, and at once
+    /// The rules of a county. Activations are read again after three seconds, so that several server processes agree soon, and at once
     /// after [`App::forget_rules`].
     pub async fn rules(&self, county: CountyId) -> Result<Arc<Rules>> {
         let now = self.now();
@@ -172,8 +174,20 @@ impl App {
         {
             return Ok(rules);
         }
-        let own = self.clone();
-        let rules = Arc::new(self.db().read(county, move |tx| own.rules_in(tx)).await?);
+        self.rules_now(county).await
+    }
+    /// The rules of a county, with everything that any process has adopted so far. It costs one statement while nothing changed.
+    pub async fn rules_now(&self, county: CountyId) -> Result<Arc<Rules>> {
+        let (own, now) = (self.clone(), self.now());
+        let kept = self.0.rules.read().ok().and_then(|all| all.get(&county).map(|(_, rules)| rules.clone()));
+        let read = move |tx: &mut Tx<'_>| -> Result<Arc<Rules>> {
+            // A form writes a pack only together with its activation.
+            match &kept {
+                Some(rules) if rules.activations() == store::rules::all(tx)?.as_slice() => Ok(rules.clone()),
+                _ => own.rules_in(tx).map(Arc::new),
+            }
+        };
+        let rules = self.db().read(county, read).await?;
         if let Ok(mut all) = self.0.rules.write() {
             all.insert(county, (now, rules.clone()));
         }

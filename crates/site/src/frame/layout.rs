@@ -139,15 +139,16 @@ impl View {
         Self::new(visit).under(&crate::people::place::brand(line))
     }
 
-    /// With that place in the header.
+    /// With that place in the header, and its village's telephone number if it has one.
     #[must_use]
-    pub(crate) fn under(self, brand: &crate::people::place::Brand) -> Self {
+    pub(crate) fn under(mut self, brand: &crate::people::place::Brand) -> Self {
+        self.phone = brand.phone.clone().or(self.phone);
         self.at(&brand.name, &brand.above, &brand.href)
     }
 
     /// With a place in the header: its name, the one above and its page.
     #[must_use]
-    pub fn at(mut self, place: &str, above: &str, home: &str) -> Self {
+    fn at(mut self, place: &str, above: &str, home: &str) -> Self {
         place.clone_into(&mut self.place);
         above.clone_into(&mut self.above);
         home.clone_into(&mut self.home);
@@ -261,6 +262,7 @@ fn staff_nav(visit: &Visit, w: &W) -> Vec<NavLink> {
         ("/helper", "nav-helper", Action::HelpRaise),
         ("/roll", "nav-roll", Action::ReadRoll),
         ("/standings", "nav-standings", Action::GrantStanding),
+        ("/rules", "nav-overlays", Action::ActivateRules),
         ("/operator", "nav-operator", Action::Operate),
     ];
     links

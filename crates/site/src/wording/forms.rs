@@ -97,6 +97,8 @@ pub const PUBLIC: &[Form] = &[
         private: "code letters",
         ..FORM
     },
+    Form { routes: "/places/phone", pages: "people/place/phone", public: "office", ..FORM },
+    Form { routes: "/overlays/clocks /overlays/award", pages: "record/overlay/", public: "scheme source", ..FORM },
     Form { routes: "/rules/{pack}/end", pages: "record/pack", public: "reason", ..FORM },
     Form {
         routes: "/needs/{id}/sort /needs/{id}/answer",
@@ -266,7 +268,7 @@ pub const PRIVATE_ROUTES: &str = "
     /rosters/{id}/slots/{slot}/take /rules/{pack} /s/{code}/same /s/{code}/withdraw /sign-in
     /sign-in/card /sign-in/code /sign-in/phone /sign-in/register /sign-in/staff /sign-in/who /sign-out
     /staff-link/{token} /standings /standings/account/{account}/close /standings/account/{account}/link
-    /standings/change /standings/{standing}/end /surveys/{id}/answer /surveys/{id}/close
+    /standings/change /standings/links /standings/{standing}/end /surveys/{id}/answer /surveys/{id}/close
     /surveys/{id}/paper /tasks/{id}/show /work/digest";
 
 /// The text fields of those routes, by the beginning of the path of their templates.

@@ -77,6 +77,7 @@ nouns! {
     civic::retirement::Retirement,
     civic::revision::Revision,
     civic::rules::Activated,
+    civic::rules::overlay::Overlay,
     civic::share::benefit::Benefit,
     civic::share::case::Case,
     civic::share::honour::Honour,

@@ -2,9 +2,9 @@
 
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::hex::{hex, unhex_exact};
-use civic::id::{AccountId, Chance};
+use civic::id::{AccountId, Chance, PlaceId};
 use civic::people::sign_in::{PasswordLink, make_link, token_hash};
-use civic::time::Timestamp;
+use civic::time::{Day, Timestamp};
 
 impl FromRow for PasswordLink {
     const TABLE: &'static str = "password_link";
@@ -45,4 +45,28 @@ pub fn spend(tx: &mut Tx<'_>, link: &PasswordLink) -> Result<()> {
 /// Forgets links that ended before `before`.
 pub fn forget(tx: &mut Tx<'_>, before: Timestamp) -> Result<u64> {
     tx.run(sql!("DELETE FROM password_link WHERE county_id = $1 AND until_at < $2"), args![before])
+}
+
+/// The accounts without a password that hold a post at `place` today or later, in the order of their places.
+///
+/// A township or a village includes the places below it; the county does not. The flag says whether the account has a link that still works.
+pub fn wanted(
+    tx: &mut Tx<'_>,
+    place: PlaceId,
+    today: Day,
+    now: Timestamp,
+    rows_max: u32,
+) -> Result<Vec<(AccountId, bool)>> {
+    tx.all(
+        sql!(
+            "SELECT s.account_id,
+                 EXISTS (SELECT 1 FROM password_link k WHERE k.county_id = $1 AND k.account_id = s.account_id AND NOT k.used AND k.until_at > $4)
+             FROM place p JOIN standing s ON s.county_id = p.county_id AND s.place_id = p.id
+                 JOIN account a ON a.county_id = s.county_id AND a.id = s.account_id
+             WHERE p.county_id = $1 AND (p.id = $2 OR p.township_id = $2 OR p.village_id = $2) AND (s.until_day IS NULL OR s.until_day >= $3)
+                 AND a.kind = 'staff' AND a.state = 'active' AND a.password IS NULL
+             GROUP BY s.account_id ORDER BY MIN(p.code), s.account_id LIMIT $5"
+        ),
+        args![place, today, now, rows_max],
+    )
 }

@@ -26,6 +26,7 @@ impl FromRow for Place {
             valid_from: row.get()?,
             valid_until: row.get()?,
             became: row.get()?,
+            phone: row.get()?,
             version: row.get()?,
         })
     }
@@ -43,6 +44,7 @@ impl Kept for Place {
         fixed("valid_from", |one| one.valid_from.into()),
         open("valid_until", |one| one.valid_until.into()),
         open("became_id", |one| one.became.into()),
+        open("phone", |one| one.phone.as_deref().into()),
         fixed("version", |one| one.version.into()),
     ];
     const BESIDE: &[&str] = &["root_id", "township_id", "village_id"];

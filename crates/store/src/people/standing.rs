@@ -95,3 +95,19 @@ pub fn at_place(tx: &mut Tx<'_>, place: PlaceId, post: Post, rows_max: u32) -> R
         args![place, post.as_str(), rows_max],
     )
 }
+
+/// The first day on which a village had a committee member with an account. `None` if it has no member on `today`.
+///
+/// A post can begin years before its account, at the election, so the later of both days counts.
+pub fn staffed_since(tx: &mut Tx<'_>, village: PlaceId, today: Day) -> Result<Option<Day>> {
+    let (since, members): (Option<Day>, i64) = tx.one(
+        sql!(
+            "SELECT MIN(CASE WHEN s.from_day > a.created_on THEN s.from_day ELSE a.created_on END),
+                 COUNT(CASE WHEN s.until_day IS NULL OR s.until_day >= $3 THEN 1 END)
+             FROM standing s JOIN account a ON a.county_id = s.county_id AND a.id = s.account_id
+             WHERE s.county_id = $1 AND s.place_id = $2 AND s.post = 'committee' AND s.from_day <= $3"
+        ),
+        args![village, today],
+    )?;
+    Ok(since.filter(|_| members > 0))
+}

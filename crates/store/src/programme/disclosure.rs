@@ -117,7 +117,7 @@ impl FromRow for ListedDisclosure {
 }
 
 /// The disclosures of a village, of the villages of a township or of the county; the latest period first, after the one of that last day
-/// and id.
+/// and id. An owed sheet is left out if no committee member had an account by its deadline: older versions opened such sheets.
 pub fn list(
     tx: &mut Tx<'_>,
     within: Within,
@@ -132,6 +132,8 @@ pub fn list(
                 Disclosure,
                 "SELECT {d}, p.name FROM disclosure d JOIN place p ON p.county_id = d.county_id AND p.id = d.village_id
                  WHERE d.county_id = $1 AND d.village_id = $5 AND (d.until_on, d.id) < ($2, $3)
+                     AND (d.state <> 'owed' OR EXISTS (SELECT 1 FROM standing s JOIN account a ON a.county_id = $1 AND a.id = s.account_id
+                         WHERE s.county_id = $1 AND s.place_id = d.village_id AND s.post = 'committee' AND s.from_day <= d.due_on AND a.created_on <= d.due_on))
                  ORDER BY d.until_on DESC, d.id DESC LIMIT $4"
             ),
             args![day, id, rows_max, village],
@@ -141,6 +143,8 @@ pub fn list(
                 Disclosure,
                 "SELECT {d}, p.name FROM place p JOIN disclosure d ON d.county_id = p.county_id AND d.village_id = p.id
                  WHERE p.county_id = $1 AND p.parent_id = $5 AND (d.until_on, d.id) < ($2, $3)
+                     AND (d.state <> 'owed' OR EXISTS (SELECT 1 FROM standing s JOIN account a ON a.county_id = $1 AND a.id = s.account_id
+                         WHERE s.county_id = $1 AND s.place_id = d.village_id AND s.post = 'committee' AND s.from_day <= d.due_on AND a.created_on <= d.due_on))
                  ORDER BY d.until_on DESC, d.id DESC LIMIT $4"
             ),
             args![day, id, rows_max, township],
@@ -150,6 +154,8 @@ pub fn list(
                 Disclosure,
                 "SELECT {d}, p.name FROM disclosure d JOIN place p ON p.county_id = d.county_id AND p.id = d.village_id
                  WHERE d.county_id = $1 AND (d.until_on, d.id) < ($2, $3)
+                     AND (d.state <> 'owed' OR EXISTS (SELECT 1 FROM standing s JOIN account a ON a.county_id = $1 AND a.id = s.account_id
+                         WHERE s.county_id = $1 AND s.place_id = d.village_id AND s.post = 'committee' AND s.from_day <= d.due_on AND a.created_on <= d.due_on))
                  ORDER BY d.until_on DESC, d.id DESC LIMIT $4"
             ),
             args![day, id, rows_max],

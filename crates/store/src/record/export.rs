@@ -82,7 +82,7 @@ impl Scope {
 
     /// Whether it covers an entry that names no matter.
     fn covers(&self, entry: &Entry) -> bool {
-        if matches!(entry.noun, Noun::County | Noun::RulePack | Noun::Retirement | Noun::Anchor)
+        if matches!(entry.noun, Noun::County | Noun::RulePack | Noun::Overlay | Noun::Retirement | Noun::Anchor)
             || self.has(entry.noun_id)
         {
             return true;

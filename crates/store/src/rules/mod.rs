@@ -1,5 +1,7 @@
 //! Activations: from which day which rule pack is in force where.
 
+pub mod overlay;
+
 use crate::kept::{Field, Kept, fixed, open};
 use crate::{Beside, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::ActivationId;

@@ -10,6 +10,16 @@ macro_rules! current {
     };
 }
 
+/// The duty `w` may count as late in public: a committee's does only if the village had a member with an account by its deadline.
+/// Sheets and needs come by themselves. For other duties the post is enough, because staff may enter a deadline that is past.
+macro_rules! staffed {
+    () => {
+        " (w.post <> 'committee' OR EXISTS (SELECT 1 FROM standing s JOIN account a ON a.county_id = $1 AND a.id = s.account_id
+            WHERE s.county_id = $1 AND s.place_id = w.village_id AND s.post = 'committee'
+                AND (w.noun NOT IN ('disclosure', 'need') OR (s.from_day <= w.due_on AND a.created_on <= w.due_on)))) "
+    };
+}
+
 /// Reads the waits that `$rows` chose as [`super::ListedWait`]. `$more` begins with `took_part`.
 macro_rules! listed {
     ($more:expr, $rows:expr, $end:expr) => {
@@ -63,7 +73,7 @@ pub(super) const HOME: &str = concat!(
                 ORDER BY w.kind = 'roster_turn', w.due_on, w.noun_id LIMIT 60) chances
             UNION ALL SELECT * FROM (SELECT w.* FROM wait w WHERE", current!(), "AND w.post IS NOT NULL AND w.audience = 'public'
                     AND w.village_id = (SELECT village_id FROM here) AND w.due_on < '9999-12-31'
-                    AND ($3 IN (w.place_id, w.village_id) OR w.place_id = w.village_id)
+                    AND ($3 IN (w.place_id, w.village_id) OR w.place_id = w.village_id) AND (w.due_on >= $2 OR", staffed!(), ")
                 ORDER BY w.due_on, w.kind, w.noun_id LIMIT 30) duties"
         ),
         "WHERE w.audience <> 'public' OR w.matter_id IS NULL OR COALESCE(v.number, m.number) IS NOT NULL ORDER BY w.due_on, w.kind, w.noun_id"
@@ -184,7 +194,7 @@ pub(crate) const OFFICE: Scope = scope!("w.post = $3 AND w.post <> 'committee'")
 /// For the overview: village, township, whether it is about a need that is not public, duties, late duties.
 pub(super) const SUMS: &str = concat!(
     "SELECT w.village_id, w.township_id, w.noun IN ('need', 'answer') AND COALESCE(v.number, m.number) IS NULL,
-        COUNT(*), COUNT(CASE WHEN w.due_on < $2 THEN 1 END)
+        COUNT(*), COUNT(CASE WHEN w.due_on < $2 AND", staffed!(), "THEN 1 END)
     FROM wait w LEFT JOIN matter m ON m.county_id = $1 AND m.id = w.matter_id LEFT JOIN matter v ON v.county_id = $1 AND v.id = m.merged_into
     WHERE", current!(), "AND w.post IS NOT NULL AND w.audience IN ('public', 'staff') GROUP BY 1, 2, 3 LIMIT 100000"
 );

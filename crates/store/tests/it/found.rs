@@ -46,6 +46,7 @@ fn put_place(ground: &Ground, n: u128, code: &str, letters: &str, parent: Option
         valid_from: day("2020-01-01"),
         valid_until: None,
         became: None,
+        phone: None,
         version: 1,
     };
     let done = ground.db.write_now(ground.county, move |tx| deed(tx, |deed| deed.put(&one, Verb::Create)));

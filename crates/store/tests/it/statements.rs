@@ -119,6 +119,7 @@ const WALKS: &[(&str, &str)] = &[
         "SELECT id, pack, pack_version, place_id, from_day, until_day, reason FROM rule_activation",
         "few, and all of them are read",
     ),
+    ("SELECT id, pack, pack_version, toml FROM overlay", "the same"),
     ("SELECT state, COUNT(*) FROM job ", "for the operator; done jobs are forgotten"),
     ("DELETE FROM rate_limit ", "once a day, for those that are forgotten"),
     ("DELETE FROM password_link ", "the same"),

@@ -22,7 +22,7 @@ use civic::people::errand::Errand;
 use civic::people::membership::{self, Basis, Membership, MembershipKind};
 use civic::people::notification::{Notification, Occasion};
 use civic::people::organisation::{self, Organisation, OrganisationForm, OrganisationKind, OrganisationState};
-use civic::people::place::{Abbreviation, Place, PlaceKind, parse_places};
+use civic::people::place::{Abbreviation, Level, Place, PlaceKind, parse_places};
 use civic::people::representative;
 use civic::people::roll_import::{self, Extent, Listed, Roll};
 use civic::people::sign_in::Secret;
@@ -194,6 +194,7 @@ fn places(book: &mut Book, plans: &[Plan], day: Day, at: Timestamp) -> Result<BT
             valid_from: day,
             valid_until: None,
             became: None,
+            phone: (row.kind.level() == Level::Village).then(|| format!("0715-631{:04}", places.len())),
             version: 1,
         };
         book.put(&place, Verb::Create, Actor::NOBODY, at);

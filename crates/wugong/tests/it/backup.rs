@@ -146,7 +146,7 @@ fn a_backup_of_postgresql_in_the_middle_of_load_holds_what_was_acknowledged_up_t
     assert_eq!(kept(&again.database), kept(&elsewhere));
 }
 
-fn settings(data: &Path, database: &str) -> Settings {
+pub fn settings(data: &Path, database: &str) -> Settings {
     let flags =
         Flags { data: Some(data.display().to_string()), database: Some(database.to_owned()), ..Flags::default() };
     Settings::read(&flags, &BTreeMap::new(), None).unwrap()

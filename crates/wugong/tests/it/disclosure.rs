@@ -31,6 +31,9 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
         let anybody = town.visitor();
         let list = "/disclosures?at=429990101201";
         let worker = Worker::new(town.app.clone());
+        for village in [town.village, town.village_2] {
+            town.staff_account(Post::Committee, village);
+        }
         town.at("2026-06-30 23:50");
         assert_eq!(worker.open_disclosures().unwrap(), 0);
         anybody.get(list).ok().says("还没有到期要公开的");

@@ -61,6 +61,7 @@ mod opening;
 mod operation;
 mod opinion;
 mod organisation;
+mod overlay;
 mod overview;
 #[allow(dead_code, reason = "what stories need; each uses a part")]
 mod page;
@@ -103,6 +104,7 @@ mod trouble;
 mod two_resolutions;
 mod typed;
 mod upgrade;
+mod village_start;
 mod wait;
 mod wait_states;
 mod watch;

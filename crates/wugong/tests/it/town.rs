@@ -367,6 +367,7 @@ impl Town {
             valid_from: Day::new(2020, 1, 1).unwrap(),
             valid_until: None,
             became: None,
+            phone: None,
             version: 1,
         };
         let id = place.id;
@@ -423,6 +424,7 @@ impl Town {
             valid_from: Day::new(2020, 1, 1).unwrap(),
             valid_until: None,
             became: None,
+            phone: None,
             version: 1,
         };
         let place = root.id;

@@ -89,6 +89,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       need.spot need.name need.phone objection.text phone_code poll_ballot poll_sheet question.text question.phone rate_limit
       removal resident roll_import roll_import_row session standing survey_choice survey_remark"),
     ("a removal makes it anew from the texts", "listing matter_piece poll_file search_text wait"),
+    ("decisions cite the digest of its text; the form checks title and source before they become public", "overlay"),
     ("a place is renamed instead", "county place number_series"),
 ];
 

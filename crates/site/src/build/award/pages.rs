@@ -106,7 +106,7 @@ struct ShowPage {
 pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let id = id_of(&id)?;
     let people = count(asked.value("people"), PEOPLE_MAX).filter(|people| *people > 0);
-    let (rules, today) = (visit.app.rules(visit.county.id).await?, visit.today);
+    let (rules, today) = (visit.app.rules_now(visit.county.id).await?, visit.today);
     let force = rules.clone();
     let (loaded, schemes, claims) = visit
         .read(move |tx| {
@@ -174,7 +174,7 @@ pub(super) async fn schemes(visit: Visit, mut asked: Fields) -> Result<Response>
     let line = visit.read(read).await?;
     let path: Vec<_> = line.iter().map(|place| place.id).collect();
     visit.may(&path, Visibility::Public)?;
-    let rules = visit.app.rules(visit.county.id).await?;
+    let rules = visit.app.rules_now(visit.county.id).await?;
     let w = visit.w();
     let mut money = |name: &'static str| {
         let typed = asked.value(name).trim().to_owned();

@@ -136,7 +136,7 @@ pub(super) async fn notice(visit: Visit, Path(id): Path<String>, asked: Fields) 
         accounts: made.call.accounts_on.map(|on| w.t1("notice-accounts", "day", w.full_day(&on))),
         called: w.t2("notice-called", "who", w.token(made.call.convener), "day", w.full_day(&made.call.notice_on)),
         sources: if sources.is_empty() { String::new() } else { w.t1("notice-sources", "sources", w.list(&sources)) },
-        v: View::new(&visit).sheet("sheet"),
+        v: View::of(&visit, &loaded.line).sheet("sheet"),
     };
     if as_pdf(&asked) { pdf(&visit, "notice", page.paper()).await } else { Page(page).ok() }
 }

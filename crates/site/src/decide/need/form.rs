@@ -9,7 +9,7 @@ use super::slip::may_move;
 use super::voice::Kept;
 use crate::decide::complaint::pass::{self, DeskView};
 use crate::frame::{Fields, Page, Result, View, Visit, see_other};
-use crate::people::place::{Brand, brand};
+use crate::people::place::brand;
 use askama::Template;
 use axum::response::Response;
 use civic::decide::answer::ReplyChannel;
@@ -103,7 +103,7 @@ pub(super) fn page(
     same: Option<Alike>,
 ) -> Page<FormPage> {
     let w = visit.w();
-    let Brand { name, above, href } = brand(&ground.line);
+    let brand = brand(&ground.line);
     let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
     let village = village_of(&ground.line).map(|v| v.code.to_string()).unwrap_or_default();
     let kind = Kind::of(&f);
@@ -130,7 +130,7 @@ pub(super) fn page(
         what_label: w.t(if kind.opinion { "need-opinion-what" } else { "need-what" }),
         answered: format!("/p/{village}/matters?category={}", Category::Affairs.as_str()),
         change: format!("{}?under={village}{}", raiser.path(), kind.query()),
-        place: name.clone(),
+        place: brand.name.clone(),
         at: code.clone(),
         raiser: raiser.word(),
         helper,
@@ -155,7 +155,7 @@ pub(super) fn page(
         help: (!helper && visit.could(Action::HelpRaise, &ground.path))
             .then(|| format!("/need/help?at={code}{}", kind.query())),
         what_max: WHAT_MAX,
-        v: View::new(visit).at(&name, &above, &href),
+        v: View::new(visit).under(&brand),
         f,
     })
 }

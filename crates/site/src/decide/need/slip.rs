@@ -346,7 +346,7 @@ async fn page(visit: &Visit, code: SlipCode, fields: &Fields, back: Option<Field
         alikes: alikes.iter().filter_map(|matter| Alike::new(matter, &w, false)).collect(),
         form: Fields::empty(&visit.app),
         back: back.unwrap_or_else(|| Fields::empty(&visit.app)),
-        v: View::of(visit, village_of(&line)),
+        v: frame(visit, &need, &line),
     };
     Page(page).with_status(status)
 }
@@ -376,6 +376,12 @@ struct PaperPage {
     how: String,
 }
 
+/// The frame of a slip. A complaint's slip gives the county's number, because a call to the village would give its author away.
+fn frame(visit: &Visit, need: &Need, line: &[Place]) -> View {
+    let v = View::of(visit, village_of(line));
+    if need.is_complaint() { View { phone: visit.county.phone.clone(), ..v } } else { v }
+}
+
 /// The slip on paper: a receipt on whatever paper is in the printer.
 pub(super) async fn paper(visit: Visit, Path(code): Path<String>) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
@@ -392,7 +398,7 @@ pub(super) async fn paper(visit: Visit, Path(code): Path<String>) -> Result<Resp
     } else {
         w.t1("need-slip-how", "site", site)
     };
-    let v = View::new(&visit).under(&brand).sheet("sheet ticket");
+    let v = frame(&visit, &need, &line).sheet("sheet ticket");
     let page = PaperPage {
         back: format!("/s/{}", code.digits()),
         qr: qr(&visit, code, &w)?,

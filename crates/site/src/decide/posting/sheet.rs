@@ -142,7 +142,7 @@ pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -
             let (left, right) = start.split_at(4);
             w.t1("sheet-record", "seal", format!("{left} {right}"))
         }),
-        v: View::new(&visit).sheet("sheet"),
+        v: View::of(&visit, &loaded.line).sheet("sheet"),
     };
     if as_pdf(&asked) { pdf(&visit, "posting", page.paper()).await } else { Page(page).ok() }
 }

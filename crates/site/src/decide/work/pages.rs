@@ -164,6 +164,9 @@ struct HeadView {
 #[template(path = "decide/work/work.html")]
 struct WorkPage {
     v: View,
+    lacks_clocks: bool,
+    /// Whether the reader enters villages' telephone numbers.
+    sets_phone: bool,
     caption: String,
     moment: String,
     tabs: Vec<TabView>,
@@ -192,6 +195,7 @@ pub(super) fn capped(n: i64) -> String {
 
 /// The list.
 pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
+    let lacks_clocks = crate::record::lacks_clocks(&visit).await?;
     let wanted = Wanted::read(&asked)?;
     let mut loaded = load(&visit, &wanted, LINES_MAX + 1).await?;
     let w = visit.w();
@@ -226,6 +230,8 @@ pub(super) async fn list(visit: Visit, asked: Fields) -> Result<Response> {
     });
     let toggled = Wanted { only_mine: !wanted.only_mine, ..wanted.clone() };
     let page = WorkPage {
+        lacks_clocks,
+        sets_phone: visit.asker().standings.iter().any(|one| visit.could(Action::ArrangePlaces, &[one.place])),
         caption: w.t2("work-caption", "tab", w.token(wanted.tab), "n", capped(n)),
         moment: w.t3(
             "work-moment",

@@ -351,7 +351,7 @@ pub(super) async fn plate(visit: Visit, Path(number): Path<String>, fields: Fiel
         manager: one.sheet.manager.clone(),
         contact: one.sheet.contact.clone(),
         qr,
-        v: View::new(&visit).sheet(if small { "sheet ticket" } else { "sheet" }),
+        v: View::of(&visit, &loaded.line).sheet(if small { "sheet ticket" } else { "sheet" }),
     };
     if as_pdf(&fields) { pdf(&visit, "plate", page.paper()).await } else { Page(page).ok() }
 }

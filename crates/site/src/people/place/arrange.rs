@@ -24,12 +24,12 @@ pub fn routes() -> Vec<Route> {
 
 /// A place whose places below the reader arranges or looks at.
 #[derive(Clone)]
-struct Above {
-    line: Vec<Place>,
-    own: Place,
-    post: Post,
+pub(super) struct Above {
+    pub(super) line: Vec<Place>,
+    pub(super) own: Place,
+    pub(super) post: Post,
     /// All that lie or ever lay directly under it.
-    below: Vec<Place>,
+    pub(super) below: Vec<Place>,
 }
 
 impl Above {
@@ -51,7 +51,7 @@ impl Above {
     }
 }
 
-async fn above(visit: &Visit, code: &str) -> Result<Above> {
+pub(super) async fn above(visit: &Visit, code: &str) -> Result<Above> {
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::Hidden)?, visit.today);
     let (line, below) = visit
         .read(move |tx| {

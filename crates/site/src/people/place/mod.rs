@@ -3,6 +3,7 @@
 mod arrange;
 mod home;
 mod pages;
+mod phone;
 mod placed;
 mod reach;
 mod week;

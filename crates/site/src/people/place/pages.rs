@@ -19,6 +19,7 @@ pub fn routes() -> Vec<Route> {
         Route::get("/p/{code}/week", Action::ReadPublic, super::week::sheet).kept(),
     ];
     routes.extend(super::arrange::routes());
+    routes.extend(super::phone::routes());
     routes
 }
 
@@ -58,6 +59,8 @@ pub struct Brand {
     /// The names above it, up to the township.
     pub above: String,
     pub href: String,
+    /// The telephone number of its village.
+    pub phone: Option<String>,
 }
 
 /// The header's brand of a place, from the place and those above it, innermost first.
@@ -72,7 +75,7 @@ pub fn brand(line: &[Place]) -> Brand {
         .map(|p| p.name.as_str())
         .collect();
     let href = line.first().map(|p| format!("/p/{}", p.code)).unwrap_or_else(|| "/".to_owned());
-    Brand { name, above, href }
+    Brand { name, above, href, phone: line.iter().find_map(|p| p.phone.clone()) }
 }
 
 /// The places at which the reader holds a post for which `fits` says yes, each once.

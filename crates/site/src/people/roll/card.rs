@@ -59,7 +59,7 @@ pub(super) async fn issue_card(visit: Visit, Path(id): Path<String>, fields: Fie
     let w = visit.w();
     let to = address(&visit.app, "/sign-in?by=card");
     let qr = paper::qr::svg(&to, &w.t("card-qr")).map_err(|e| Error::Broken(e.to_string()))?;
-    let v = View::new(&visit).sheet("sheet ticket");
+    let v = View::of(&visit, &person.line).sheet("sheet ticket");
     let page = CardPage {
         name: person.resident.name.clone(),
         place: person.path_name(),

@@ -2,6 +2,7 @@
 //! those who hold them.
 
 mod account;
+mod links;
 
 use crate::frame::{
     Answer, Error, Fields, ListFile, OrRefuse, Page, Result, Route, View, Visit, W, cells, list_file, once, post_name,
@@ -41,6 +42,8 @@ pub fn routes() -> Vec<Route> {
         Route::get("/standings", Action::GrantStanding, list),
         Route::post("/standings", Action::GrantStanding, begin),
         Route::post("/standings/change", Action::GrantStanding, change),
+        Route::get("/standings/links", Action::GrantStanding, links::ask),
+        Route::post("/standings/links", Action::GrantStanding, links::print),
         Route::post("/standings/{standing}/end", Action::GrantStanding, end),
         Route::get("/standings/account/{account}", Action::GrantStanding, account::show),
         Route::post("/standings/account/{account}/link", Action::GrantStanding, account::link),

@@ -56,7 +56,7 @@ pub(super) async fn board(visit: Visit, Path(id): Path<String>) -> Result<Respon
         until: w.full_day(&one.until),
         happens: one.happens.map(|day| w.list(&[&w.full_day(&day), &w.weekday(&day)])),
         qr,
-        v: View::new(&visit).sheet("sheet"),
+        v: View::of(&visit, &loaded.line).sheet("sheet"),
     };
     Page(page).ok()
 }
@@ -80,7 +80,7 @@ pub(super) async fn loud(visit: Visit, Path(id): Path<String>) -> Result<Respons
         from: loaded.place(),
         title: one.title.clone(),
         sentences: sentences(&one.plain).into_iter().map(str::to_owned).collect(),
-        v: View::new(&visit).sheet("sheet"),
+        v: View::of(&visit, &loaded.line).sheet("sheet"),
     };
     Page(page).ok()
 }

@@ -10,13 +10,14 @@ use civic::time::Day;
 use std::sync::Arc;
 use store::Tx;
 use store::people::county::County;
-use store::people::place;
+use store::people::{place, standing};
 use store::programme::disclosure;
 
 /// Villages looked at in one unit of work.
 const VILLAGES_MAX: u32 = 100;
 
 /// What a village owes on `today` and has no sheet for. The law binds villagers' committees; money is told of months in which some moved.
+/// A village owes nothing for periods that ended before its committee had an account.
 pub fn owed(
     tx: &mut Tx<'_>,
     rules: &Rules,
@@ -24,6 +25,8 @@ pub fn owed(
     since: Day,
     today: Day,
 ) -> store::Result<Vec<(DisclosureKind, Period, RuleRef)>> {
+    let Some(staffed) = standing::staffed_since(tx, village, today)? else { return Ok(Vec::new()) };
+    let since = since.max(staffed);
     let path: Vec<PlaceId> = place::line(tx, village)?.iter().map(|place| place.id).collect();
     // Before the law was in force nobody owed anything.
     let Ok(asked) = rules.on(&path, today).disclosure() else { return Ok(Vec::new()) };

@@ -103,7 +103,7 @@ pub async fn make(
         },
         "program": env!("CARGO_PKG_VERSION"),
     });
-    let rules = app.rules(county.id).await?;
+    let rules = app.rules_now(county.id).await?;
     let index = index::page(app, county, &rules, (&told, &collected, &chosen), today, w)?;
     let mut texts = vec![
         (INDEX.to_owned(), index.into_bytes()),
@@ -112,7 +112,7 @@ pub async fn make(
         (THINGS.to_owned(), collected.things.into_bytes()),
     ];
     let cited = |pack: &&Pack| collected.rules.iter().any(|rule| rule.digest == pack.digest);
-    let packs = app.setup().packs.iter().filter(cited);
+    let packs = rules.packs().iter().filter(cited);
     texts.extend(packs.map(|pack| (rule_part(pack), pack.text.as_bytes().to_vec())));
     let folder = app.setup().files.clone();
     let (body, sums) = offload(move || {

@@ -8,14 +8,15 @@ use civic::id::{ActivationId, PlaceId};
 use civic::people::standing::Visibility;
 use civic::record::Verb;
 use civic::refusal::Kind;
-use civic::rules::{Activated, Activation, END_REASON_MAX, Rules};
+use civic::rules::{Activated, Activation, END_REASON_MAX, Pack, Rules};
+use store::Deed;
 use store::people::place;
 
 /// Takes a pack into force at a place from a day on. Never for a day that is past: what was decided before was decided by the rules of
 /// its day.
 pub(super) async fn activate(visit: Visit, Path(name): Path<String>, mut fields: Fields) -> Result<Response> {
     visit.may_anywhere()?;
-    let rules = visit.app.rules(visit.county.id).await?;
+    let rules = visit.app.rules_now(visit.county.id).await?;
     let version = fields.value("v").parse::<u32>().unwrap_or_default();
     let known = rules.packs().iter().any(|pack| pack.name == name && pack.version == version);
     if !known {
@@ -45,18 +46,7 @@ pub(super) async fn activate(visit: Visit, Path(name): Path<String>, mut fields:
     let new = Activation { pack: name.clone(), version, place, from, until: None };
     let to = format!("/rules/{name}?v={version}&done=1");
     let written = once(&visit, post, &fields, move |deed| {
-        let mut all = store::rules::all(deed.tx)?;
-        let same = |a: &Activation| a.pack == new.pack && a.version == new.version && a.place == new.place;
-        if all.iter().any(|a| same(a) && a.until.is_none()) {
-            let key = "rules-activate-there";
-            let answer = Answer { kind: Kind::Conflict, key, values: Vec::new(), field: Some("place"), rule: None };
-            return Err(Error::Refused(Box::new(answer)));
-        }
-        all.push(new.clone());
-        // A rule that gives residents less than the law does is none.
-        Rules::new(packs.clone(), all).refuse()?;
-        let activated = Activated { id: deed.id(), activation: new.clone(), reason: None };
-        deed.put(&activated, Verb::Activate)?;
+        adopt(deed, packs.clone(), &new)?;
         Ok(to.clone())
     })
     .await;
@@ -64,6 +54,26 @@ pub(super) async fn activate(visit: Visit, Path(name): Path<String>, mut fields:
     fields
         .or_again(written, "place", &visit, |fields| pack_page(&visit, &name, Some(version), Came::Activate(fields)))
         .await
+}
+
+/// Writes an activation, and ends the version that it replaces. `packs` are all packs of the county, with the one to adopt.
+pub(super) fn adopt(deed: &mut Deed<'_, '_>, packs: Vec<Pack>, new: &Activation) -> Result<()> {
+    let mut all = store::rules::all(deed.tx)?;
+    let same = |a: &Activation| a.pack == new.pack && a.version == new.version && a.place == new.place;
+    if all.iter().any(|a| same(a) && a.until.is_none()) {
+        let key = "rules-activate-there";
+        let answer = Answer { kind: Kind::Conflict, key, values: Vec::new(), field: Some("place"), rule: None };
+        return Err(Error::Refused(Box::new(answer)));
+    }
+    all.push(new.clone());
+    // A rule that gives residents less than the law does is none.
+    Rules::new(packs, all).refuse()?;
+    let activated = Activated { id: deed.id(), activation: new.clone(), reason: None };
+    deed.put(&activated, Verb::Activate)?;
+    for ended in store::rules::activated(deed.tx)?.iter().filter_map(|old| old.replaced_by(new)) {
+        deed.change(&ended, Verb::End)?;
+    }
+    Ok(())
 }
 
 /// Ends a pack at a place after a last day, with the reason. What was decided until then stays under it.
@@ -88,7 +98,7 @@ pub(super) async fn end(visit: Visit, Path(name): Path<String>, mut fields: Fiel
     let (Some(until), Some(reason)) = (until, reason) else {
         return pack_page(&visit, &name, Some(version), Came::End(fields)).await?.again();
     };
-    let packs = visit.app.rules(visit.county.id).await?.packs().to_vec();
+    let packs = visit.app.rules_now(visit.county.id).await?.packs().to_vec();
     let to = format!("/rules/{name}?v={version}&done=end");
     let pack = name.clone();
     let written = once(&visit, post, &fields, move |deed| {

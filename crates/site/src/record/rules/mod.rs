@@ -1,12 +1,14 @@
 //! The rules in force at a place today, and each pack of rules with its sources.
 
 mod forms;
+mod overlay;
 mod pages;
 mod words;
 
 use crate::frame::Route;
 use civic::people::standing::Action;
 
+pub(crate) use overlay::lacks_clocks;
 pub use words::{DutyView, duties, fraction, rule_href, rule_name, rule_words, units};
 
 /// The routes of the rules.
@@ -16,5 +18,9 @@ pub(super) fn routes() -> Vec<Route> {
         Route::get("/rules/{pack}", Action::ReadPublic, pages::show).kept(),
         Route::post("/rules/{pack}", Action::ActivateRules, forms::activate),
         Route::post("/rules/{pack}/end", Action::ActivateRules, forms::end),
+        Route::get("/overlays/clocks", Action::ActivateRules, overlay::ask_clocks),
+        Route::post("/overlays/clocks", Action::ActivateRules, overlay::send_clocks),
+        Route::get("/overlays/award", Action::ActivateRules, overlay::ask_award),
+        Route::post("/overlays/award", Action::ActivateRules, overlay::send_award),
     ]
 }

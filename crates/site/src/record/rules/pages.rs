@@ -1,14 +1,14 @@
 //! The page of the rules in force, and the page of one pack.
 
-use super::rule_words;
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, list_file};
+use super::{lacks_clocks, overlay, rule_words};
+use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, download, list_file};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::people::place::{Level, Place, PlaceCode};
 use civic::people::standing::{Action, Visibility};
 use civic::record::Hash;
-use civic::rules::{Activated, Evidence, Pack, PackSort, Rule, Value};
+use civic::rules::{Activated, Evidence, Pack, PackSort, Rule, Rules, Value};
 use civic::time::Day;
 use store::Beside;
 use store::people::place;
@@ -17,20 +17,20 @@ use store::people::place;
 const PLACES_MAX: u32 = 200;
 
 /// One rule, as it is shown.
-struct RuleView {
-    id: String,
+pub(super) struct RuleView {
+    pub(super) id: String,
     /// What it is about, with mode and item; on the page of a pack, where rules of all bodies stand together, with the body too.
-    about: String,
-    about_whole: String,
-    say: String,
-    source: String,
+    pub(super) about: String,
+    pub(super) about_whole: String,
+    pub(super) say: String,
+    pub(super) source: String,
     /// How well it is known, from when until when.
-    standing: String,
+    pub(super) standing: String,
     /// Not read in the original: said aloud.
-    doubtful: bool,
-    note: Option<String>,
-    pack: String,
-    pack_href: String,
+    pub(super) doubtful: bool,
+    pub(super) note: Option<String>,
+    pub(super) pack: String,
+    pub(super) pack_href: String,
 }
 
 /// One pack, as it is shown.
@@ -65,6 +65,9 @@ struct RulesPage {
     others: Vec<PackView>,
     above: Vec<PlaceView>,
     below: Vec<PlaceView>,
+    /// Whether the reader writes the county's rules.
+    writes: bool,
+    lacks_clocks: bool,
 }
 
 #[derive(Template)]
@@ -87,6 +90,8 @@ pub(super) struct PackPage {
     /// The form that ends it where it is in force; without places where there is none.
     e: Fields,
     open: Vec<(String, String)>,
+    /// The form that writes its next version.
+    change: Option<String>,
 }
 
 /// What comes back to the page of a pack.
@@ -117,7 +122,8 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
             Ok::<(Vec<Place>, Vec<Place>), Error>((line, below))
         })
         .await?;
-    let rules = visit.app.rules(visit.county.id).await?;
+    let rules = visit.app.rules_now(visit.county.id).await?;
+    let lacks_clocks = lacks_clocks(&visit).await?;
     let path: Vec<_> = line.iter().map(|p| p.id).collect();
     let force = rules.on(&path, today);
     let w = visit.w();
@@ -155,6 +161,8 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
         .collect();
     let link = |place: &Place| PlaceView { href: format!("/rules?at={}", place.code), name: place.name.clone() };
     let page = RulesPage {
+        writes: visit.could(Action::ActivateRules, &path),
+        lacks_clocks,
         place: own.name.clone(),
         here: format!("/rules?at={}", own.code),
         groups,
@@ -167,22 +175,33 @@ pub(super) async fn list(visit: Visit, fields: Fields) -> Result<Response> {
     Page(page).ok()
 }
 
-/// One pack: `?v=` its version, the highest when nothing is said.
+/// One pack: `?v=` its version, the highest when nothing is said. `?as=toml` gives its text.
 pub(super) async fn show(visit: Visit, Path(name): Path<String>, fields: Fields) -> Result<Response> {
     visit.may(&[], Visibility::Public)?;
     let wanted: Option<u32> = fields.value("v").parse().ok();
+    if fields.is("as", "toml") {
+        let rules = visit.app.rules_now(visit.county.id).await?;
+        let pack = find(&rules, &name, wanted)?;
+        return Ok(download(
+            &format!("{}-{}.toml", pack.name, pack.version),
+            "application/toml",
+            pack.text.clone().into_bytes(),
+        ));
+    }
     let came = Came::Done(fields.value("done").to_owned());
     pack_page(&visit, &name, wanted, came).await?.ok()
 }
 
+/// That version of a pack, or its highest.
+pub(super) fn find<'r>(rules: &'r Rules, name: &str, wanted: Option<u32>) -> Result<&'r Pack> {
+    let versions =
+        rules.packs().iter().filter(|pack| pack.name == name && wanted.is_none_or(|version| pack.version == version));
+    versions.max_by_key(|pack| pack.version).ok_or(Error::Hidden)
+}
+
 pub(super) async fn pack_page(visit: &Visit, name: &str, wanted: Option<u32>, came: Came) -> Result<Page<PackPage>> {
-    let rules = visit.app.rules(visit.county.id).await?;
-    let pack = rules
-        .packs()
-        .iter()
-        .filter(|pack| pack.name == name && wanted.is_none_or(|version| pack.version == version))
-        .max_by_key(|pack| pack.version)
-        .ok_or(Error::Hidden)?;
+    let rules = visit.app.rules_now(visit.county.id).await?;
+    let pack = find(&rules, name, wanted)?;
     let w = visit.w();
     let today = visit.today;
     let (of, version) = (pack.name.clone(), pack.version);
@@ -260,6 +279,7 @@ pub(super) async fn pack_page(visit: &Visit, name: &str, wanted: Option<u32>, ca
         Came::End(e) => (fresh("from"), e, None),
     };
     Ok(Page(PackPage {
+        change: overlay::change_href(pack).filter(|_| !places.is_empty()),
         f,
         e,
         open,
@@ -278,7 +298,7 @@ pub(super) async fn pack_page(visit: &Visit, name: &str, wanted: Option<u32>, ca
 }
 
 /// The places at which the reader takes packs into force: the county and its towns; none for anybody else.
-async fn takers(visit: &Visit) -> Result<Vec<(String, String)>> {
+pub(super) async fn takers(visit: &Visit) -> Result<Vec<(String, String)>> {
     if visit.signed.is_none() {
         return Ok(Vec::new());
     }
@@ -305,7 +325,7 @@ fn pack_view(w: &W, pack: &Pack) -> PackView {
     }
 }
 
-fn rule_view(w: &W, pack: &Pack, rule: &Rule, today: &Day) -> RuleView {
+pub(super) fn rule_view(w: &W, pack: &Pack, rule: &Rule, today: &Day) -> RuleView {
     let body = rule.scope.body.map(|body| w.token(body)).unwrap_or_default();
     let mode = rule.scope.mode.map(|mode| w.token(mode)).unwrap_or_default();
     let item = match (&rule.value, rule.scope.item) {

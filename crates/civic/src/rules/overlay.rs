@@ -1,0 +1,137 @@
+//! Overlays that a county officer writes by form. The database keeps their TOML text, which never changes.
+
+pub use super::writing::{Draft, Setting};
+
+use super::{Body, Fraction, Notice, Pack, PackError, Period, award};
+use crate::id::{MatterId, OverlayId};
+use crate::record::{Hash, Noun, Recorded, Sheet};
+use crate::wait::never_waits;
+use crate::{refusals, text};
+use sha2::{Digest, Sha256};
+use uuid::Uuid;
+
+/// The name of the pack that holds a county's clocks and notice times.
+pub const CLOCKS: &str = "form-clocks";
+/// The name of an award scheme's pack is this and a number.
+pub const AWARD: &str = "form-award-";
+/// The longest source or title, in characters.
+pub const LINE_MAX: usize = 120;
+/// The most versions that a county writes by form, of all its packs together.
+pub const VERSIONS_MAX: u16 = 500;
+
+/// Whether a pack of that name comes from a form.
+pub fn by_form(name: &str) -> bool {
+    name == CLOCKS || name.starts_with(AWARD)
+}
+
+/// One version of a pack that was written by form.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Overlay {
+    pub id: OverlayId,
+    pub pack: String,
+    pub version: u32,
+    /// The TOML text, as [`Pack::parse`] reads it.
+    pub text: String,
+}
+
+refusals! {
+    /// Why an overlay is not written.
+    #[derive(Copy)]
+    pub enum OverlayRefusal {
+        /// The county has [`VERSIONS_MAX`] versions.
+        Full => Conflict("refusal-overlay-full").values(max = VERSIONS_MAX),
+    }
+}
+
+never_waits!(Overlay);
+
+impl Recorded for Overlay {
+    const NOUN: Noun = Noun::Overlay;
+    fn noun_id(&self) -> Uuid {
+        self.id.uuid()
+    }
+    fn matters(&self) -> Vec<MatterId> {
+        Vec::new()
+    }
+    fn facts(&self, sheet: &mut Sheet<'_>) {
+        sheet.word("pack", &self.pack);
+        sheet.int("version", self.version);
+        sheet.word("digest", &Hash(Sha256::digest(self.text.as_bytes()).into()).hex());
+    }
+}
+
+/// The installation's packs and the county's own. The county's text replaces a file of the same name and version.
+pub fn packs(installed: &[Pack], own: &[Overlay]) -> Result<Vec<Pack>, PackError> {
+    let others =
+        installed.iter().filter(|pack| !own.iter().any(|one| one.pack == pack.name && one.version == pack.version));
+    others.cloned().map(Ok).chain(own.iter().map(|one| Pack::parse(&one.text))).collect()
+}
+
+/// Name and number of the next version of the pack `name`. `None` begins a new award scheme.
+pub fn next(packs: &[Pack], name: Option<&str>) -> Result<(String, u32), OverlayRefusal> {
+    if packs.iter().filter(|pack| by_form(&pack.name)).count() >= usize::from(VERSIONS_MAX) {
+        return Err(OverlayRefusal::Full);
+    }
+    let after = |last: Option<u32>| last.unwrap_or_default().saturating_add(1);
+    let scheme = after(packs.iter().filter_map(|pack| pack.name.strip_prefix(AWARD)?.parse().ok()).max());
+    let name = name.map_or_else(|| format!("{AWARD}{scheme}"), str::to_owned);
+    let version = after(packs.iter().filter(|pack| pack.name == name).map(|pack| pack.version).max());
+    Ok((name, version))
+}
+
+/// The clocks that the form proposes where no rule sets one. They are no law, and count only once the county adopts them.
+pub fn proposed() -> Vec<Setting> {
+    let week = Period { days: 5, working: true, forward: false };
+    let notices = [Body::VillagersReps, Body::GroupMeeting, Body::ResidentsReps]
+        .map(|body| Setting::Notice(body, Notice { days: 3, ad_hoc: true, tell: None }));
+    [Setting::Reply(week), Setting::ObjectionAnswer(week)].into_iter().chain(notices).collect()
+}
+
+/// Reads a share above 0 and up to the whole: `40` and `40%` are per cent, `12.5%` has one decimal, `2/3` is a fraction.
+/// `0.4` is refused, because it may mean 40% or 0.4%.
+pub fn share(typed: &str) -> Option<Fraction> {
+    let typed = text::plain_digits(typed);
+    let typed = typed.trim();
+    let number = |digits: &str| digits.trim().parse::<u16>().ok().map(u32::from);
+    let percent = typed.strip_suffix('%');
+    let bare = percent.unwrap_or(typed).trim();
+    let (num, den) = match (typed.split_once('/'), bare.split_once('.')) {
+        (Some((num, den)), _) => (number(num)?, number(den)?),
+        (None, None) => (number(bare)?, 100),
+        (None, Some((whole, tenth))) if tenth.len() == 1 && (percent.is_some() || number(whole)? > 0) => {
+            (number(whole)? * 10 + number(tenth)?, 1000)
+        }
+        (None, Some(_)) => return None,
+    };
+    if num == 0 || num > den || den > 1000 {
+        return None;
+    }
+    let (num, den) = award::sum_of([Fraction { num, den, strict: false }].iter())?;
+    Some(Fraction { num: num.try_into().ok()?, den: den.try_into().ok()?, strict: false })
+}
+
+/// A share as [`share`] reads it: in per cent where that is exact.
+pub fn share_text(Fraction { num, den, .. }: Fraction) -> String {
+    let hundredfold = num.saturating_mul(100);
+    match hundredfold.checked_div(den).filter(|_| hundredfold.is_multiple_of(den)) {
+        Some(percent) => format!("{percent}%"),
+        None => format!("{num}/{den}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_share_is_read_as_offices_write_it() {
+        for (typed, read) in
+            [("40", "40%"), ("４０％", "40%"), (" 2 / 3 ", "2/3"), ("12.5", "1/8"), ("0.5%", "1/200"), ("1/1", "100%")]
+        {
+            assert_eq!(share(typed).map(share_text).as_deref(), Some(read), "{typed}");
+        }
+        for typed in ["", "0", "0.4", "101", "3/2", "1/0", "1/1001", "-5", "33.33", "1/2%", "99999999999"] {
+            assert_eq!(share(typed), None, "{typed}");
+        }
+    }
+}
