@@ -71,3 +71,4 @@ overlay-pay = Instalment: { $when } (%)
 overlay-retention = Held back (%)
 overlay-months = Months held back after acceptance
 overlay-not-whole = The instalments and the part held back must add up to 100%
+overlay-early = These rules begin on { $day }. To begin earlier, press "Change these rules".

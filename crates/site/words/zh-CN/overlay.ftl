@@ -71,3 +71,4 @@ overlay-pay = { $when }拨（%）
 overlay-retention = 先留下不拨的（%）
 overlay-months = 验收以后留几个月
 overlay-not-whole = 各次拨的和留下的，加起来要正好 100%
+overlay-early = 这一份从{ $day }起才算数。要提前，请按“改这一份”。

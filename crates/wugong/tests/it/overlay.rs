@@ -139,6 +139,7 @@ fn a_changed_scheme_replaces_its_earlier_version_from_its_day() {
         let second = second.set("cap-project", "70000").set("from", "2026-05-01");
         second.send().ok().says("不再用的").says("90,000元");
         let page = adopt(&second);
+        page.form("/rules/form-award-1").send().is(422).says("5月1日起才算数");
         adopt(&page.click("改这一份").ok().form(AWARD).set("place", &town.township.to_string()));
         page.form_ending("/end").set("until", "2026-05-31").set("reason", "钱用完了").send().is(303);
         let versions = |path: &[_], day| -> Vec<u32> {

@@ -1,6 +1,6 @@
 //! The forms that take a pack into force and end it.
 
-use super::pages::{Came, pack_page};
+use super::pages::{Came, find, pack_page};
 use crate::frame::{Answer, Error, Fields, OrRefuse, Result, Visit, once};
 use axum::extract::Path;
 use axum::response::Response;
@@ -8,6 +8,7 @@ use civic::id::{ActivationId, PlaceId};
 use civic::people::standing::Visibility;
 use civic::record::Verb;
 use civic::refusal::Kind;
+use civic::rules::overlay::by_form;
 use civic::rules::{Activated, Activation, END_REASON_MAX, Pack, Rules};
 use store::Deed;
 use store::people::place;
@@ -18,10 +19,7 @@ pub(super) async fn activate(visit: Visit, Path(name): Path<String>, mut fields:
     visit.may_anywhere()?;
     let rules = visit.app.rules_now(visit.county.id).await?;
     let version = fields.value("v").parse::<u32>().unwrap_or_default();
-    let known = rules.packs().iter().any(|pack| pack.name == name && pack.version == version);
-    if !known {
-        return Err(Error::Hidden);
-    }
+    let pack = find(&rules, &name, Some(version))?;
     let id = PlaceId::parse(fields.value("place"));
     let line = visit
         .read(move |tx| {
@@ -38,6 +36,12 @@ pub(super) async fn activate(visit: Visit, Path(name): Path<String>, mut fields:
     let from = fields.day("from", &w);
     if from.is_some_and(|from| from < visit.today) {
         fields.wrong("from", w.t("rules-activate-past"));
+    } else if let Some(rule) = pack.rules.first()
+        && by_form(&name)
+        && from.is_some_and(|from| from < rule.valid_from)
+    {
+        // It would replace the earlier version before its own rules begin.
+        fields.wrong("from", w.t1("overlay-early", "day", w.full_day(&rule.valid_from)));
     }
     let (Some(from), Some(place), true) = (from, path.first().copied(), fields.ok()) else {
         return pack_page(&visit, &name, Some(version), Came::Activate(fields)).await?.again();
