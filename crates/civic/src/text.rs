@@ -1,5 +1,6 @@
 //! Text that people typed: kept as typed (Unicode NFC), bounded, without characters that hide or turn what is read.
 
+pub use table::plain;
 use unicode_normalization::UnicodeNormalization;
 
 /// Why a text is not taken. The form shows the sentence beside the field and keeps what was typed.
@@ -20,14 +21,17 @@ pub enum TextError {
 
 /// One line of at most `max` characters, trimmed. Line breaks become spaces.
 pub fn line(raw: &str, max: usize) -> Result<String, TextError> {
-    let text: String =
-        raw.chars().map(|c| if matches!(c, '\n' | '\r' | '\t' | LINE | PARAGRAPH) { ' ' } else { c }).collect();
+    let text: String = raw
+        .chars()
+        .filter(|c| !copied_along(*c))
+        .map(|c| if matches!(c, '\n' | '\r' | '\t' | LINE | PARAGRAPH) { ' ' } else { c })
+        .collect();
     checked(text.trim(), max)
 }
 
 /// A text of at most `max` characters that may have several lines, trimmed, with line ends as `\n`.
 pub fn block(raw: &str, max: usize) -> Result<String, TextError> {
-    let text = raw.replace("\r\n", "\n").replace(['\r', LINE, PARAGRAPH], "\n");
+    let text = raw.replace(copied_along, "").replace("\r\n", "\n").replace(['\r', LINE, PARAGRAPH], "\n");
     checked(text.trim(), max)
 }
 
@@ -53,9 +57,15 @@ fn none_if_empty(result: Result<String, TextError>) -> Result<Option<String>, Te
 const LINE: char = '\u{2028}';
 const PARAGRAPH: char = '\u{2029}';
 
+/// The direction marks that address books and chat programs put around copied text. They cannot reverse its letters, so they are dropped.
+fn copied_along(c: char) -> bool {
+    matches!(c, '\u{200e}' | '\u{200f}' | '\u{061c}' | '\u{202a}'..='\u{202d}' | '\u{2066}'..='\u{2069}')
+}
+
 /// Whether nothing is seen of a character that stands alone: joiners, blanks that are no spaces, selectors of a variant.
 pub(crate) fn unseen(c: char) -> bool {
     c.is_whitespace()
+        || copied_along(c)
         || matches!(
             c,
             '\u{ad}'
@@ -84,9 +94,7 @@ fn checked(text: &str, max: usize) -> Result<String, TextError> {
     for c in text.chars() {
         match c {
             '\n' | '\t' => {}
-            '\u{200e}' | '\u{200f}' | '\u{061c}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
-                return Err(TextError::Direction);
-            }
+            '\u{202e}' => return Err(TextError::Direction),
             '\u{e0000}'..='\u{e007f}' => return Err(TextError::Control),
             c if c.is_control() => return Err(TextError::Control),
             _ => {}
@@ -98,20 +106,44 @@ fn checked(text: &str, max: usize) -> Result<String, TextError> {
     Ok(text)
 }
 
-/// Full-width digits, letters and signs (as Chinese keyboards give them) in their plain form.
+/// Full-width digits, letters and signs (as Chinese keyboards give them) in their plain form, without invisible characters.
+/// Every reader of a number or a code begins here.
 pub fn plain_digits(raw: &str) -> String {
     raw.chars()
+        .filter(|c| c.is_whitespace() || !unseen(*c))
         .map(|c| match u32::from(c) {
             wide @ 0xff01..=0xff5e => char::from_u32(wide - 0xfee0).unwrap_or(c),
-            0x3000 => ' ',
+            0xa0 | 0x2000..=0x200a | 0x202f | 0x205f | 0x3000 => ' ',
+            0x2010..=0x2013 | 0x2212 => '-',
             _ => c,
         })
         .collect()
 }
 
+/// Whether people see two names or addresses as the same. Spaces, width, capitals and invisible characters do not count.
+pub fn same(one: &str, other: &str) -> bool {
+    plain(one) == plain(other)
+}
+
+/// Whether a character is a Chinese character.
+pub fn is_han(c: char) -> bool {
+    matches!(c, '\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{3ffff}')
+}
+
+/// A name as it is kept: without spaces of no width, and without the spaces with which offices pad a Chinese name.
+pub fn unpadded(name: &str) -> String {
+    let mut kept = String::new();
+    for word in name.replace(['\u{200b}', '\u{2060}', '\u{feff}'], "").split_whitespace() {
+        let joined = kept.is_empty() || (kept.ends_with(is_han) && word.starts_with(is_han));
+        kept.extend([if joined { "" } else { " " }, word]);
+    }
+    kept
+}
+
 /// A whole number from `0` to `max`, typed with plain or full-width digits.
 pub fn count(raw: &str, max: u32) -> Option<u32> {
-    let digits = plain_digits(raw.trim());
+    let digits = plain_digits(raw);
+    let digits = digits.trim();
     if digits.is_empty() || digits.len() > 9 || !digits.bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
@@ -120,8 +152,9 @@ pub fn count(raw: &str, max: u32) -> Option<u32> {
 
 /// A mainland mobile number: 11 digits that begin with 1, spaces and dashes dropped. Nothing else is kept of it.
 pub fn phone(raw: &str) -> Option<String> {
-    let digits: String = plain_digits(raw).chars().filter(|c| !matches!(c, ' ' | '-')).collect();
-    let digits = digits.strip_prefix("+86").unwrap_or(&digits);
+    let digits: String =
+        plain_digits(raw).chars().filter(|c| !c.is_whitespace() && !matches!(c, '-' | '(' | ')')).collect();
+    let digits = ["+86", "0086", "86"].iter().find_map(|country| digits.strip_prefix(country)).unwrap_or(&digits);
     (digits.len() == 11 && digits.starts_with('1') && digits.bytes().all(|b| b.is_ascii_digit()))
         .then(|| digits.to_owned())
 }
@@ -170,6 +203,20 @@ mod tests {
         assert_eq!(count("-1", 100), None);
         assert_eq!(phone("１３９ 0000-1234"), Some("13900001234".to_owned()));
         assert_eq!(phone("12345"), None);
+    }
+
+    #[test]
+    fn invisible_characters_never_spoil_a_number_or_a_code() {
+        use crate::people::place::{Abbreviation, PlaceCode};
+        for mark in ['\u{202d}', '\u{202c}', '\u{202a}', '\u{200e}', '\u{200b}', '\u{feff}', '\u{2068}', '\u{a0}'] {
+            let marked = |text: &str| format!("{mark} {text}{mark}");
+            assert_eq!(phone(&marked("+86 139\u{a0}0000\u{2011}1234")).as_deref(), Some("13900001234"));
+            assert_eq!(count(&marked("7"), 9), Some(7));
+            assert!(PlaceCode::parse(&marked("429990101201")).is_some());
+            assert!(Abbreviation::parse(&marked("ZX")).is_some());
+            assert!(crate::time::Day::parse(&marked("2026-04-12")).is_some());
+            assert_eq!(crate::people::account::read_login(&marked("wang")).unwrap(), "wang");
+        }
     }
 
     #[test]

@@ -6,15 +6,15 @@ use crate::settings::Settings;
 use anyhow::{Context, anyhow, bail};
 use civic::id::{AccountId, Chance, CountyId, PlaceId, StandingId};
 use civic::people::account::{self, AccountKind, AccountState};
-use civic::people::place::{Level, Place, PlaceCode, PlaceRow, parse_places};
+use civic::people::place::{Abbreviation, Level, Place, PlaceCode, PlaceKind};
+use civic::people::place_import::{self, COLUMNS, PlaceRow, parse_places};
 use civic::people::standing::{Post, Standing};
 use civic::people::{county as law, table::RowError};
 use civic::record::Verb;
 use civic::refusal::Refuse;
 use civic::time::{Timestamp, Zone};
 use clap::Args;
-use site::frame::{W, Words, table_text};
-use std::collections::BTreeMap;
+use site::frame::{W, Words, sheet_notes, table_faults};
 use std::path::PathBuf;
 use store::people::county::County;
 use store::{Db, Engine};
@@ -28,9 +28,15 @@ pub struct Create {
     /// Its division code, 6 or 12 digits
     #[arg(long)]
     pub code: String,
-    /// A CSV file of its places with the columns code, name, abbreviation (and, where wanted, parent, kind)
+    /// A workbook or CSV file of its places with the columns code, name, abbreviation (and, where wanted, parent, kind)
     #[arg(long, value_name = "FILE")]
     pub places: PathBuf,
+    /// The sheet to read, if several sheets of the workbook hold places
+    #[arg(long, value_name = "NAME")]
+    pub sheet: Option<String>,
+    /// Read the places even if the workbook has hidden rows (which are included) or hidden sheets (which are not)
+    #[arg(long)]
+    pub accept_hidden: bool,
     /// The name of the first officer, as shown
     #[arg(long, value_name = "NAME")]
     pub officer: String,
@@ -84,25 +90,7 @@ pub fn prepare(new: &New<'_>, rows: &[PlaceRow], now: Timestamp, chance: &mut dy
     if root.code != known.code {
         bail!("the file is about {}, not about {}", root.code, known.code);
     }
-    let mut ids: BTreeMap<PlaceCode, PlaceId> = BTreeMap::new();
-    let mut places = Vec::with_capacity(rows.len());
-    for row in rows {
-        let place = Place {
-            id: PlaceId::fresh(now, chance),
-            kind: row.kind,
-            code: row.code,
-            name: row.name.clone(),
-            abbreviation: row.abbreviation.clone(),
-            parent: row.parent.and_then(|code| ids.get(&code).copied()),
-            valid_from: today,
-            valid_until: None,
-            became: None,
-            phone: None,
-            version: 1,
-        };
-        ids.insert(place.code, place.id);
-        places.push(place);
-    }
+    let places = place_import::places(rows, &[], today, || PlaceId::fresh(now, chance));
     let root = places.first().map(|place| place.id).context("the file holds no county")?;
     let county = County {
         id,
@@ -110,7 +98,7 @@ pub fn prepare(new: &New<'_>, rows: &[PlaceRow], now: Timestamp, chance: &mut dy
         division_code: known.code.to_string(),
         zone: new.zone.to_owned(),
         host: new.host.map(str::to_owned),
-        phone: new.phone.map(str::to_owned),
+        phone: new.phone.map(table::narrow),
         demo: new.demo,
         created_at: now,
     };
@@ -119,16 +107,9 @@ pub fn prepare(new: &New<'_>, rows: &[PlaceRow], now: Timestamp, chance: &mut dy
 
 /// Makes a county for real, and answers what the operator does next.
 pub fn create(settings: &Settings, create: &Create) -> Result<String, Failure> {
-    let shown = create.places.display();
-    let source = std::fs::read(&create.places)
-        .with_context(|| format!("the file {shown} cannot be read"))
-        .and_then(|bytes| {
-            table_text(&bytes).with_context(|| format!("the file {shown} is no text in UTF-8 or GB 18030"))
-        })
-        .map_err(Failure::usage)?;
-    let rows = parse_places(&source).map_err(|errors| Failure::usage(anyhow!(table(&errors))))?;
-    let code =
-        if create.code.trim().len() == 6 { format!("{}000000", create.code.trim()) } else { create.code.clone() };
+    let code = table::plain(&create.code);
+    let code = if code.len() == 6 { format!("{code}000000") } else { code };
+    let rows = read_places(create, &code).map_err(Failure::usage)?;
     let db = installation::open(settings)?;
     // A fresh database needs no backup and no question; one in use is brought up to date by `wugong migrate` alone.
     let waiting = store::migrate::waiting(&db)?;
@@ -211,7 +192,7 @@ pub fn link(settings: &Settings, db: &Db, county: &County, login: &str) -> Resul
 
 /// Sets the telephone number that stands on every page and slip of a county.
 pub fn set_phone(db: &Db, county: &County, number: Option<&str>) -> Result<String, Failure> {
-    let phone = number.map(str::trim).filter(|number| !number.is_empty()).map(str::to_owned);
+    let phone = number.map(table::narrow).filter(|number| !number.is_empty());
     let fits = |number: &String| {
         number.chars().count() <= 40 && number.chars().all(|c| c.is_ascii_digit() || " +-/()".contains(c))
     };
@@ -293,12 +274,37 @@ fn said<R: Refuse>(refusal: &R) -> String {
     format!("{field}{}", w.refusal(refusal, &today))
 }
 
-/// What is wrong with a file of places, a line for each fault, at most fifty.
-fn table(errors: &[RowError]) -> String {
-    let mut lines = vec!["the file of places is not taken:".to_owned()];
-    lines.extend(errors.iter().take(50).map(said));
-    if errors.len() > 50 {
-        lines.push(format!("... and {} more", errors.len() - 50));
+/// The places in the operator's file, the county first. Official lists have no row for the county and no letters, so both are derived.
+fn read_places(create: &Create, code: &str) -> anyhow::Result<Vec<PlaceRow>> {
+    let (w, today) = (W::new(Words::load(), crate::settings::language(None)), Zone::china().day(installation::now()));
+    let refused = |faults: &[RowError]| {
+        anyhow!("the file of places is not taken:\n{}", table_faults(&w, faults, &today).join("\n"))
+    };
+    let bytes = std::fs::read(&create.places)
+        .with_context(|| format!("the file {} cannot be read", create.places.display()))?;
+    let book = table::Book::read(&bytes, table::Limits::OFFICE).map_err(|error| refused(&[error.into()]))?;
+    let sheet = book
+        .choose(create.sheet.as_deref(), COLUMNS)
+        .map_err(|error| anyhow!("{} (--sheet NAME)", refused(&[error.into()])))?;
+    let hidden = !sheet.hidden_rows.is_empty() || !book.hidden_sheets.is_empty();
+    if hidden && !create.accept_hidden {
+        bail!(
+            "{}\nNothing was made. To go on with this file, add --accept-hidden",
+            sheet_notes(&w, &book, sheet).join("\n")
+        );
     }
-    lines.join("\n")
+    let county = PlaceCode::parse(code).filter(|code| code.level() == Level::County);
+    let mut rows = parse_places(&sheet.to_text(COLUMNS), county.as_slice()).map_err(|faults| refused(&faults))?;
+    if let Some(code) = county.filter(|_| rows.iter().all(|row| row.parent.is_some())) {
+        let name = table::visible(&create.name);
+        rows.insert(0, PlaceRow { row: 0, code, kind: PlaceKind::County, name, abbreviation: None, parent: None });
+    }
+    // Public numbers need the letters of some place above a matter. The initials of the county's name serve all.
+    let sounds = store::people::sound::of(&create.name);
+    let free = |letters: &Abbreviation| rows.iter().all(|row| row.abbreviation.as_ref() != Some(letters));
+    let initials = sounds.rsplit(' ').filter_map(|word| Abbreviation::parse(word.get(..6).unwrap_or(word))).find(free);
+    if let Some(root) = rows.first_mut().filter(|root| root.abbreviation.is_none()) {
+        root.abbreviation = initials;
+    }
+    Ok(rows)
 }

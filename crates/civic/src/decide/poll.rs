@@ -296,7 +296,7 @@ pub fn make(
     if !(2..=OPTIONS_MAX).contains(&options.len()) {
         faults.add(PollRefusal::Options);
     }
-    let same = |at: usize, one: &PollOption| options.iter().take(at).any(|before| before.name == one.name);
+    let same = |at: usize, one: &PollOption| options.iter().take(at).any(|before| text::same(&before.name, &one.name));
     if let Some((_, twice)) = options.iter().enumerate().find(|(at, one)| same(*at, one)) {
         faults.add(PollRefusal::Twice { name: twice.name.clone() });
     }

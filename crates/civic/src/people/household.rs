@@ -66,7 +66,7 @@ pub fn note(
     others: &[Household],
 ) -> Result<Household, HouseholdRefusal> {
     let label = text::line(label, LABEL_MAX).map_err(TextFault::at("label"))?;
-    if others.iter().any(|other| other.place == place && other.until.is_none() && other.label == label) {
+    if others.iter().any(|other| other.place == place && other.until.is_none() && text::same(&other.label, &label)) {
         return Err(HouseholdRefusal::LabelTaken);
     }
     Ok(Household { id, place, label, from, until: None, version: 1 })

@@ -1,16 +1,13 @@
 //! Places: county, townships, villages and communities, hamlets, with the codes by which everybody else knows them.
 
 use crate::id::{MatterId, PlaceId};
-use crate::people::table::{Cell, Column, RowError, Table};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusal::TextFault;
 use crate::refusals;
 use crate::text;
 use crate::time::Day;
-use crate::token::Token;
 use crate::tokens;
 use crate::wait::{Audience, Wait, Waits, WorkKind};
-use std::collections::BTreeMap;
 use std::fmt;
 use uuid::Uuid;
 
@@ -65,7 +62,7 @@ pub struct Abbreviation(String);
 impl Abbreviation {
     /// Reads letters in any case, also full-width.
     pub fn parse(typed: &str) -> Option<Self> {
-        let letters = text::plain_digits(typed.trim()).to_ascii_uppercase();
+        let letters = text::plain_digits(typed).trim().to_ascii_uppercase();
         ((2..=6).contains(&letters.len()) && letters.bytes().all(|b| b.is_ascii_uppercase())).then_some(Self(letters))
     }
     /// The letters.
@@ -259,7 +256,7 @@ impl Naming<'_> {
     ) -> (String, Option<Abbreviation>) {
         let name = text::line(self.name, NAME_MAX).map_err(TextFault::at("name"));
         let taken = |name: &String| {
-            there.iter().any(|place| Some(place.id) != own && place.holds_on(today) && place.name == *name)
+            there.iter().any(|place| Some(place.id) != own && place.holds_on(today) && text::same(&place.name, name))
         };
         match &name {
             Err(fault) => refusals.push((*fault).into()),
@@ -429,125 +426,6 @@ impl Recorded for Place {
     }
 }
 
-/// One row of a file of places.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PlaceRow {
-    pub code: PlaceCode,
-    pub kind: PlaceKind,
-    pub name: String,
-    /// The letters of its public numbers.
-    pub abbreviation: Option<Abbreviation>,
-    /// The code of the place above; `None` for the county.
-    pub parent: Option<PlaceCode>,
-}
-
-const COLUMNS: &[Column] = &[
-    Column { names: &["代码", "区划代码", "编码", "code", "divisioncode"], needed: true },
-    Column { names: &["名称", "地名", "name"], needed: true },
-    Column { names: &["简称", "缩写", "字母", "abbreviation", "letters"], needed: false },
-    Column { names: &["上级", "上级代码", "parent", "parentcode"], needed: false },
-    Column { names: &["类型", "类别", "kind", "type"], needed: false },
-];
-
-/// Reads the places of one county from a table with the columns code, name and, where wanted, abbreviation, parent, kind. The
-/// county is the one row of its level; every other row needs its place above in the same file. The rows come out with every
-/// place after the one above it. Errors name row and column; with any of them nothing is taken.
-pub fn parse_places(source: &str) -> Result<Vec<PlaceRow>, Vec<RowError>> {
-    let table = Table::read(source, COLUMNS)?;
-    let mut errors = Vec::new();
-    let mut rows: BTreeMap<PlaceCode, (usize, PlaceRow)> = BTreeMap::new();
-    let mut letters: BTreeMap<Abbreviation, usize> = BTreeMap::new();
-    let mut parents: Vec<(Cell, PlaceCode)> = Vec::new();
-    for (number, cells) in table.rows() {
-        let mut cells = cells.into_iter();
-        let mut cell = || cells.next().flatten();
-        let (Some(code_cell), Some(name)) = (cell(), cell()) else { continue };
-        let (abbreviation, parent_cell, kind) = (cell(), cell(), cell());
-        let filled = |cell: Option<Cell>| cell.filter(|cell| !cell.text.is_empty());
-
-        let Some(code) = PlaceCode::parse(&code_cell.text) else {
-            errors.push(code_cell.fault("row-error-place-code"));
-            continue;
-        };
-        match text::line(&name.text, NAME_MAX) {
-            Ok(_) => {}
-            Err(text::TextError::Empty) => errors.push(name.fault("row-error-name-missing")),
-            Err(_) => errors.push(name.fault("row-error-too-long")),
-        }
-        let abbreviation = filled(abbreviation).and_then(|cell| match Abbreviation::parse(&cell.text) {
-            Some(abbreviation) => {
-                // Two places with the same letters would give the same public number to two matters.
-                match letters.insert(abbreviation.clone(), number) {
-                    Some(first) => errors.push(cell.fault("row-error-abbreviation-twice").see(first)),
-                    None => return Some(abbreviation),
-                }
-                None
-            }
-            None => {
-                errors.push(cell.fault("row-error-abbreviation"));
-                None
-            }
-        });
-        let kind = match filled(kind) {
-            None => code.usual_kind(),
-            Some(cell) => match read_kind(&cell.text) {
-                Some(kind) if kind.level() == code.level() => kind,
-                Some(_) => {
-                    errors.push(cell.fault("row-error-kind-level"));
-                    continue;
-                }
-                None => {
-                    errors.push(cell.fault("row-error-kind"));
-                    continue;
-                }
-            },
-        };
-        let parent = code.parent();
-        if let Some(cell) = filled(parent_cell)
-            && PlaceCode::parse(&cell.text) != parent
-        {
-            errors.push(cell.fault("row-error-parent-code"));
-        }
-        if let Some(parent) = parent {
-            parents.push((code_cell.clone(), parent));
-        }
-        let row = PlaceRow { code, kind, name: name.text, abbreviation, parent };
-        if let Some((first, kept)) = rows.insert(code, (number, row)) {
-            errors.push(code_cell.fault("row-error-code-twice").see(first));
-            rows.insert(code, (first, kept));
-        }
-    }
-    for (cell, parent) in parents {
-        if !rows.contains_key(&parent) {
-            errors.push(RowError { found: parent.to_string(), ..cell.fault("row-error-parent-missing") });
-        }
-    }
-    let mut counties = rows.values().filter(|(_, row)| row.kind == PlaceKind::County).map(|(number, _)| *number);
-    match (counties.next(), counties.next()) {
-        (None, _) => errors.push(RowError::new(1, 0, "row-error-no-county", "")),
-        (Some(first), Some(second)) => errors.push(RowError::new(second, 0, "row-error-two-counties", "").see(first)),
-        (Some(_), None) => {}
-    }
-    errors.sort_by_key(|error| (error.row, error.column));
-    if errors.is_empty() {
-        // A code of a place sorts behind the code of the place above it.
-        Ok(rows.into_values().map(|(_, row)| row).collect())
-    } else {
-        Err(errors)
-    }
-}
-
-fn read_kind(typed: &str) -> Option<PlaceKind> {
-    match typed.trim() {
-        "县" | "市" | "区" | "县市区" => Some(PlaceKind::County),
-        "乡" | "镇" | "乡镇" | "街道" => Some(PlaceKind::Township),
-        "村" | "行政村" | "建制村" => Some(PlaceKind::Village),
-        "社区" | "居委会" => Some(PlaceKind::Community),
-        "塆" | "湾" | "自然村" | "屋场" | "小组" | "组" => Some(PlaceKind::Hamlet),
-        other => PlaceKind::parse(&other.to_ascii_lowercase()),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -588,50 +466,6 @@ mod tests {
         ] {
             assert_eq!(PlaceCode::parse(code), None, "{code}");
         }
-    }
-
-    #[test]
-    fn a_file_of_places_is_read_with_every_place_after_the_one_above_it() {
-        let rows = parse_places(
-            "code,name,abbreviation\n421221101201-H01,柳塆,\n421221101201,竹溪村,zx\n421221101,x,\n"
-                .replace("421221101,x,\n", "421221101000,官桥镇,GQ\n421221000000,示范县,SF\n421221101002,桥头社区,QT\n")
-                .as_str(),
-        )
-        .unwrap();
-        let names: Vec<&str> = rows.iter().map(|row| row.name.as_str()).collect();
-        assert_eq!(names, ["示范县", "官桥镇", "桥头社区", "竹溪村", "柳塆"]);
-        assert_eq!(rows[2].kind, PlaceKind::Community);
-        assert_eq!(rows[3].abbreviation, Abbreviation::parse("ZX"));
-        assert_eq!(rows[4].parent, Some(rows[3].code));
-    }
-
-    #[test]
-    fn a_fault_in_a_file_of_places_names_row_and_column() {
-        let file = "代码,名称,简称,上级,类型\n\
-                    421221000000,示范县,SF,,\n\
-                    421221101000,官桥镇,sf,,\n\
-                    421221101201,,Q,421221102000,镇\n\
-                    421221102201,远村,,,村委\n\
-                    421221101201,竹溪村,ZX,,\n\
-                    421221101201,竹溪村,ZY,,\n\
-                    421221103202,孤村,GC,,村\n\
-                    12,x,,,\n";
-        let errors: Vec<(usize, usize, &str)> =
-            parse_places(file).unwrap_err().iter().map(|e| (e.row, e.column, e.key)).collect();
-        assert_eq!(
-            errors,
-            [
-                (3, 3, "row-error-abbreviation-twice"),
-                (4, 2, "row-error-name-missing"),
-                (4, 3, "row-error-abbreviation"),
-                (4, 5, "row-error-kind-level"),
-                (5, 5, "row-error-kind"),
-                (7, 1, "row-error-code-twice"),
-                (8, 1, "row-error-parent-missing"),
-                (9, 1, "row-error-place-code"),
-            ]
-        );
-        assert_eq!(parse_places("code,name\n421221101201,a\n").unwrap_err().len(), 2);
     }
 
     #[test]

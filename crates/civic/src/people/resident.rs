@@ -52,6 +52,8 @@ refusals! {
     pub enum ResidentRefusal {
         /// The day of coming of age lies further ahead than anybody's can.
         AdultTooLate { latest: Day } => Invalid("refusal-resident-adult-too-late").field("adult_from").values(latest),
+        /// The household has somebody of that name, and nobody has said that this is another person.
+        Namesake => Invalid("refusal-resident-namesake").field("namesake"),
         /// A child is not taken in.
         Child { years: i16 } => Invalid("refusal-resident-child").field("adult_from").values(years),
     } wraps {
@@ -120,7 +122,7 @@ fn checked(
     if adult_from > latest {
         faults.add(ResidentRefusal::AdultTooLate { latest });
     }
-    faults.finish(name.map(|name| make(name, rounded(adult_from, today))))
+    faults.finish(name.map(|name| make(text::unpadded(&name), rounded(adult_from, today))))
 }
 
 /// Surnames of two characters that are in use. A name that begins with none of them has a surname of one character.
@@ -139,7 +141,7 @@ pub fn surname(name: &str) -> String {
         return (*double).to_owned();
     }
     match name.chars().next() {
-        Some(first @ ('\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{3ffff}')) => first.to_string(),
+        Some(first) if text::is_han(first) => first.to_string(),
         Some(first) => format!("{first}."),
         None => String::new(),
     }

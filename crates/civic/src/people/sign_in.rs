@@ -128,7 +128,7 @@ fn phone_hash(secret: &Secret, phone: &str, code: &str) -> [u8; 32] {
 impl PhoneCode {
     /// Checks a typed code. What comes back first must be stored in either case: a try is counted, a good code is used up.
     pub fn check(&self, typed: &str, secret: &Secret, now: Timestamp) -> (Self, Result<(), SignInRefusal>) {
-        let digits: String = text::plain_digits(typed).chars().filter(|c| !matches!(c, ' ' | '-')).collect();
+        let digits: String = text::plain_digits(typed).chars().filter(|c| !c.is_whitespace() && *c != '-').collect();
         if digits.len() != 6 || !digits.bytes().all(|b| b.is_ascii_digit()) {
             // Nobody guesses with letters; this costs no try.
             return (self.clone(), Err(SignInRefusal::CodeFormat));

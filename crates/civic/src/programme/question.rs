@@ -149,7 +149,7 @@ pub fn ask(
 ) -> Result<Question, Vec<QuestionRefusal>> {
     let mut faults = Faults::<QuestionRefusal>::default();
     let text = faults.take(text::block(&asked.text, QUESTION_MAX).map_err(TextFault::at("text")));
-    let phone = faults.take(match asked.phone.trim() {
+    let phone = faults.take(match text::plain_digits(asked.phone.trim()).trim() {
         "" => Ok(None),
         typed => text::phone(typed).map(Some).ok_or(QuestionRefusal::Phone),
     });

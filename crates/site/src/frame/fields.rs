@@ -20,7 +20,7 @@ use uuid::Uuid;
 pub(super) const FORM_BYTES_MAX: usize = 256 * 1024;
 /// The most bytes of a request with files: a photo and a voice note.
 pub(super) const BODY_BYTES_MAX: usize = 24 * 1024 * 1024;
-/// The most bytes of all texts of a form with files: a table that is sent on after its preview is as long as a form may be.
+/// The most bytes of all texts of a form with files.
 const TEXTS_BYTES_MAX: usize = 2 * FORM_BYTES_MAX;
 /// The most fields of one form.
 const FIELDS_MAX: usize = 400;
@@ -28,6 +28,10 @@ const FIELDS_MAX: usize = 400;
 /// Marks a request to a route whose form has files in it; any other one is as small as a text is.
 #[derive(Clone, Copy)]
 pub(super) struct WithFiles;
+
+/// Marks a request whose texts may be as large as its files, because they hold a table.
+#[derive(Clone, Copy)]
+pub(super) struct WithTable;
 
 /// A file that came with a form.
 #[derive(Clone, Debug)]
@@ -63,6 +67,14 @@ impl Fields {
     pub fn with_text(mut self, name: &str, value: impl Into<String>) -> Self {
         self.values.retain(|(n, _)| n != name);
         self.with(name, value)
+    }
+    /// Adds a value to a field.
+    pub(crate) fn push(&mut self, name: &str, value: &str) {
+        self.values.push((name.to_owned(), value.to_owned()));
+    }
+    /// Removes a field and returns its values.
+    pub(crate) fn remove(&mut self, name: &str) -> Vec<String> {
+        self.values.extract_if(.., |(n, _)| n.as_str() == name).map(|(_, value)| value).collect()
     }
     /// The same under a fresh key: the form that it is shown in now is another one.
     #[must_use]
@@ -279,10 +291,11 @@ async fn body(request: Request, fields: &mut Fields) -> Result<(), Error> {
     Ok(())
 }
 
-/// A form in parts, of `max` bytes at most, counted while they come. Texts are counted by themselves: they are never as long as files.
+/// A form in parts, of `max` bytes at most, counted while they come. Texts have a limit of their own.
 async fn parts(request: Request, app: &App, max: usize, fields: &mut Fields) -> Result<(), Error> {
     let too_large = |error: &MultipartError| error.status() == StatusCode::PAYLOAD_TOO_LARGE;
     let wrong = |error: MultipartError| if too_large(&error) { Error::TooLarge } else { Error::Malformed };
+    let texts_max = if request.extensions().get::<WithTable>().is_some() { max } else { TEXTS_BYTES_MAX };
     let mut parts = Multipart::from_request(request, app).await.map_err(|_| Error::Malformed)?;
     let (mut all, mut texts) = (0, 0);
     while let Some(mut part) = parts.next_field().await.map_err(wrong)? {
@@ -295,7 +308,7 @@ async fn parts(request: Request, app: &App, max: usize, fields: &mut Fields) -> 
         while let Some(chunk) = part.chunk().await.map_err(wrong)? {
             all += chunk.len();
             texts += if file { 0 } else { chunk.len() };
-            if all > max || texts > TEXTS_BYTES_MAX {
+            if all > max || texts > texts_max {
                 return Err(Error::TooLarge);
             }
             bytes.extend_from_slice(&chunk);

@@ -53,6 +53,6 @@ pub use retired::{BEGINNINGS, of_route};
 pub use route::{Route, assemble, assemble_patient, router};
 pub(crate) use sent::{FIELD as SENT, Sent};
 pub use session::{SESSION_COOKIE, Signed, begin_session, end_session, with_session};
-pub use table::{table_file, table_text};
+pub use table::{pasted_people, sheet_notes, table_faults, table_upload, table_upload_scrubbed};
 pub use visit::{Look, Theme, Visit, form_token};
 pub use words::{Arg, Lang, W, Words};

@@ -3,7 +3,7 @@
 use super::app::App;
 use super::cache::Keepable;
 use super::error::Error;
-use super::fields::{BODY_BYTES_MAX, FORM_BYTES_MAX, Fields, WithFiles};
+use super::fields::{BODY_BYTES_MAX, FORM_BYTES_MAX, Fields, WithFiles, WithTable};
 use super::retired;
 use super::visit::{Declared, Visit, enter};
 use axum::Router;
@@ -91,6 +91,12 @@ impl Route {
         self.handler = self.handler.layer(DefaultBodyLimit::max(BODY_BYTES_MAX));
         self.handler = self.handler.layer(axum::Extension(WithFiles));
         self
+    }
+    /// A form that brings a table as a file or as text.
+    #[must_use]
+    pub fn with_table(mut self) -> Self {
+        self.handler = self.handler.layer(axum::Extension(WithTable));
+        self.with_files()
     }
     /// A public page that may be kept for visitors without a session: it holds no form and nothing of the one reader.
     #[must_use]

@@ -51,9 +51,17 @@ pub(crate) enum Onward {
 impl Sent {
     /// Of a request; `None` when there is nothing to give back, or something that must not be shown.
     pub(super) fn of(visit: &Visit, fields: &Fields, whole: bool) -> Option<Self> {
-        let pairs: Vec<_> = fields.pairs().iter().filter(|(name, _)| !OURS.contains(&name.as_str())).cloned().collect();
+        let mut pairs: Vec<_> =
+            fields.pairs().iter().filter(|(name, _)| !OURS.contains(&name.as_str())).cloned().collect();
         let secret = pairs.iter().any(|(name, _)| SECRETS.contains(&name.as_str()));
-        let files = fields.files().iter().any(|upload| !upload.bytes.is_empty());
+        let mut files = fields.files().iter().any(|upload| !upload.bytes.is_empty());
+        // A pasted table may hold columns that no page may show. Like a file, it has to be handed in again.
+        pairs.retain(|(name, _)| !["sheet_name", "sheet_text", "sheet_note"].contains(&name.as_str()));
+        for (_, text) in pairs.iter_mut().filter(|(name, _)| name == "table") {
+            let shown = civic::people::table::typed_by_hand(text);
+            files |= shown.is_none();
+            *text = shown.unwrap_or_default();
+        }
         if secret || (!files && pairs.iter().all(|(_, value)| value.trim().is_empty())) {
             return None;
         }

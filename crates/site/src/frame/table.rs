@@ -1,53 +1,201 @@
-//! Tables as spreadsheets save them: lists that go out as a file, and files that come in.
+//! The first step of every import: a table arrives as a file or as pasted text.
+//!
+//! The route is declared `.with_table()`, and its form uses the macros of `parts/table.html`. All state travels in the form's fields:
+//! `table` holds the text, `table_note` the remarks on it, and `sheet_name`, `sheet_text` and `sheet_note` the sheets on offer.
 
 use super::error::{Error, Result};
+use super::fields::Fields;
 use super::offload::offload;
-use encoding_rs::{Encoding, GB18030};
-use paper::sheet::{self, SheetError};
+use super::visit::Visit;
+use super::words::W;
+use civic::people::table::{RowError, drop_unused, in_order, masked, to_text, typed_by_hand};
+use civic::time::Day;
+use table::{Book, Column, Limits, Sheet, Table};
 
-/// A table that came as a file, as text to be read and put right. `Err` is the key of what is said beside the field, with the names of
-/// sheets where there are several.
-pub async fn table_file(bytes: axum::body::Bytes) -> Result<std::result::Result<String, (&'static str, Vec<String>)>> {
-    if !sheet::is_workbook(&bytes) && !sheet::is_old_workbook(&bytes) {
-        return Ok(table_text(&bytes).ok_or(("import-encoding", Vec::new())));
-    }
-    let read = move || Ok::<_, Error>(sheet::read(&bytes).map(|rows| sheet::as_text(&rows)));
-    Ok(offload(read).await?.map_err(|error| match error {
-        SheetError::Several(names) => ("import-sheets", names),
-        SheetError::Locked => ("import-old", Vec::new()),
-        SheetError::TooLarge => ("import-too-large", Vec::new()),
-        SheetError::Empty => ("import-nothing", Vec::new()),
-        SheetError::Broken | SheetError::NotWritten(_) => ("import-workbook", Vec::new()),
-    }))
+/// Sheets on offer. Each takes three fields of the form.
+const SHEETS_MAX: usize = 100;
+/// Equal faults in this many rows become one sentence.
+const GROUP_MIN: usize = 3;
+/// Cells that such a sentence quotes.
+const QUOTED_MAX: usize = 12;
+
+/// Rewrites the cells of a table before any page shows them. It gets today's date.
+type Scrub = fn(&mut Table, Day);
+
+/// The table of a form as text for `table::Table::read`, without the columns that are not in `columns`. Cells keep their row and column.
+/// The text also stands in the field `table` afterwards. `None`: show the form again; it has an error or offers a choice of sheets.
+pub async fn table_upload(
+    visit: &Visit,
+    fields: &mut Fields,
+    columns: &'static [Column<'static>],
+) -> Result<Option<String>> {
+    table_upload_scrubbed(visit, fields, columns, |_, _| {}).await
 }
 
-/// Text of a file: with a mark at its beginning what the mark says, else UTF-8, else GB 18030 as spreadsheets in China save it; `None`
-/// when it is none of these.
-pub fn table_text(bytes: &[u8]) -> Option<String> {
-    if let Some((encoding, mark)) = Encoding::for_bom(bytes) {
-        let (text, bad) = encoding.decode_without_bom_handling(bytes.get(mark..)?);
-        return (!bad).then(|| text.into_owned());
-    }
-    if let Ok(text) = std::str::from_utf8(bytes) {
-        return Some(text.to_owned());
-    }
-    let (text, bad) = GB18030.decode_without_bom_handling(bytes);
-    (!bad).then(|| text.into_owned())
+/// As [`table_upload`], for a table with cells that must be rewritten before a page shows them.
+pub async fn table_upload_scrubbed(
+    visit: &Visit,
+    fields: &mut Fields,
+    columns: &'static [Column<'static>],
+    scrub: Scrub,
+) -> Result<Option<String>> {
+    let step = Step { w: visit.w(), today: visit.today, columns, scrub };
+    let mut own = std::mem::take(fields);
+    let (text, own) = offload(move || Ok::<_, Error>((step.run(&mut own), own))).await?;
+    *fields = own;
+    Ok(text)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_file_is_read_whatever_a_spreadsheet_saved_it_as() {
-        let text = "户,姓名\n西巷3号,葛长山\n";
-        let (gb, _, _) = GB18030.encode(text);
-        let utf16: Vec<u8> = [0xff, 0xfe].into_iter().chain(text.encode_utf16().flat_map(u16::to_le_bytes)).collect();
-        let marked = [b"\xef\xbb\xbf", text.as_bytes()].concat();
-        for bytes in [text.as_bytes(), &gb, &utf16, &marked] {
-            assert_eq!(table_text(bytes).as_deref(), Some(text));
+/// The field `people` of a form that takes one person a line. A table with a header becomes such lines, in the order of `columns`.
+/// Its other columns leave the field. `None`: the field has an error.
+pub fn pasted_people(fields: &mut Fields, columns: &[Column<'_>], w: &W, today: &Day) -> Option<String> {
+    let typed = fields.remove("people").concat();
+    match in_order(&typed, columns) {
+        Ok(ordered) => {
+            let lines = masked(&ordered.unwrap_or(typed));
+            fields.push("people", &lines);
+            Some(lines)
         }
-        assert_eq!(table_text(&[0xff, 0xff, 0xff]), None);
+        Err(fault) => {
+            fields.push("people", &typed_by_hand(&typed).unwrap_or_default());
+            fields.refuse(&fault, "people", w, today);
+            None
+        }
     }
+}
+
+struct Step {
+    w: W,
+    today: Day,
+    columns: &'static [Column<'static>],
+    scrub: Scrub,
+}
+
+/// A table that a page may show, and the remarks on it, one a line.
+struct Reduced {
+    text: String,
+    notes: String,
+}
+
+impl Step {
+    fn run(&self, fields: &mut Fields) -> Option<String> {
+        let pasted = fields.remove("table").into_iter().next().unwrap_or_default();
+        let notes = fields.remove("table_note").concat();
+        let file = fields.uploads("file").next().map(|upload| upload.bytes.clone());
+        let chosen = fields.remove("sheet").concat().parse::<usize>().ok();
+        let offered = |name| Some(fields.all(name).nth(chosen?)?.to_owned());
+        let (pasted, notes) = offered("sheet_text").zip(offered("sheet_note")).unwrap_or((pasted, notes));
+        if file.is_none() && pasted.trim().is_empty() {
+            let waiting = fields.all("sheet_name").next().is_some();
+            let (field, key) = if waiting { ("sheet", "table-choose-sheet") } else { ("table", "import-nothing") };
+            fields.wrong(field, self.w.t(key));
+            return None;
+        }
+        for name in ["sheet_name", "sheet_text", "sheet_note"] {
+            fields.remove(name);
+        }
+        let (field, read) = match file {
+            Some(bytes) => ("file", self.file(&bytes)),
+            None => ("table", self.reduce(&pasted, notes).map(|one| vec![(String::new(), one)])),
+        };
+        match read.as_deref() {
+            Ok([(_, one)]) => {
+                fields.push("table", &one.text);
+                fields.push("table_note", &one.notes);
+                return Some(one.text.clone());
+            }
+            Ok(several) => {
+                for (name, one) in several {
+                    fields.push("sheet_name", name);
+                    fields.push("sheet_text", &one.text);
+                    fields.push("sheet_note", &one.notes);
+                }
+                fields.wrong("sheet", self.w.t("table-choose-sheet"));
+            }
+            Err(error) => {
+                fields.wrong(field, self.w.refusal(&RowError::from(error.clone()), &self.today));
+                match typed_by_hand(&pasted) {
+                    Some(text) => fields.push("table", &text),
+                    None => fields.push("table_note", &self.w.t("table-not-shown")),
+                }
+            }
+        }
+        None
+    }
+
+    /// The sheets that hold such a table, by name; at least one.
+    fn file(&self, bytes: &[u8]) -> std::result::Result<Vec<(String, Reduced)>, table::Error> {
+        let book = Book::read(bytes, Limits::OFFICE)?;
+        let (mut fitting, mut missing, mut size) = (Vec::new(), None, 0);
+        for sheet in &book.sheets {
+            let text = sheet.to_text(self.columns);
+            size += text.len();
+            if book.sheets.len() > SHEETS_MAX || size > Limits::OFFICE.bytes {
+                return Err(table::Error::TooLarge);
+            }
+            match self.reduce(&text, sheet_notes(&self.w, &book, sheet).join("\n")) {
+                Ok(one) => fitting.push((sheet.name.clone(), one)),
+                // A sheet of instructions may list the names of the columns one below the other.
+                Err(error @ (table::Error::Missing { .. } | table::Error::Turned)) => missing = missing.or(Some(error)),
+                Err(error) => return Err(error),
+            }
+        }
+        if fitting.is_empty() { Err(missing.unwrap_or(table::Error::Empty)) } else { Ok(fitting) }
+    }
+
+    fn reduce(&self, source: &str, mut notes: String) -> std::result::Result<Reduced, table::Error> {
+        let whole = Table::read(source, self.columns, Limits::OFFICE)?;
+        let unread: Vec<String> = whole.unread().take(50).map(|cell| table::visible(cell.text)).collect();
+        if !unread.is_empty() {
+            notes.push('\n');
+            notes.push_str(&self.w.t1("table-unread", "names", masked(&list(&self.w, &unread))));
+        }
+        let mut less = whole.clone();
+        drop_unused(&mut less);
+        (self.scrub)(&mut less, self.today);
+        Ok(Reduced { text: if less == whole { source.to_owned() } else { to_text(&less) }, notes })
+    }
+}
+
+fn list(w: &W, names: &[String]) -> String {
+    w.list(&names.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
+/// Sentences on the parts of a file that a person may overlook: hidden rows and columns of `sheet`, and the sheets that are not read.
+pub fn sheet_notes(w: &W, book: &Book, sheet: &Sheet) -> Vec<String> {
+    let others: Vec<String> =
+        book.sheets.iter().map(|one| one.name.clone()).filter(|name| *name != sheet.name).collect();
+    let columns: Vec<String> = sheet.hidden_columns.iter().copied().map(table::column_name).collect();
+    let all = [
+        ("table-hidden-rows", table::row_ranges(sheet.hidden_rows.iter().copied())),
+        ("table-hidden-columns", list(w, &columns)),
+        ("table-hidden-sheets", list(w, &book.hidden_sheets)),
+        ("table-other-sheets", list(w, &others)),
+    ];
+    all.into_iter().filter(|(_, names)| !names.is_empty()).map(|(key, names)| w.t1(key, "names", names)).collect()
+}
+
+/// The sentences for faults or notes. The same fault in many rows of a column is one sentence, so the list is always short.
+pub fn table_faults(w: &W, faults: &[RowError], today: &Day) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for group in table::group(faults, |fault| (fault.key, fault.column)) {
+        let Some((first, rest)) = group.split_first().filter(|_| group.len() >= GROUP_MIN) else {
+            sentences.extend(group.iter().map(|fault| w.refusal(*fault, today)));
+            continue;
+        };
+        let mut cells: Vec<&str> = Vec::new();
+        for fault in rest.iter().filter(|fault| fault.found != first.found) {
+            if cells.len() <= QUOTED_MAX && !cells.contains(&fault.found.as_str()) {
+                cells.push(if cells.len() == QUOTED_MAX { "…" } else { fault.found.as_str() });
+            }
+        }
+        let rows = table::row_ranges(rest.iter().map(|fault| fault.row));
+        let same = w.t3("table-same", "first", w.refusal(*first, today), "n", rest.len(), "rows", rows);
+        sentences.push(if cells.is_empty() {
+            same
+        } else {
+            w.t2("table-same-cells", "same", same, "cells", w.list(&cells))
+        });
+    }
+    sentences
 }

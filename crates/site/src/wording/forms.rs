@@ -91,6 +91,13 @@ pub const PUBLIC: &[Form] = &[
         ..FORM
     },
     Form {
+        routes: "/places/import/take",
+        pages: "people/place/import",
+        public: "names",
+        private: "table table_note",
+        ..FORM
+    },
+    Form {
         routes: "/places /places/{place}/name",
         pages: "people/place/arrange",
         public: "name",
@@ -253,7 +260,7 @@ pub const PRIVATE_ROUTES: &str = "
     /mine/texts/answer /mine/texts/drop /need /need/help /needs/alike /needs/answers /needs/{id}/arrived
     /needs/{id}/merge /operator/again /organisations/{id}/move /panels/{id}/draw /panels/{id}/gone
     /panels/{id}/join /panels/{id}/leave /panels/{id}/lists /panels/{id}/put-off /panels/{id}/volunteer
-    /password /places/{place}/end /polls/{id}/ballot /polls/{id}/close /polls/{id}/lot /polls/{id}/paper
+    /password /places/import /places/{place}/end /polls/{id}/ballot /polls/{id}/close /polls/{id}/lot /polls/{id}/paper
     /polls/{id}/sheets /postings/{id}/object /postings/{id}/object-for /postings/{id}/take-down
     /projects/{id}/begin /projects/{id}/built /projects/{id}/pledge /q/{code}/withdraw
     /promises/{id}/remind /promises/{id}/verdict /s/{code}/promises/{id}

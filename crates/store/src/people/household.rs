@@ -54,13 +54,21 @@ impl Kept for Household {
     }
 }
 
-/// The household of a place that has a label now, if there is one: what the rule against two of one label looks at.
+/// The present households of a place whose label people see as `label`. One with exactly that label comes first.
 pub fn of_label(tx: &mut Tx<'_>, place: PlaceId, label: &str) -> Result<Vec<Household>> {
-    tx.all(
-        sql!(Household, "SELECT {} FROM household WHERE county_id = $1 AND place_id = $2 AND label = $3 AND until_day IS NULL LIMIT 2"
-        ),
-        args![place, label],
-    )
+    let mut found: Vec<Household> = tx.all(
+        sql!(Household, "SELECT {} FROM household WHERE county_id = $1 AND place_id = $2 AND label LIKE $3 AND until_day IS NULL LIMIT 40000"),
+        args![place, resembling(label)],
+    )?;
+    let plain = civic::text::plain(label);
+    found.retain(|one| civic::text::plain(&one.label) == plain);
+    found.sort_by_key(|one| (one.label != label, one.id));
+    Ok(found)
+}
+
+/// A LIKE pattern that narrows the search for a name in any spelling: its Chinese characters in their order.
+pub(super) fn resembling(name: &str) -> String {
+    name.chars().filter(|c| civic::text::is_han(*c)).flat_map(|c| ['%', c]).chain(['%']).collect()
 }
 
 /// Every household of a village that exists, after the id `after`: for taking in a roll.
@@ -130,16 +138,18 @@ pub struct Filter<'a> {
     pub text: &'a str,
 }
 
-/// The households of a village that are called so on a day, at most three: one is found, more cannot be told apart.
+/// The households of a village with that label on a day. If none has it exactly, those whose label people see as the same.
 pub fn labelled(tx: &mut Tx<'_>, village: PlaceId, day: Day, label: &str) -> Result<Vec<HouseholdId>> {
-    let rows: Vec<(HouseholdId,)> = tx.all(
+    let rows: Vec<(HouseholdId, String)> = tx.all(
         sql!(
-            "SELECT id FROM household WHERE county_id = $1 AND village_id = $2 AND label = $3 AND from_day <= $4
-                 AND (until_day IS NULL OR until_day >= $4) ORDER BY id LIMIT 3"
+            "SELECT id, label FROM household WHERE county_id = $1 AND village_id = $2 AND label LIKE $3 AND from_day <= $4
+                 AND (until_day IS NULL OR until_day >= $4) ORDER BY id LIMIT 40000"
         ),
-        args![village, label, day],
+        args![village, resembling(label), day],
     )?;
-    Ok(rows.into_iter().map(|(id,)| id).collect())
+    let exact = rows.iter().any(|(_, own)| own == label);
+    let fits = |own: &str| if exact { own == label } else { civic::text::same(own, label) };
+    Ok(rows.into_iter().filter(|(_, own)| fits(own)).map(|(id, _)| id).collect())
 }
 
 /// The households of a village that exist on `day`, by hamlet and label, with who belongs to them: at most [`PAGE`], after `after`.

@@ -152,6 +152,11 @@ pub fn ever_below(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<Place>> {
     )
 }
 
+/// All places that the county ever had, by code.
+pub fn ever(tx: &mut Tx<'_>) -> Result<Vec<Place>> {
+    tx.all(sql!(Place, "SELECT {} FROM place WHERE county_id = $1 ORDER BY code, valid_from LIMIT 100000"), args![])
+}
+
 /// The place whose public numbers begin with these letters.
 pub fn lettered(tx: &mut Tx<'_>, letters: &Abbreviation) -> Result<Option<PlaceId>> {
     let found: Vec<(PlaceId,)> = tx.all(

@@ -146,8 +146,14 @@ pub fn search(tx: &mut Tx<'_>, village: PlaceId, day: Day, text: &str, rows_max:
     )
 }
 
-/// People of a village on a day who have exactly that name.
+/// People of a village on a day whose name people see as `name`; at most `rows_max`.
 pub fn named(tx: &mut Tx<'_>, village: PlaceId, day: Day, name: &str, rows_max: u32) -> Result<Vec<Found>> {
+    let near = like(tx, village, day, &super::household::resembling(name))?;
+    let same = near.into_iter().filter(|one| civic::text::same(&one.name, name));
+    Ok(same.take(usize::try_from(rows_max).unwrap_or(usize::MAX)).collect())
+}
+
+fn like(tx: &mut Tx<'_>, village: PlaceId, day: Day, pattern: &str) -> Result<Vec<Found>> {
     tx.all(
         sql!(
             "SELECT DISTINCT r.id, r.name, p.id, p.name, m.household_id, h.label
@@ -155,29 +161,19 @@ pub fn named(tx: &mut Tx<'_>, village: PlaceId, day: Day, name: &str, rows_max: 
              JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              LEFT JOIN household h ON h.county_id = m.county_id AND h.id = m.household_id
              WHERE m.county_id = $1 AND p.village_id = $2 AND m.from_day <= $3 AND (m.until_day IS NULL OR m.until_day >= $3)
-                 AND r.name = $4
-             ORDER BY r.name, r.id LIMIT $5"
+                 AND r.name LIKE $4
+             ORDER BY r.name, r.id LIMIT 40000"
         ),
-        args![village, day, name, rows_max],
+        args![village, day, pattern],
     )
 }
 
-/// People of a village on a day who have the name of somebody whose account waits there: whom each of these may be.
-pub fn named_like_waiting(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> Result<Vec<Found>> {
-    tx.all(
-        sql!(
-            "WITH waiting AS (SELECT a.name FROM account a JOIN place w ON w.county_id = a.county_id AND w.id = a.place_id
-                 WHERE a.county_id = $1 AND a.state = 'waiting' AND w.village_id = $2)
-             SELECT DISTINCT r.id, r.name, p.id, p.name, m.household_id, h.label
-             FROM membership m JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
-             JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
-             LEFT JOIN household h ON h.county_id = m.county_id AND h.id = m.household_id
-             WHERE m.county_id = $1 AND p.village_id = $2 AND m.from_day <= $3 AND (m.until_day IS NULL OR m.until_day >= $3)
-                 AND r.name IN (SELECT name FROM waiting)
-             ORDER BY r.name, r.id LIMIT 500"
-        ),
-        args![village, day],
-    )
+/// People of a village on a day who have one of these names, as people see them.
+pub fn named_any(tx: &mut Tx<'_>, village: PlaceId, day: Day, names: &[&str]) -> Result<Vec<Found>> {
+    let names: std::collections::BTreeSet<String> = names.iter().copied().map(civic::text::plain).collect();
+    let mut all = like(tx, village, day, if names.is_empty() { "" } else { "%" })?;
+    all.retain(|one| names.contains(&civic::text::plain(&one.name)));
+    Ok(all)
 }
 
 /// Who has exactly this name on a village's roll on `day`: each person once, however many memberships. More than one where a name does

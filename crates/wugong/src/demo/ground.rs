@@ -22,7 +22,8 @@ use civic::people::errand::Errand;
 use civic::people::membership::{self, Basis, Membership, MembershipKind};
 use civic::people::notification::{Notification, Occasion};
 use civic::people::organisation::{self, Organisation, OrganisationForm, OrganisationKind, OrganisationState};
-use civic::people::place::{Abbreviation, Level, Place, PlaceKind, parse_places};
+use civic::people::place::{Abbreviation, Level, Place, PlaceKind};
+use civic::people::place_import::parse_places;
 use civic::people::representative;
 use civic::people::roll_import::{self, Extent, Listed, Roll};
 use civic::people::sign_in::Secret;
@@ -182,7 +183,7 @@ fn places(book: &mut Book, plans: &[Plan], day: Day, at: Timestamp) -> Result<BT
         }
     }
     let mut places: BTreeMap<String, Place> = BTreeMap::new();
-    for row in parse_places(&table).allowed("the table of places")? {
+    for row in parse_places(&table, &[]).allowed("the table of places")? {
         let parent = row.parent.and_then(|code| places.get(&code.to_string())).map(|place| place.id);
         let place = Place {
             id: book.id(at),

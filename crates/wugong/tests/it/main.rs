@@ -76,6 +76,7 @@ mod people_place;
 mod people_roll;
 mod people_sign_in;
 mod people_standing;
+mod people_tables;
 mod persons;
 mod poll;
 mod practice_base;

@@ -109,6 +109,8 @@ fn after_a_step(town: &Town, ways: &[Way]) -> Vec<Page> {
     let import = who("/roll/import").get("/roll/import?village=429990101201").ok().form("/roll/import");
     let table = "塆\t户\t姓名\t成年\n柳塆\t北巷1号\t葛北一\t是";
     pages.push(import.set("table", table).set("extent", "additions").send());
+    let places = who("/places/import").get("/places/import").ok().form("/places/import");
+    pages.push(places.set("table", "代码,名称\n429990101288,新河村").send());
     // A job that was given up.
     let (now, chance) = (town.now(), town.chance());
     town.write(move |tx| {

@@ -174,11 +174,8 @@ fn a_table_with_faults_is_refused_whole_with_row_and_column() {
     on_both(|town| {
         let visitor = committee(town);
         let source = "户名,姓名,成年,塆\n西巷3号,葛长山,是,柳塆\n西巷5号,王伟,也许,柳塆\n西巷3号,李秀英,是,张塆\n西巷3号,葛小,是,柳塆\n";
-        let page = import(&visitor, source, "additions").is(422).says("有3处不对，什么都没存");
-        page.clone()
-            .says("第3行第3列：“也许”看不懂")
-            .says("第4行第4列：本村没有“张塆”")
-            .says("第5行第1列：“西巷3号”在第2行已经有了");
+        let page = import(&visitor, source, "additions").is(422).says("有2处不对，什么都没存");
+        page.clone().says("第3行第3列：“也许”看不懂").says("第4行第4列：本村没有“张塆”");
         let kept = page.form("/roll/import").value("table").unwrap().replace("\r\n", "\n");
         assert_eq!(kept, source);
         list(&visitor).says("在册0户");
@@ -186,10 +183,10 @@ fn a_table_with_faults_is_refused_whole_with_row_and_column() {
         import(&visitor, "姓名\n葛长山\n", "additions").is(422).says("表头里少了“户”这一列");
         import(&visitor, "户,姓名,成年\n1,葛\u{0}山,是\n", "additions").is(422).says("看不见的符号");
         import(&visitor, &format!("户,姓名,成年\n1,{},是\n", "长".repeat(201)), "additions").is(422).says("太长");
-        let large = format!("户,姓名,成年\n{}", "1,葛长山,是\n".repeat(16_000));
+        let large = format!("户,姓名,成年\n{}", "1,葛长山,是\n".repeat(20_001));
         let form = visitor.get(&format!("/roll/import?village={VILLAGE}")).form("/roll/import");
         let page = form.upload("file", "roll.csv", "text/csv", large.as_bytes()).send();
-        page.is(422).says("请分塆交");
+        page.is(422).says("表太长了");
     });
 }
 
@@ -242,7 +239,6 @@ fn a_workbook_with_faults_is_refused_whole_and_what_stood_in_it_can_be_put_right
             ],
         );
         let page = page.is(422).says("什么都没存").says("第3行第3列：“也许”看不懂");
-        let page = page.says("第4行第1列：“007”在第2行已经有了");
         let kept = page.form("/roll/import").value("table").unwrap().to_owned();
         assert!(kept.contains("007\t葛长山") && kept.contains("=1+1"), "{kept}");
         list(&visitor).says("在册0户");

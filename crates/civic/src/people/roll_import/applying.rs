@@ -217,7 +217,7 @@ pub fn carry_out(
     let households_ended = roll
         .households
         .iter()
-        .filter(|household| plan.emptied.contains(&household.id))
+        .filter(|household| plan.emptied.binary_search(&household.id).is_ok())
         .map(|household| Household { until: yesterday(household.from), ..household.clone() })
         .collect();
     let mut rows = Vec::new();

@@ -1,15 +1,19 @@
 //! The roll of a village as a table: typed, pasted from a spreadsheet or read from a file. It is read whole, compared with who is on
 //! the roll already, and shown as a plan before anything is taken in; with one fault in it nothing is.
 //!
-//! Columns: household, name, whether of age (or the day of coming of age, or the year of birth), hamlet, on the roll since.
-//! Of a year or day of birth only the day of coming of age is kept, and nobody below 14 is taken in at all
+//! Of a birthday, an age or an identity number only the day of coming of age is kept. Nobody below 14 is taken in
 //! (Personal Information Protection Law art. 28, 31).
 
+mod age;
 mod applying;
+mod columns;
+mod grouping;
 mod planning;
 mod reading;
 
+pub use age::scrub;
 pub use applying::{Changes, ImportRow, RollImport, carry_out, row_digest, rows_digest};
+pub use columns::COLUMNS;
 pub use planning::{HouseholdRef, Move, NewHousehold, NewPerson, Plan, Since, plan, plan_since};
 pub use reading::{RollLine, lines};
 
@@ -24,6 +28,8 @@ tokens! {
     pub enum Extent = "roll-extent" {
         /// The whole roll: who is not in it has left.
         Whole = "whole",
+        /// The whole roll of the hamlets that the table names. The other hamlets stay as they are.
+        Hamlets = "hamlets",
         /// Additions: who is not in it stays.
         Additions = "additions",
     }

@@ -1,13 +1,13 @@
 //! Compares the rows with the present roll and plans the changes.
 
-use super::reading::Age;
-use super::reading::COLUMNS;
-use super::reading::Row;
-use super::reading::read;
+use super::age::{Age, scrub};
+use super::columns::COLUMNS;
+use super::reading::{Row, read};
 use super::{Extent, Listed, Roll};
 use crate::id::{HouseholdId, MembershipId, PlaceId, ResidentId};
 use crate::people::resident::{Resident, long_adult, old_enough, rounded};
-use crate::people::table::{RowError, Table};
+use crate::people::table::{self, RowError};
+use crate::text::plain;
 use crate::time::Day;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
@@ -70,7 +70,9 @@ pub struct Plan {
     pub backdated: BTreeMap<MembershipId, Day>,
     /// People who are not on it any more.
     pub ended: Vec<(ResidentId, MembershipId)>,
-    /// Households to which nobody belongs any more.
+    /// The hamlets without any row in the table, with how many of their people are in `ended`.
+    pub left_out: BTreeMap<PlaceId, usize>,
+    /// Households to which nobody belongs any more, in ascending order.
     pub emptied: Vec<HouseholdId>,
     /// How many rows say what is known already.
     pub unchanged: usize,
@@ -102,20 +104,24 @@ pub fn plan_since(
     since: &Since,
     today: Day,
 ) -> Result<Plan, Vec<RowError>> {
-    let table = Table::read(source, COLUMNS)?;
-    match read(&table, roll, today) {
-        Ok(rows) => {
-            let mut plan = compare(rows, roll, extent, since, today);
-            plan.notes.splice(..0, table.unread().iter().cloned());
-            Ok(plan)
-        }
-        // A column that was not understood may be why two households seem to be one.
-        Err(errors) => Err(errors.into_iter().chain(table.unread().iter().cloned()).collect()),
-    }
+    let mut table = table::read(source, COLUMNS)?;
+    scrub(&mut table, today);
+    let mut notes = Vec::new();
+    let rows = read(&table, roll, today, &mut notes)?;
+    let mut plan = compare(rows, roll, extent, since, today);
+    plan.notes.splice(..0, notes);
+    Ok(plan)
 }
 
 fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, since: &Since, today: Day) -> Plan {
     let mut plan = Plan::default();
+    let covered: BTreeSet<PlaceId> = rows.iter().map(|row| row.place).collect();
+    // Whether the table would list this person, had nothing changed.
+    let expected = |listed: &Listed| match extent {
+        Extent::Whole => true,
+        Extent::Hamlets => covered.contains(&listed.membership.place),
+        Extent::Additions => false,
+    };
     let labels: BTreeMap<(PlaceId, &str), HouseholdId> = roll
         .households
         .iter()
@@ -169,13 +175,17 @@ fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, since: &Since, today
     let missing: Vec<&Listed> = roll.people.iter().filter(|listed| !found.contains(&listed.membership.id)).collect();
     let mut names: BTreeMap<String, usize> = BTreeMap::new();
     for (row, _) in &open {
-        *names.entry(row.name.clone()).or_default() += 1;
+        *names.entry(plain(&row.name)).or_default() += 1;
+    }
+    let mut namesakes: BTreeMap<String, Vec<&Listed>> = BTreeMap::new();
+    for listed in &missing {
+        namesakes.entry(plain(&listed.resident.name)).or_default().push(listed);
     }
     for (row, household) in open {
-        let namesakes: Vec<&&Listed> = missing.iter().filter(|listed| listed.resident.name == row.name).collect();
-        match (extent, namesakes.as_slice(), names.get(&row.name)) {
+        let name = plain(&row.name);
+        match (namesakes.get(&name).map(Vec::as_slice), names.get(&name)) {
             // The one who is missing in the old household and the one who is new in another are the same person.
-            (Extent::Whole, [listed], Some(1)) => {
+            (Some([listed]), Some(1)) if expected(listed) => {
                 found.insert(listed.membership.id);
                 if let Some(adult_from) = corrected(&row, &listed.resident, today, &mut plan.notes) {
                     plan.corrections.push((listed.resident.id, adult_from));
@@ -192,7 +202,7 @@ fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, since: &Since, today
                 });
                 continue;
             }
-            (_, [], _) => {}
+            (None, _) => {}
             // Nobody can tell whether this is the same person; somebody should look.
             _ => plan.notes.push(RowError::new(row.row, 0, "row-note-namesake", &row.name)),
         }
@@ -211,13 +221,11 @@ fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, since: &Since, today
             _ => plan.children += 1,
         }
     }
-    if extent == Extent::Whole {
-        plan.ended.extend(
-            missing
-                .iter()
-                .filter(|listed| !found.contains(&listed.membership.id))
-                .map(|listed| (listed.resident.id, listed.membership.id)),
-        );
+    for listed in missing.iter().filter(|listed| expected(listed) && !found.contains(&listed.membership.id)) {
+        plan.ended.push((listed.resident.id, listed.membership.id));
+        if !covered.contains(&listed.membership.place) {
+            *plan.left_out.entry(listed.membership.place).or_default() += 1;
+        }
     }
     drop_unused(&mut plan);
     plan.emptied = emptied(&plan, roll);
@@ -226,7 +234,7 @@ fn compare(rows: Vec<Row>, roll: &Roll<'_>, extent: Extent, since: &Since, today
 
 pub(super) fn adult_from(age: Age, today: Day) -> Option<Day> {
     match age {
-        Age::From(day) | Age::InYear(day) => Some(day),
+        Age::From(day) | Age::Between(_, day) => Some(day),
         Age::Adult => Some(long_adult().unwrap_or(today)),
         Age::Minor => None,
     }
@@ -236,9 +244,9 @@ pub(super) fn adult_from(age: Age, today: Day) -> Option<Day> {
 fn corrected(row: &Row, resident: &Resident, today: Day, notes: &mut Vec<RowError>) -> Option<Day> {
     let right = match row.age {
         Age::From(day) => rounded(day, today),
-        // What is known is more exact than a year.
-        Age::InYear(day) if resident.adult_from.year() == day.year() => return None,
-        Age::InYear(day) => {
+        // What is known is more exact than a span.
+        Age::Between(first, last) if (first..=last).contains(&resident.adult_from) => return None,
+        Age::Between(_, day) => {
             note_year(row, today, notes);
             rounded(day, today)
         }
@@ -254,10 +262,11 @@ fn corrected(row: &Row, resident: &Resident, today: Day, notes: &mut Vec<RowErro
     (right != rounded(resident.adult_from, today)).then_some(right)
 }
 
-/// By the year of birth alone, whoever comes of age this year counts from its last day; a day would be fairer.
+/// Asks for the exact day of a person who may come of age this year.
 fn note_year(row: &Row, today: Day, notes: &mut Vec<RowError>) {
-    if let Age::InYear(day) = row.age
-        && day.year() == today.year()
+    if let Age::Between(first, last) = row.age
+        && today < last
+        && first.plus(-1).year() <= today.year()
     {
         notes.push(RowError::new(row.row, 0, "row-note-adult-this-year", &row.name));
     }

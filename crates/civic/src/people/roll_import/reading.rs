@@ -1,86 +1,19 @@
 //! Reads the rows of a roll from a table and names each fault with its row and column.
 
 use super::Roll;
+use super::age::{self, Age};
+use super::columns::{ADULT, BORN, DERIVED, HAMLET, HEAD, LABEL, NAME, NUMBER, RELATION, SINCE, YEARS};
+use super::grouping::Groups;
 use crate::id::PlaceId;
-use crate::people::household::LABEL_MAX;
-use crate::people::place::Place;
-use crate::people::resident::{ADULT_YEARS, NAME_MAX, long_adult, rounded};
-use crate::people::table::{Cell, Column, RowError, Table};
-use crate::text::{TextError, plain_digits};
+use crate::people::place::{Place, PlaceCode};
+use crate::people::resident::{NAME_MAX, long_adult, rounded};
+use crate::people::table::{RowError, line, unmarked, wrong_count};
+use crate::text::unpadded;
 use crate::time::Day;
 use std::collections::BTreeMap;
+use table::{Table, plain};
 
-pub(super) const COLUMNS: &[Column] = &[
-    Column {
-        names: &["户", "户名", "户号", "户主", "户主姓名", "门牌", "门牌号", "家庭", "household", "house", "family"],
-        needed: true,
-    },
-    Column { names: &["姓名", "名字", "村民", "居民", "name", "person"], needed: true },
-    Column {
-        names: &[
-            "成年",
-            "是否成年",
-            "成年日期",
-            "成年日",
-            "满18岁",
-            "满18岁日期",
-            "18岁生日",
-            "adult",
-            "adultfrom",
-            "ofage",
-        ],
-        needed: false,
-    },
-    Column {
-        names: &["出生年", "出生年份", "出生年月", "出生日期", "生年", "birthyear", "yearofbirth", "born", "birth"],
-        needed: false,
-    },
-    Column {
-        names: &[
-            "塆",
-            "湾",
-            "塆组",
-            "湾组",
-            "塆名",
-            "湾名",
-            "塆组名",
-            "湾组名",
-            "塆子",
-            "湾子",
-            "自然村",
-            "自然塆",
-            "自然湾",
-            "小组",
-            "村民小组",
-            "村组",
-            "组",
-            "组别",
-            "组名",
-            "屋场",
-            "hamlet",
-            "group",
-        ],
-        needed: false,
-    },
-    Column {
-        names: &["在册日期", "入册日期", "在册起始日", "从哪天起在册", "迁入日期", "since", "onrollsince"],
-        needed: false,
-    },
-];
-
-/// What a row says of somebody's age.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Age {
-    /// Of age from that day.
-    From(Day),
-    /// By the year of birth alone: of age at the latest on the last day of that year.
-    InYear(Day),
-    /// Of age, since nobody says when.
-    Adult,
-    /// Not of age, and nobody says from when.
-    Minor,
-}
-
+/// One person of the table. Label and name are spelled as on the roll, if the roll has them.
 pub(super) struct Row {
     pub row: usize,
     pub place: PlaceId,
@@ -103,7 +36,7 @@ pub struct RollLine {
     pub adult_from: Option<Day>,
 }
 
-/// The roll as a table that [`plan`] reads back: taking it in again changes nothing. Sorted by hamlet, household and name, so that each
+/// The roll as a table that [`super::plan`] reads back: taking it in again changes nothing. Sorted by hamlet, household and name, so that each
 /// household stands together.
 pub fn lines(roll: &Roll<'_>, today: Day) -> Vec<RollLine> {
     let places = || roll.hamlets.iter().chain([roll.village]);
@@ -115,11 +48,12 @@ pub fn lines(roll: &Roll<'_>, today: Day) -> Vec<RollLine> {
             if known { place.name.clone() } else { place.code.to_string() }
         })
     };
+    let households: BTreeMap<_, _> = roll.households.iter().map(|one| (one.id, one)).collect();
     let mut all: Vec<(String, RollLine)> = roll
         .people
         .iter()
         .filter_map(|listed| {
-            let household = roll.households.iter().find(|h| Some(h.id) == listed.membership.household)?;
+            let household = households.get(&listed.membership.household?)?;
             let code = places().find(|place| place.id == household.place)?.code.to_string();
             let adult_from = rounded(listed.resident.adult_from, today);
             let line = RollLine {
@@ -135,152 +69,173 @@ pub fn lines(roll: &Roll<'_>, today: Day) -> Vec<RollLine> {
     all.into_iter().map(|(_, line)| line).collect()
 }
 
-pub(super) fn read(table: &Table, roll: &Roll<'_>, today: Day) -> Result<Vec<Row>, Vec<RowError>> {
-    let mut errors = Vec::new();
-    let mut rows: Vec<Row> = Vec::new();
-    // Where each household begins, to find one that stands in two places.
-    let mut begun: BTreeMap<(PlaceId, String), usize> = BTreeMap::new();
-    let mut people: BTreeMap<(PlaceId, String, String), usize> = BTreeMap::new();
-    let mut last: Option<(PlaceId, String)> = None;
-    for (number, cells) in table.rows() {
-        let mut cells = cells.into_iter();
-        let mut cell = || cells.next().flatten();
-        let (Some(household), Some(name)) = (cell(), cell()) else { continue };
-        let (adult, birth, hamlet) = (cell(), cell(), cell());
-        let since = cell().filter(|cell| !cell.text.is_empty()).and_then(|cell| {
-            let day = Day::parse(&cell.text).filter(|day| *day <= today);
-            if day.is_none() {
-                errors.push(cell.fault("row-error-since"));
-            }
+/// The people of a scrubbed table. Things that a person should look at go to `notes`. Errors: every fault, by row.
+pub(super) fn read(
+    table: &Table,
+    roll: &Roll<'_>,
+    today: Day,
+    notes: &mut Vec<RowError>,
+) -> Result<Vec<Row>, Vec<RowError>> {
+    check_header(table, notes).map_err(|fault| vec![fault])?;
+    let (mut errors, mut people, mut groups) = (Vec::new(), Vec::new(), Groups::new(roll));
+    let (mut hamlets, mut names) = (BTreeMap::new(), BTreeMap::new());
+    // The hamlet of the rows above was not found, so the rows that continue their household have no fault of their own.
+    let mut lost = false;
+    for row in &table.rows {
+        let Some(cell) = table.cell(row, NAME) else { continue };
+        let filled = |column| table.cell(row, column).filter(|cell| !cell.text.is_empty());
+        let name = match line(cell, NAME_MAX) {
+            Ok(name) if name.is_empty() => Err(RowError::at(cell, "row-error-name-missing")),
+            other => other,
+        };
+        let name = name.map_err(|fault| errors.push(fault)).unwrap_or_default();
+        let age = age::read(table, row, today, notes).map_err(|fault| errors.push(fault)).ok();
+        let since = filled(SINCE).and_then(|cell| {
+            let day = age::day(cell.text).filter(|day| *day <= today);
+            errors.extend(day.is_none().then(|| RowError::at(cell, "row-error-since")));
             day
         });
-
-        let place = match hamlet.filter(|cell| !cell.text.is_empty()) {
-            // A cell that spreads over several rows stands in the first of them alone.
-            None => match &last {
-                Some((place, _)) if household.text.is_empty() => Some(*place),
-                _ => Some(roll.village.id),
-            },
-            Some(cell) => {
-                let place = find_hamlet(&cell.text, roll, today);
-                if place.is_none() {
-                    errors.push(cell.fault("row-error-hamlet-unknown"));
-                }
-                place
-            }
-        };
-        let label = if household.text.is_empty() {
-            last.as_ref().map(|(_, label)| label.clone())
-        } else {
-            fits(&household, LABEL_MAX, &mut errors).then(|| household.text.clone())
-        };
-        if label.is_none() && household.text.is_empty() {
-            errors.push(household.fault("row-error-household-missing"));
-        }
-        let named = match name.text.is_empty() {
-            true => {
-                errors.push(name.fault("row-error-name-missing"));
-                false
-            }
-            false => fits(&name, NAME_MAX, &mut errors),
-        };
-        let age = age(adult, birth, number, today, &mut errors);
-        let (Some(place), Some(label)) = (place, label) else {
-            last = None;
+        let hamlet = filled(HAMLET).and_then(|cell| {
+            let place = *hamlets.entry(cell.text).or_insert_with(|| find_hamlet(unmarked(cell.text), roll, today));
+            lost = place.is_none();
+            errors.extend(lost.then(|| RowError::at(cell, "row-error-hamlet-unknown")));
+            place
+        });
+        if lost {
             continue;
-        };
-        let key = (place, label.clone());
-        if last.as_ref() != Some(&key) {
-            // Two families of one label would become one household with one vote: say so instead.
-            match begun.get(&key) {
-                Some(first) => errors.push(household.fault("row-error-household-twice").see(*first)),
-                None => {
-                    begun.insert(key.clone(), number);
-                }
+        }
+        let group =
+            groups.add(table, row, &unpadded(&name), hamlet, roll.village.id).map_err(|fault| errors.push(fault));
+        let (Ok(group), Some(age), false) = (group, age, name.is_empty()) else { continue };
+        if let Some(first) = age::same_number_as(table, row) {
+            if names.get(&first) == Some(&plain(&name)) {
+                errors.push(RowError::at(cell, "row-error-person-twice").see(first));
+                continue;
             }
+            notes.push(RowError::at(cell, "row-note-number-twice").see(first));
         }
-        last = Some(key);
-        let (true, Some(age)) = (named, age) else { continue };
-        match people.insert((place, label.clone(), name.text.clone()), number) {
-            Some(first) => errors.push(name.fault("row-error-person-twice").see(first)),
-            None => rows.push(Row { row: number, place, label, name: name.text, age, since }),
+        names.insert(row.number, plain(&name));
+        let place = groups.all.get(group).map_or(roll.village.id, |group| group.place);
+        if hamlet.is_none() && place == roll.village.id && table.has(HAMLET) && !roll.hamlets.is_empty() {
+            notes.push(RowError::new(row.number, 0, "row-note-no-hamlet", ""));
+        }
+        people.push((group, Row { row: row.number, place, label: String::new(), name, age, since }));
+    }
+    notes.append(&mut groups.notes);
+    let rows = spelled_as_on_roll(people, &groups, roll, notes);
+    let (mut seen, column) = (BTreeMap::new(), table.header.index(NAME).map_or(0, |at| at + 1));
+    for row in &rows {
+        if let Some(first) = seen.insert((row.place, &row.label, &row.name), row.row) {
+            errors.push(RowError::new(row.row, column, "row-error-person-twice", &row.name).see(first));
         }
     }
-    if rows.is_empty() && errors.is_empty() {
-        errors.push(RowError::new(1, 0, "row-error-empty", ""));
+    if errors.is_empty() {
+        errors.extend(wrong_count(table, "人").or_else(|| wrong_total(table, groups.all.len())));
     }
+    let skipped = table.totals.iter().map(|total| &total.row).chain(&table.notes);
+    notes.extend(skipped.map(|row| RowError::new(row.number, 0, "row-note-skipped", &row.text())));
+    errors.sort_by_key(|error| (error.row, error.column));
     if errors.is_empty() { Ok(rows) } else { Err(errors) }
 }
 
-fn fits(cell: &Cell, max: usize, errors: &mut Vec<RowError>) -> bool {
-    match crate::text::line(&cell.text, max) {
-        Ok(_) => true,
-        Err(TextError::TooLong { .. }) => {
-            errors.push(cell.fault("row-error-too-long"));
-            false
-        }
-        Err(_) => {
-            errors.push(cell.fault("row-error-characters"));
-            false
-        }
+fn check_header(table: &Table, notes: &mut Vec<RowError>) -> Result<(), RowError> {
+    let lacks = |columns: &[usize]| !columns.iter().any(|column| table.has(*column));
+    let about = |key, found| RowError::new(table.header.row.number, 0, key, found);
+    if lacks(&[LABEL, NUMBER, HEAD, RELATION]) {
+        return Err(about("row-error-column-missing", "户"));
+    }
+    if table.rows.is_empty() {
+        return Err(about("row-error-empty", ""));
+    }
+    if lacks(&[BORN, DERIVED, ADULT, YEARS]) {
+        return Err(about("row-error-no-age", ""));
+    }
+    notes.extend(lacks(&[LABEL, NUMBER, HEAD]).then(|| about("row-note-by-relation", "")));
+    Ok(())
+}
+
+/// Checks a single grand total: its households, and a bare figure below the names.
+fn wrong_total(table: &Table, households: usize) -> Option<RowError> {
+    let mut grand = table.totals.iter().filter(|total| !total.partial);
+    let total = grand.next().filter(|_| grand.next().is_none())?;
+    let bare = table::whole(table.text(&total.row, NAME)).ok();
+    [(total.count("户"), households, "户"), (bare, table.rows.len(), "")].into_iter().find_map(
+        |(stated, found, unit)| {
+            let stated = stated.filter(|stated| usize::try_from(*stated) != Ok(found))?;
+            Some(RowError::new(total.row.number, 0, "row-error-count", &format!("{stated}{unit}")).see(found))
+        },
+    )
+}
+
+/// The known spellings of each plain form within a scope.
+struct Spellings<S>(BTreeMap<(S, String), Vec<String>>);
+
+impl<S: Ord> Spellings<S> {
+    fn add(&mut self, scope: S, text: &str) {
+        self.0.entry((scope, plain(text))).or_default().push(text.to_owned());
+    }
+
+    /// `text` if it is known, else a known text that looks the same.
+    fn find(&self, scope: S, text: &str) -> Option<String> {
+        let known = self.0.get(&(scope, plain(text)))?;
+        known.iter().find(|one| *one == text).or(known.first()).cloned()
     }
 }
 
+/// Gives each row the label of its household. Labels and names take the spelling of the roll, with a note where that differs.
+fn spelled_as_on_roll(
+    people: Vec<(usize, Row)>,
+    groups: &Groups,
+    roll: &Roll<'_>,
+    notes: &mut Vec<RowError>,
+) -> Vec<Row> {
+    let (mut labels, mut names) = (Spellings(BTreeMap::new()), Spellings(BTreeMap::new()));
+    let homes: BTreeMap<_, _> =
+        roll.households.iter().filter(|one| one.until.is_none()).map(|one| (one.id, one)).collect();
+    homes.values().for_each(|home| labels.add(home.place, &home.label));
+    let mut listed: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    for one in roll.people {
+        if let Some(home) = one.membership.household.and_then(|id| homes.get(&id)) {
+            names.add((home.place, home.label.as_str()), &one.resident.name);
+            listed.entry((home.place, plain(&one.resident.name))).or_default().push(&home.label);
+        }
+    }
+    let mut own = groups.labels(&listed);
+    for (label, group) in own.iter_mut().zip(&groups.all) {
+        if let Some(known) = labels.find(group.place, label).filter(|known| known != label) {
+            notes.push(RowError::new(group.row, 0, "row-note-same-household", label));
+            *label = known;
+        }
+    }
+    let spelled = |(group, row): (usize, Row)| {
+        let label = own.get(group).map_or("", String::as_str);
+        let known = names.find((row.place, label), &row.name);
+        if known.as_ref().is_some_and(|known| *known != row.name) {
+            notes.push(RowError::new(row.row, 0, "row-note-same-person", &row.name));
+        }
+        let name = known.unwrap_or_else(|| {
+            let new = unpadded(&row.name);
+            names.add((row.place, label), &new);
+            new
+        });
+        Row { label: label.to_owned(), name, ..row }
+    };
+    people.into_iter().map(spelled).collect()
+}
+
+/// The one hamlet with that code or name. The exact name counts first, then the name as people see it, then the number of a group.
 fn find_hamlet(typed: &str, roll: &Roll<'_>, today: Day) -> Option<PlaceId> {
-    let named = |place: &Place| place.name == typed || place.code.to_string().eq_ignore_ascii_case(typed);
-    let mut found = roll.hamlets.iter().chain([roll.village]).filter(|place| place.holds_on(today) && named(place));
-    match (found.next(), found.next()) {
-        (Some(place), None) => Some(place.id),
-        // Two hamlets of one name: the code must say which.
-        _ => None,
-    }
-}
-
-fn age(adult: Option<Cell>, birth: Option<Cell>, row: usize, today: Day, errors: &mut Vec<RowError>) -> Option<Age> {
-    let filled = |cell: Option<Cell>| cell.filter(|cell| !cell.text.is_empty());
-    if let Some(cell) = filled(birth) {
-        let age = born(&cell.text, today);
-        if age.is_none() {
-            errors.push(cell.fault("row-error-birth"));
-        }
-        return age;
-    }
-    let Some(cell) = filled(adult) else {
-        errors.push(RowError::new(row, 0, "row-error-adult-missing", ""));
-        return None;
-    };
-    let word = plain_digits(&cell.text).to_lowercase();
-    let age = match word.trim() {
-        "成年" | "已成年" | "是" | "成人" | "√" | "✓" | "1" | "yes" | "y" | "adult" => Some(Age::Adult),
-        "未成年" | "否" | "不是" | "×" | "x" | "0" | "no" | "n" | "minor" | "child" => Some(Age::Minor),
-        // A day of coming of age lies at most 18 years ahead, for somebody born today.
-        other => Day::parse(other).filter(|day| *day <= today.plus_years(ADULT_YEARS)).map(Age::From),
-    };
-    if age.is_none() {
-        errors.push(cell.fault("row-error-adult"));
-    }
-    age
-}
-
-/// Reads a day of birth, or a year, alone or with a month: `1990`, `1990年`, `1990-05`, `1990年5月3日`.
-fn born(typed: &str, today: Day) -> Option<Age> {
-    if let Some(day) = Day::parse(typed) {
-        return (day <= today).then(|| Age::From(day.plus_years(ADULT_YEARS)));
-    }
-    let typed = plain_digits(typed.trim()).replace(['年', '/', '.'], "-").replace('月', "");
-    let (year, month) = match typed.trim_end_matches('-').split_once('-') {
-        Some((year, month)) => (year.to_owned(), Some(month.trim().to_owned())),
-        None => (typed.trim_end_matches('-').to_owned(), None),
-    };
-    let digits = |text: &str| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
-    if year.len() != 4
-        || !digits(&year)
-        || month.is_some_and(|m| !digits(&m) || !(1..=12).contains(&m.parse().unwrap_or(0)))
-    {
-        return None;
-    }
-    let year: i16 = year.parse().ok()?;
-    // Whoever is of age by every day of that year is of age on its last.
-    let last = Day::new(year.checked_add(ADULT_YEARS)?, 12, 31)?;
-    (year <= today.year()).then_some(Age::InYear(last))
+    let number =
+        |name: &str| table::whole(name.trim_start_matches('第').trim_end_matches(['村', '民', '小', '组'])).ok();
+    let (code, seen) = (PlaceCode::parse(typed), plain(typed));
+    let own = seen.strip_prefix(&roll.village.name).filter(|rest| !rest.is_empty()).unwrap_or(&seen);
+    let tests: [&dyn Fn(&Place) -> bool; 3] = [
+        &|place| place.name == typed || Some(place.code) == code,
+        &|place| [seen.as_str(), own].contains(&plain(&place.name).as_str()),
+        &|place| number(own).is_some_and(|own| number(&plain(&place.name)) == Some(own)),
+    ];
+    let places = || roll.hamlets.iter().chain([roll.village]).filter(|place| place.holds_on(today));
+    let test = tests.into_iter().find(|test| places().any(test))?;
+    let mut found = places().filter(|place| test(place));
+    found.next().filter(|_| found.next().is_none()).map(|place| place.id)
 }

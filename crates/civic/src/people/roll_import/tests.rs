@@ -119,19 +119,13 @@ fn a_roll_is_taken_in_with_its_households_and_hamlets() {
 }
 
 #[test]
-fn a_hamlet_is_found_as_the_pages_call_it_and_a_column_of_no_use_is_named() {
+fn a_hamlet_is_found_as_the_pages_call_it() {
     let village = Village::new();
     for hamlet in ["塆组", "湾/组", "自然村"] {
         let roll = format!("{hamlet},户名,姓名,成年\n柳塆,王家,王大,是\n葛家湾,王家,王大,是\n");
         let plan = village.plan(&roll, Extent::Additions, today()).unwrap();
         assert_eq!((plan.households.len(), plan.notes.len()), (2, 0), "{hamlet}");
     }
-    let plan = village.plan("户名,姓名,成年,鞋码\n王家,王大,是,1\n", Extent::Additions, today()).unwrap();
-    let notes: Vec<_> = plan.notes.iter().map(|n| (n.row, n.column, n.key, n.found.as_str())).collect();
-    assert_eq!(notes, [(1, 4, "row-note-unread", "鞋码")]);
-    // Two households seem to be one since nobody read where they are: the column that was not understood is named beside them.
-    let lost = faults("哪边,户名,姓名,成年\n柳塆,王家,王大,是\n柳塆,李家,李大,是\n葛家湾,王家,王小,是\n");
-    assert_eq!(lost, [(4, 2, "row-error-household-twice"), (1, 1, "row-note-unread")]);
 }
 
 #[test]
@@ -151,7 +145,7 @@ fn no_birthday_is_kept() {
     let source = "户,姓名,出生日期\n1,甲,1990-05-03\n1,乙,2008-02-29\n1,丙,2010\n1,丁,2008年10月\n";
     let plan = village.plan(source, Extent::Whole, today()).unwrap();
     let adult: Vec<String> = plan.people.iter().map(|p| p.adult_from.to_string()).collect();
-    assert_eq!(adult, ["1900-01-01", "2026-02-28", "2028-12-31", "2026-12-31"]);
+    assert_eq!(adult, ["1900-01-01", "2026-02-28", "2028-12-31", "2026-10-31"]);
     assert_eq!(plan.notes.len(), 1, "who comes of age this year should give the day");
     assert_eq!((plan.notes[0].row, plan.notes[0].key), (5, "row-note-adult-this-year"));
 }
@@ -217,11 +211,12 @@ fn a_day_of_coming_of_age_is_put_right() {
 }
 
 #[test]
-fn the_same_household_twice_is_pointed_out_with_both_rows() {
+fn rows_of_one_household_may_stand_apart() {
     let source = "户,姓名,成年\n西巷3号,葛长山,是\n西巷5号,王伟,是\n西巷3号,李秀英,是\n";
     let village = Village::new();
-    let errors = village.plan(source, Extent::Whole, today()).unwrap_err();
-    assert_eq!(errors, [RowError::new(4, 1, "row-error-household-twice", "西巷3号").see(2)]);
+    let plan = village.plan(source, Extent::Whole, today()).unwrap();
+    assert_eq!(plan.households.len(), 2);
+    assert_eq!(plan.notes, [RowError::new(4, 1, "row-note-household-apart", "西巷3号").see(2)]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The places below one's own: added, named and ended. A village knows its hamlets; what has an official code is the county's.
 
-use super::{asked_or_own, reached_above};
+use super::{asked_or_own, import, reached_above};
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, Route, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
@@ -17,6 +17,9 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/places", Action::ArrangePlaces, list),
         Route::post("/places", Action::ArrangePlaces, found),
+        Route::get("/places/import", Action::ArrangePlaces, import::ask),
+        Route::post("/places/import", Action::ArrangePlaces, import::preview).with_table(),
+        Route::post("/places/import/take", Action::ArrangePlaces, import::take).with_table(),
         Route::post("/places/{place}/name", Action::ArrangePlaces, rename),
         Route::post("/places/{place}/end", Action::ArrangePlaces, end),
     ]

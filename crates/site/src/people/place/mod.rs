@@ -2,6 +2,7 @@
 
 mod arrange;
 mod home;
+mod import;
 mod pages;
 mod phone;
 mod placed;

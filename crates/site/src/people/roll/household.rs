@@ -231,7 +231,12 @@ pub(super) async fn add_person(visit: Visit, Path(id): Path<String>, mut fields:
         return Page(page(&visit, &home, fields)).again();
     };
     let (household, place, kind) = (home.household.id, home.household.place, home.kind());
+    let another = fields.is("namesake", "1");
     change(&visit, post, &home, fields, "name", move |deed| {
+        let same = |one: &Member| one.membership.until.is_none() && civic::text::same(&one.resident.name, &new.name);
+        if !another && people::of_household(deed.tx, household)?.iter().any(same) {
+            return Err(Error::refused(&resident::ResidentRefusal::Namesake));
+        }
         let membership = Membership {
             id: deed.id(),
             resident: new.id,

@@ -1,12 +1,14 @@
 //! Taking in a roll: typed, pasted or from a file; read whole, shown as what it would do, and taken in whole or not at all.
 
 use super::{Village, village};
-use crate::frame::{Answer, Error, Fields, Page, Result, View, Visit, once, table_file};
+use crate::frame::{
+    Answer, Error, Fields, Page, Result, View, Visit, offload, once, table_faults, table_upload_scrubbed,
+};
 use askama::Template;
 use axum::response::Response;
 use civic::hex::hex;
 use civic::people::membership::MembershipRefusal;
-use civic::people::roll_import::{Extent, Plan, carry_out, plan_since};
+use civic::people::roll_import::{COLUMNS, Extent, Plan, carry_out, plan_since, scrub};
 use civic::people::standing::Post;
 use civic::people::table::RowError;
 use civic::refusal::Kind;
@@ -15,9 +17,7 @@ use civic::token::Token;
 use std::collections::BTreeMap;
 use store::people::roll_import::{self as rows, Held};
 
-/// The longest table that one form takes, in bytes of UTF-8: some six thousand people. A larger roll comes hamlet by hamlet.
-const TABLE_BYTES_MAX: usize = 240 * 1024;
-/// Faults and names shown; the rest is counted.
+/// Households and names shown; the rest is counted.
 const SHOWN_MAX: usize = 200;
 
 #[derive(Template)]
@@ -28,7 +28,6 @@ struct ImportPage {
     code: String,
     name: String,
     faults: Vec<String>,
-    faults_n: usize,
 }
 
 #[derive(Template)]
@@ -45,6 +44,8 @@ struct PreviewPage {
     ended: Vec<String>,
     ended_more: usize,
     notes: Vec<String>,
+    /// The hamlets that would lose everybody, because the table does not name them.
+    left_out: Vec<String>,
 }
 
 fn import_page(visit: &Visit, village: &Village, f: Fields, faults: &[RowError]) -> ImportPage {
@@ -53,46 +54,14 @@ fn import_page(visit: &Visit, village: &Village, f: Fields, faults: &[RowError])
         f,
         code: village.own.code.to_string(),
         name: village.own.name.clone(),
-        faults_n: faults.len(),
-        faults: fault_views(visit, faults),
+        faults: table_faults(&visit.w(), faults, &visit.today),
     }
-}
-
-fn fault_views(visit: &Visit, faults: &[RowError]) -> Vec<String> {
-    let w = visit.w();
-    faults.iter().take(SHOWN_MAX).map(|fault| w.refusal(fault, &visit.today)).collect()
 }
 
 pub(super) async fn ask(visit: Visit, fields: Fields) -> Result<Response> {
     let (village, _) = village(&visit, fields.value("village")).await?;
     let f = Fields::empty(&visit.app).with("extent", Extent::Additions.as_str());
     Page(import_page(&visit, &village, f, &[])).ok()
-}
-
-/// The table of a form: from its file, or as typed. What was in the file stands in the field afterwards, to be put right there.
-async fn table(visit: &Visit, fields: &mut Fields) -> Result<Option<String>> {
-    let w = visit.w();
-    let file = fields.uploads("file").next().map(|u| u.bytes.clone());
-    let text = match file {
-        None => fields.value("table").to_owned(),
-        Some(bytes) => match table_file(bytes).await? {
-            Ok(text) => text,
-            Err((key, names)) => {
-                let names: Vec<&str> = names.iter().map(String::as_str).collect();
-                fields.wrong("file", w.t1(key, "names", w.list(&names)));
-                return Ok(None);
-            }
-        },
-    };
-    if text.trim().is_empty() {
-        fields.wrong("table", w.t("import-nothing"));
-        return Ok(None);
-    }
-    if text.len() > TABLE_BYTES_MAX {
-        fields.wrong("table", w.t("import-too-large"));
-        return Ok(None);
-    }
-    Ok(Some(text))
 }
 
 /// The form's first day on the roll, if it names one.
@@ -104,9 +73,20 @@ fn first_day(visit: &Visit, fields: &mut Fields) -> Option<Day> {
     day
 }
 
-async fn load(visit: &Visit, village: &Village) -> Result<Held> {
-    let (id, today) = (village.own.id, visit.today);
-    visit.read(move |tx| Ok(rows::load(tx, id, today)?)).await
+/// The preview of the table in the form, or the form again with the table's faults.
+async fn shown(visit: &Visit, village: &Village, f: Fields, extent: Extent, since: Option<Day>) -> Result<Response> {
+    let (id, today, source) = (village.own.id, visit.today, f.value("table").to_owned());
+    let held: Held = visit.read(move |tx| Ok(rows::load(tx, id, today)?)).await?;
+    let (plan, held) = offload(move || {
+        let plan = plan_since(&source, &held.roll(), extent, &held.since(since), today);
+        Ok::<_, Error>((plan, held))
+    })
+    .await?;
+    match plan {
+        Err(faults) => Page(import_page(visit, village, f, &faults)).again(),
+        Ok(plan) if f.ok() => Page(preview_page(visit, village, &held, f, &plan)).ok(),
+        Ok(plan) => Page(preview_page(visit, village, &held, f, &plan)).again(),
+    }
 }
 
 pub(super) async fn preview(visit: Visit, mut fields: Fields) -> Result<Response> {
@@ -114,15 +94,10 @@ pub(super) async fn preview(visit: Visit, mut fields: Fields) -> Result<Response
     let (village, _) = village(&visit, fields.value("village")).await?;
     let extent = fields.token::<Extent>("extent", &visit.w());
     let since = first_day(&visit, &mut fields);
-    let Some(source) = table(&visit, &mut fields).await? else {
-        return Page(import_page(&visit, &village, fields, &[])).again();
-    };
-    let f = fields.with_text("table", source.clone());
-    let Some(extent) = extent.filter(|_| f.ok()) else { return Page(import_page(&visit, &village, f, &[])).again() };
-    let held = load(&visit, &village).await?;
-    match plan_since(&source, &held.roll(), extent, &held.since(since), visit.today) {
-        Err(faults) => Page(import_page(&visit, &village, f, &faults)).again(),
-        Ok(plan) => Page(preview_page(&visit, &village, &held, f, &plan)).ok(),
+    let source = table_upload_scrubbed(&visit, &mut fields, COLUMNS, scrub).await?;
+    match extent.filter(|_| source.is_some() && fields.ok()) {
+        Some(extent) => shown(&visit, &village, fields, extent, since).await,
+        None => Page(import_page(&visit, &village, fields, &[])).again(),
     }
 }
 
@@ -132,12 +107,13 @@ fn preview_page(visit: &Visit, village: &Village, held: &Held, f: Fields, plan: 
     let roll = held.roll();
     let place =
         |id| roll.hamlets.iter().chain([roll.village]).find(|p| p.id == id).map(|p| p.name.clone()).unwrap_or_default();
+    let labels: BTreeMap<_, _> = roll.households.iter().map(|one| (one.id, one.label.clone())).collect();
     // New people, household by household.
     let mut homes: BTreeMap<(String, String), Vec<String>> = BTreeMap::new();
     for person in &plan.people {
         let label = match person.household {
             HouseholdRef::New(at) => plan.households.get(at).map(|h| h.label.clone()),
-            HouseholdRef::Known(id) => roll.households.iter().find(|h| h.id == id).map(|h| h.label.clone()),
+            HouseholdRef::Known(id) => labels.get(&id).cloned(),
         };
         homes.entry((place(person.place), label.unwrap_or_default())).or_default().push(person.name.clone());
     }
@@ -147,8 +123,8 @@ fn preview_page(visit: &Visit, village: &Village, held: &Held, f: Fields, plan: 
         .take(SHOWN_MAX)
         .map(|((hamlet, label), names)| (format!("{hamlet} {label}"), names.join(" ")))
         .collect();
-    let name = |id| roll.people.iter().find(|l| l.membership.id == id).map(|l| l.resident.name.clone());
-    let ended: Vec<String> = plan.ended.iter().filter_map(|(_, membership)| name(*membership)).collect();
+    let names: BTreeMap<_, _> = roll.people.iter().map(|one| (one.membership.id, one.resident.name.clone())).collect();
+    let ended: Vec<String> = plan.ended.iter().filter_map(|(_, membership)| names.get(membership).cloned()).collect();
     let counts = [
         ("import-households", plan.households.len()),
         ("import-people", plan.people.len()),
@@ -173,7 +149,12 @@ fn preview_page(visit: &Visit, village: &Village, held: &Held, f: Fields, plan: 
         news_more,
         ended_more: ended.len().saturating_sub(SHOWN_MAX),
         ended: ended.into_iter().take(SHOWN_MAX).collect(),
-        notes: fault_views(visit, &plan.notes),
+        notes: table_faults(&w, &plan.notes, &visit.today),
+        left_out: plan
+            .left_out
+            .iter()
+            .map(|(id, n)| w.t2("import-left-out-place", "place", place(*id), "n", *n))
+            .collect(),
     }
 }
 
@@ -183,23 +164,17 @@ pub(super) async fn take(visit: Visit, mut fields: Fields) -> Result<Response> {
     let (village, post) = village(&visit, fields.value("village")).await?;
     let extent = fields.token::<Extent>("extent", &visit.w()).ok_or(Error::Malformed)?;
     let since = first_day(&visit, &mut fields);
-    let Some(source) = table(&visit, &mut fields).await? else {
+    let Some(source) = table_upload_scrubbed(&visit, &mut fields, COLUMNS, scrub).await? else {
         return Page(import_page(&visit, &village, fields, &[])).again();
     };
     if !fields.ok() {
         return Page(import_page(&visit, &village, fields, &[])).again();
     }
-    let done = take_in(&visit, &village, post, &fields, source.clone(), extent, since).await;
+    let done = take_in(&visit, &village, post, &fields, source, extent, since).await;
     match done {
         Err(Error::Refused(answer)) if answer.key == CHANGED => {
-            let held = load(&visit, &village).await?;
-            match plan_since(&source, &held.roll(), extent, &held.since(since), visit.today) {
-                Err(faults) => Page(import_page(&visit, &village, fields, &faults)).again(),
-                Ok(plan) => {
-                    fields.wrong("table", visit.w().t(CHANGED));
-                    Page(preview_page(&visit, &village, &held, fields, &plan)).again()
-                }
-            }
+            fields.wrong("table", visit.w().t(CHANGED));
+            shown(&visit, &village, fields, extent, since).await
         }
         other => other,
     }

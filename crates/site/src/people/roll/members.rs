@@ -3,7 +3,8 @@
 
 use super::{Village, village};
 use crate::frame::{
-    Answer, Error, Fields, ListFile, OrRefuse, Page, Result, View, Visit, W, cells, list_file, once, rows_to_read,
+    Answer, Error, Fields, ListFile, OrRefuse, Page, Result, View, Visit, W, cells, list_file, once, pasted_people,
+    rows_to_read,
 };
 use crate::record::{rule_href, rule_words};
 use askama::Template;
@@ -27,6 +28,7 @@ use store::people::membership::Named;
 use store::people::resident::Found;
 use store::people::{household as households, membership as rows, place, resident as people};
 use store::{Deed, Tx};
+use table::Column;
 
 /// Lines taken in at once.
 const LINES_MAX: usize = 300;
@@ -295,7 +297,9 @@ struct TypedMember {
 
 /// Reads a line; `None` when it says nothing that can be read.
 fn line(kind: MembershipKind, typed: &str) -> Option<TypedMember> {
-    let parts: Vec<&str> = typed.split([',', '，', '\t', ';', '；']).map(str::trim).collect();
+    // In a line from a spreadsheet a comma belongs to its cell.
+    let separators: &[char] = if typed.trim().contains('\t') { &['\t'] } else { &table::SEPARATORS };
+    let parts: Vec<&str> = typed.split(separators).map(str::trim).collect();
     let mut parts = parts.into_iter();
     let name = civic::text::line(parts.next()?, NAME_MAX).ok()?;
     let label = |text: &str| civic::text::line(text, LABEL_MAX).ok();
@@ -310,7 +314,11 @@ fn line(kind: MembershipKind, typed: &str) -> Option<TypedMember> {
     let mut houses = Vec::new();
     if kind == MembershipKind::Representative {
         // Labels may stand in one part with spaces or 、 between, or in parts of their own, as a table is pasted.
-        for text in parts.by_ref().flat_map(|part| part.split([' ', '、', '\u{3000}'])).filter(|t| !t.is_empty()) {
+        for text in parts
+            .by_ref()
+            .flat_map(|part| part.split([' ', '、', ',', '，', ';', '；', '\u{3000}']))
+            .filter(|t| !t.is_empty())
+        {
             houses.push(label(text)?);
         }
     }
@@ -320,8 +328,22 @@ fn line(kind: MembershipKind, typed: &str) -> Option<TypedMember> {
     Some(TypedMember { name, home, houses, area_cm2 })
 }
 
-fn lines(fields: &mut Fields, kind: MembershipKind, w: &W) -> Option<Vec<(usize, TypedMember)>> {
-    let typed = fields.block("people", LINES_MAX * 400, w)?;
+/// The columns of a list that is pasted with its header, in the order of a bare line.
+fn columns(kind: MembershipKind) -> Vec<Column<'static>> {
+    let name = Column::needed(&["姓名", "代表姓名", "业主姓名", "成员姓名", "产权人", "name"]);
+    let home = Column::optional(&["户名", "户", "household"]);
+    match kind {
+        MembershipKind::Owner => vec![name, Column::optional(&["专有部分面积", "面积", "建筑面积", "area"]), home],
+        MembershipKind::Representative => {
+            vec![name, home, Column::optional(&["代表哪些户", "联系户", "stands for households"])]
+        }
+        _ => vec![name, home],
+    }
+}
+
+fn lines(fields: &mut Fields, kind: MembershipKind, w: &W, today: &Day) -> Option<Vec<(usize, TypedMember)>> {
+    let typed = pasted_people(fields, &columns(kind), w, today)?;
+    fields.block("people", LINES_MAX * 400, w)?;
     let mut found = Vec::new();
     for (at, text) in typed.lines().enumerate().filter(|(_, text)| !text.trim().is_empty()) {
         match line(kind, text) {
@@ -350,7 +372,7 @@ fn wrong(key: &'static str, row: usize, text: &str) -> Error {
 fn who(tx: &mut Tx<'_>, village: PlaceId, day: Day, row: usize, line: &TypedMember) -> Result<Option<Found>> {
     let mut found: BTreeMap<ResidentId, Found> = BTreeMap::new();
     for one in people::named(tx, village, day, &line.name, NAMESAKES_MAX)? {
-        if line.home.is_some() && one.label != line.home {
+        if line.home.as_deref().is_some_and(|home| !civic::text::same(home, one.label.as_deref().unwrap_or_default())) {
             continue;
         }
         // The row with the household, where somebody belongs to the village in several ways.
@@ -369,7 +391,11 @@ fn who(tx: &mut Tx<'_>, village: PlaceId, day: Day, row: usize, line: &TypedMemb
 fn houses(all: &[Household], row: usize, line: &TypedMember, own: PlaceId) -> Result<Vec<HouseholdId>> {
     let mut ids = Vec::new();
     for label in &line.houses {
-        let of_label: Vec<&Household> = all.iter().filter(|h| h.label == *label).collect();
+        let mut of_label: Vec<&Household> = all.iter().filter(|h| h.label == *label).collect();
+        if of_label.is_empty() {
+            let plain = civic::text::plain(label);
+            of_label.extend(all.iter().filter(|h| civic::text::plain(&h.label) == plain));
+        }
         let here: Vec<&&Household> = of_label.iter().filter(|h| h.place == own).collect();
         let id = match (here.as_slice(), of_label.as_slice()) {
             ([one], _) => one.id,
@@ -462,7 +488,7 @@ pub(super) async fn add(visit: Visit, mut fields: Fields) -> Result<Response> {
     let (village, post) = village(&visit, fields.value("village")).await?;
     let kind = asked(&village, &fields)?;
     let w = visit.w();
-    let found = lines(&mut fields, kind, &w);
+    let found = lines(&mut fields, kind, &w, &visit.today);
     let from = fields.day("from", &w);
     let mut until = None;
     let mut basis = match kind {

@@ -59,7 +59,8 @@ async fn page(visit: &Visit, village: &Village, f: Fields, asked: &Fields) -> Re
     let (accounts, names): Rows = visit
         .read(move |tx| {
             let waiting = account::waiting(tx, id, None, ROWS_MAX)?;
-            let named = resident::named_like_waiting(tx, id, today)?;
+            let typed: Vec<&str> = waiting.iter().filter_map(|(one, _)| one.name.as_deref()).collect();
+            let named = resident::named_any(tx, id, today, &typed)?;
             let looked_for = match searched.as_str() {
                 "" => Vec::new(),
                 text => resident::search(tx, id, today, text, FOUND_MAX)?,
@@ -69,7 +70,9 @@ async fn page(visit: &Visit, village: &Village, f: Fields, asked: &Fields) -> Re
                 let people = if wanted == Some(one.id) && !searched.is_empty() {
                     looked_for.clone()
                 } else {
-                    let same = named.iter().filter(|found| one.name.as_ref() == Some(&found.name));
+                    let same = named
+                        .iter()
+                        .filter(|found| one.name.as_deref().is_some_and(|name| civic::text::same(name, &found.name)));
                     same.take(NAMED_MAX).cloned().collect()
                 };
                 (one, place, people)

@@ -1,0 +1,43 @@
+//! The columns of a roll under the names that offices use. The constants are indexes in [`COLUMNS`].
+
+use table::Column;
+
+pub(super) const NAME: usize = 0;
+pub(super) const LABEL: usize = 1;
+pub(super) const NUMBER: usize = 2;
+pub(super) const HEAD: usize = 3;
+pub(super) const RELATION: usize = 4;
+pub(super) const HAMLET: usize = 5;
+pub(super) const SINCE: usize = 6;
+pub(super) const BORN: usize = 7;
+pub(super) const DERIVED: usize = 8;
+pub(super) const ADULT: usize = 9;
+pub(super) const YEARS: usize = 10;
+
+/// The header of the column of identity numbers after [`super::scrub`] has replaced them.
+pub(super) const DERIVED_NAME: &str = "推算成年";
+
+/// The columns that a roll may have. It needs the name, one column about the household and one about age.
+#[rustfmt::skip]
+pub const COLUMNS: &[Column] = &[
+    Column::needed(&["姓名", "成员姓名", "家庭成员姓名", "村民姓名", "居民姓名", "人员姓名", "家庭成员", "名字", "村民", "居民", "name", "full name", "person"]),
+    Column::optional(&["户", "户名", "门牌", "门牌号", "家庭", "房号", "household", "house", "family"]),
+    Column::optional(&["户号", "户编号", "户籍号", "户籍编号", "家庭编号", "户序号", "户口簿号", "household number"]),
+    Column::optional(&["户主姓名", "户主", "户主名", "head of household", "householder"]),
+    Column::optional(&["与户主关系", "与户主的关系", "户主关系", "家庭关系", "是否户主", "关系", "称谓", "relation", "relationship"]),
+    Column::optional(&[
+        "塆", "湾", "塆组", "湾组", "塆名", "湾名", "塆组名", "湾组名", "塆子", "湾子", "自然村", "自然村名称", "自然塆", "自然湾", "小组", "村民小组",
+        "居民小组", "村小组", "村民组", "所在组", "所属组", "所在小组", "村组", "组", "组别", "组名", "屋场", "hamlet", "group",
+    ]),
+    Column::optional(&["在册日期", "入册日期", "在册起始日", "从哪天起在册", "迁入日期", "since", "on roll since"]),
+    Column::optional(&[
+        "出生日期", "出生年月日", "出生时间", "生日", "出生年月", "出生年", "出生年份", "生年",
+        "date of birth", "birth date", "birthday", "born", "birth", "birth year", "year of birth",
+    ]),
+    Column::optional(&[
+        DERIVED_NAME, "身份证号码", "身份证号", "身份证", "公民身份号码", "公民身份证号码", "公民身份证号", "居民身份证号码", "居民身份证号", "身份证件号码",
+        "身份号码", "证件号码", "证件号", "id number", "identity number",
+    ]),
+    Column::optional(&["成年", "是否成年", "成年日期", "成年日", "满18岁", "满18岁日期", "18岁生日", "adult", "adult from", "of age"]),
+    Column::optional(&["年龄", "周岁", "岁数", "age"]),
+];

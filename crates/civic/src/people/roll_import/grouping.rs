@@ -1,0 +1,173 @@
+//! Gathers the rows of a roll into households and gives each its label.
+
+use super::Roll;
+use super::columns::{HEAD, LABEL, NUMBER, RELATION};
+use crate::id::PlaceId;
+use crate::people::household::LABEL_MAX;
+use crate::people::table::{RowError, line};
+use crate::text::unpadded;
+use std::collections::{BTreeMap, BTreeSet};
+use table::{Row, Table, plain};
+
+/// The label, the number and the head of a household. Each may be empty.
+type Marks = [String; 3];
+
+/// One household of the table.
+pub(super) struct Group {
+    pub place: PlaceId,
+    /// Its first row.
+    pub row: usize,
+    marks: Marks,
+    /// Whether one of its rows is that of a head.
+    headed: bool,
+    /// The plain names of its people.
+    names: Vec<String>,
+}
+
+impl Group {
+    /// Its label, and the number or head that tells it from another household of that label.
+    fn title(&self) -> (&str, &str) {
+        let [label, number, head] = &self.marks;
+        let title = [label, head, number].into_iter().find(|mark| !mark.is_empty()).map_or("", String::as_str);
+        (title, [number, head].into_iter().find(|mark| !mark.is_empty() && *mark != title).map_or("", String::as_str))
+    }
+}
+
+/// The households of a table, in the order of their first rows.
+#[derive(Default)]
+pub(super) struct Groups {
+    pub all: Vec<Group>,
+    pub notes: Vec<RowError>,
+    by_marks: BTreeMap<(PlaceId, Marks), usize>,
+    last: Option<usize>,
+    /// Labels that the roll has in two spellings. They stay two households, so that an exported roll reads back.
+    twins: BTreeSet<String>,
+}
+
+impl Groups {
+    pub fn new(roll: &Roll<'_>) -> Self {
+        let alike = table::group(roll.households, |one| (one.place, plain(&one.label)));
+        let twins = alike.into_iter().filter(|same| same.len() > 1).flatten().map(|one| one.label.clone()).collect();
+        Self { twins, ..Self::default() }
+    }
+
+    fn compared(&self, marks: &Marks) -> Marks {
+        marks.each_ref().map(|mark| if self.twins.contains(mark) { format!("= {mark}") } else { plain(mark) })
+    }
+
+    /// Puts a row into its household and returns the index of that. A row with empty cells continues the household above it.
+    pub fn add(
+        &mut self,
+        table: &Table,
+        row: &Row,
+        name: &str,
+        hamlet: Option<PlaceId>,
+        village: PlaceId,
+    ) -> Result<usize, RowError> {
+        let mark = |column| table.cell(row, column).map_or(Ok(String::new()), |cell| line(cell, LABEL_MAX));
+        let mut marks = [mark(LABEL)?, mark(NUMBER)?, unpadded(&mark(HEAD)?)];
+        if let Some(cell) =
+            table.cell(row, NUMBER).filter(|cell| table::digits(cell.text) == Err(table::NumberError::LostDigits))
+        {
+            return Err(RowError::at(cell, "row-error-lost-digits"));
+        }
+        let column = [LABEL, NUMBER, HEAD, RELATION]
+            .into_iter()
+            .find_map(|at| table.cell(row, at))
+            .map_or(0, |cell| cell.column);
+        let is_head = ["户主", "本人", "户主本人", "本人或户主", "是", "head", "self"]
+            .contains(&plain(table.text(row, RELATION)).as_str());
+        let own = self.compared(&marks);
+        let agrees =
+            |group: &Group| own.iter().zip(self.compared(&group.marks)).all(|(own, its)| own.is_empty() || *own == its);
+        let continues = |group: &Group| hamlet.is_none_or(|place| place == group.place) && agrees(group);
+        let blank = own.iter().all(String::is_empty);
+        let above = self.last.filter(|at| {
+            self.all.get(*at).is_some_and(|group| continues(group) && !(blank && is_head && group.headed))
+        });
+        if above.is_none() && blank {
+            if !is_head {
+                return Err(RowError::new(row.number, column, "row-error-household-missing", ""));
+            }
+            marks = [String::new(), format!("#{}", row.number), name.to_owned()];
+        }
+        let place = hamlet.unwrap_or(village);
+        let key = match self.compared(&marks) {
+            [_, number, _] if !number.is_empty() => (place, [String::new(), number, String::new()]),
+            all => (place, all),
+        };
+        let at = above.unwrap_or_else(|| *self.by_marks.entry(key).or_insert(self.all.len()));
+        let apart = above.is_none() && at < self.all.len() && !table.has(NUMBER) && !table.has(RELATION);
+        if at == self.all.len() {
+            self.all.push(Group { place, row: row.number, marks: marks.clone(), headed: false, names: Vec::new() });
+        }
+        self.last = Some(at);
+        let Some(group) = self.all.get_mut(at) else { return Ok(at) };
+        let title = group.title().0.to_owned();
+        let first = group.row;
+        let about = |key| RowError::new(row.number, column, key, &title).see(first);
+        // Two families in one household would have one vote.
+        let mut two = is_head && std::mem::replace(&mut group.headed, true);
+        for (its, own) in group.marks.iter_mut().zip(marks).filter(|(_, own)| !own.is_empty()) {
+            if its.is_empty() {
+                *its = own;
+            } else if *its != own {
+                two |= plain(its) != plain(&own);
+                self.notes.push(RowError::new(row.number, 0, "row-note-same-household", &own));
+            }
+        }
+        // A number such as `#12` is only a row, and makes a poor label.
+        let [_, number, head] = &mut group.marks;
+        if is_head && head.is_empty() && number.starts_with('#') {
+            name.clone_into(head);
+        }
+        self.notes.extend(apart.then(|| about("row-note-household-apart")));
+        group.names.push(plain(name));
+        if two { Err(about("row-error-household-twice")) } else { Ok(at) }
+    }
+
+    /// A label for each household, unique in its place. `listed` has the labels under which the roll lists a plain name in a place.
+    ///
+    /// A household keeps the label under which the roll knows its people, if the table's cells allow that label.
+    /// Of two households under heads of one name, the second gets its number in brackets.
+    pub fn labels(&self, listed: &BTreeMap<(PlaceId, String), Vec<&str>>) -> Vec<String> {
+        let mut claims = Vec::new();
+        for (at, group) in self.all.iter().enumerate().filter(|(_, group)| !group.title().1.is_empty()) {
+            let (marks, longer) = (self.compared(&group.marks), format!("{}(", plain(group.title().0)));
+            let known = group
+                .names
+                .iter()
+                .filter_map(|name| listed.get(&(group.place, name.clone())))
+                .flat_map(|all| all.iter().take(50));
+            let allowed = known.filter(|label| marks.contains(&plain(label)) || plain(label).starts_with(&longer));
+            let counted = table::group(allowed.copied(), |label| *label);
+            claims.extend(counted.iter().filter_map(|same| Some((std::cmp::Reverse(same.len()), at, *same.first()?))));
+        }
+        claims.sort_unstable();
+        // A household with a single mark has no other label to go by.
+        let single = self.all.iter().filter(|group| group.title().1.is_empty());
+        let mut taken: BTreeSet<(PlaceId, String)> =
+            single.map(|group| (group.place, plain(group.title().0))).collect();
+        let mut kept = BTreeMap::new();
+        for (_, at, label) in claims {
+            if !kept.contains_key(&at)
+                && self.all.get(at).is_some_and(|group| taken.insert((group.place, plain(label))))
+            {
+                kept.insert(at, label);
+            }
+        }
+        let label = |(at, group): (usize, &Group)| match (kept.get(&at), group.title()) {
+            (Some(label), _) => (*label).to_owned(),
+            (None, (title, "")) => title.to_owned(),
+            (None, (title, more)) => {
+                let short: String = title.chars().take(LABEL_MAX - 10).collect();
+                let numbered = (group.row..usize::MAX).map(|n| format!("{short}（{n}）"));
+                let mut choices = [title.to_owned(), format!("{title}（{more}）")].into_iter().chain(numbered);
+                choices
+                    .find(|label| label.chars().count() <= LABEL_MAX && taken.insert((group.place, plain(label))))
+                    .unwrap_or_default()
+            }
+        };
+        self.all.iter().enumerate().map(label).collect()
+    }
+}

@@ -1,0 +1,15 @@
+table-sheet = Which sheet
+table-choose-sheet = The file has several sheets. Choose one; you need not pick the file again
+table-hidden-rows = Rows { $names } are hidden or filtered out in the file, and are included. To leave them out, delete them and send the table again.
+table-hidden-columns = Columns { $names } are hidden in the file. They are treated like the others.
+table-hidden-sheets = These hidden sheets were not read: { $names }.
+table-other-sheets = The other sheets were not read: { $names }.
+table-unread = These columns are not needed. They were dropped and are not kept: { $names }.
+table-not-shown = The pasted table may hold personal data, so it is not shown again. Correct it in your spreadsheet and paste it again.
+table-same = { $first } The same goes for { $n } more rows: { $rows }.
+table-same-cells = { $same } They say: { $cells }
+row-error-quote = Row { $row }: a quotation mark is never closed. The file may be cut short.
+row-error-second-table = Row { $row } begins another table with its columns in another order. Send the two separately.
+row-error-turned = Rows and columns are swapped. Put the headings side by side in one row.
+row-error-split-number = Row { $row }, column { $column }: the comma splits "{ $found }" into two cells. Remove it.
+row-error-count = Row { $row }: the total says { $found }, but the table has { $other }. Look for missing or extra rows, or correct the total.

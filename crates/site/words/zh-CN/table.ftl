@@ -1,0 +1,15 @@
+table-sheet = 用哪一张表
+table-choose-sheet = 文件里有几张表，请选一张。文件不用再选
+table-hidden-rows = 第{ $names }行在文件里是隐藏的或被筛掉了，这里也算在内。不要的话，请删掉这些行再交。
+table-hidden-columns = { $names }列在文件里是隐藏的，这里和别的列一样对待。
+table-hidden-sheets = 文件里有隐藏的表，没有读：{ $names }。
+table-other-sheets = 文件里别的表这次没有读：{ $names }。
+table-unread = 这些列用不上，已经去掉，不会存：{ $names }。
+table-not-shown = 贴进来的表里可能有个人信息，这里不再显示。请在表格软件里改好，再贴一次。
+table-same = { $first }还有{ $n }行也是这样：第{ $rows }行。
+table-same-cells = { $same }写的是：{ $cells }
+row-error-quote = 第{ $row }行：有一个引号只有前半个，文件可能不全。
+row-error-second-table = 第{ $row }行起是另一张表，栏目顺序不一样。请分开交。
+row-error-turned = 这张表的行和列反了。栏目请横着写在一行里。
+row-error-split-number = 第{ $row }行第{ $column }列：“{ $found }”被逗号分成了两格，请去掉逗号。
+row-error-count = 第{ $row }行：合计写的是{ $found }，表里数出来是{ $other }。请看看是不是少了行或多了行；合计写错了就改合计。
