@@ -11,6 +11,7 @@
 )]
 
 mod dependencies;
+mod embedded;
 mod few;
 mod forbidden;
 mod limits;

@@ -22,7 +22,7 @@ fn program() -> Vec<(&'static str, &'static str)> {
 }
 
 /// The source up to its inline test module, which clippy keeps at the end of the file.
-fn before_tests(source: &str) -> &str {
+pub fn before_tests(source: &str) -> &str {
     let opens = |at: &usize| source[*at..].lines().nth(1).is_some_and(|line| line.ends_with("mod tests {"));
     source.match_indices("#[cfg(test)]").map(|(at, _)| at).find(opens).map_or(source, |at| &source[..at])
 }

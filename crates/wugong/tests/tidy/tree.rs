@@ -101,8 +101,8 @@ fn glob(pattern: &str, name: &str) -> bool {
 
 #[test]
 fn what_git_ignores_is_not_read() {
-    let patterns = ignored("# comment\n/target\n/web/dist/\n*.tmp\nnode_modules\n");
+    let patterns = ignored("# comment\n/target\n/e2e/out/\n*.tmp\nnode_modules\n");
     let hidden = |path: &str| patterns.iter().any(|pattern| matches(pattern, path));
-    assert!(hidden("target") && hidden("web/dist") && hidden("a/b.tmp") && hidden("e2e/node_modules"));
-    assert!(!hidden("crates/target") && !hidden("web/dist.ts") && !hidden("a.tmpl"));
+    assert!(hidden("target") && hidden("e2e/out") && hidden("a/b.tmp") && hidden("e2e/node_modules"));
+    assert!(!hidden("crates/target") && !hidden("e2e/out.ts") && !hidden("a.tmpl"));
 }
