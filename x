@@ -12,15 +12,18 @@ help() {
   cat <<'TEXT'
 ./x demo [ARGS]      build everything, make a demo county and serve it on 127.0.0.1 (--help after it shows its options)
 ./x demo --release   the same with an optimised build: slower to build, and as fast as a real installation
-./x test             every test: formatting, lints, unit, stories on both databases, browser
+./x test             every test: formatting, lints, unit, stories on both databases, browser, Debian package
 ./x test -- ARGS     only cargo tests, with a database ready: ./x test -- -p store a_name_of_a_test
 ./x check            what needs no running: formatting, lints, licences, types, the rules of the house
 ./x shots [URL..]    pictures of the ten main pages of a demo, or of these: phone, desk, dark, large type, printed, into e2e/out
 ./x bench [ARGS]     a release build and the measurements, on the disk of /var/tmp; a part of them: ./x bench --only pages
 ./x bench count      only how long counting takes, beside the programs of others, which this installs into ~/.cache/wugong/rivals
+./x package          a Debian package of a release build, in target/package
+./x package test     only the test of the package: install, upgrade and remove it in a container (needs root or sudo)
 ./x help             this text
 
 What is missing is installed with apt-get: a C compiler always; Node.js, PostgreSQL, nginx, Chromium and Noto CJK fonts for the tests.
+The test of the package also installs mmdebstrap and systemd-container, and keeps a clean system of 200 MB in ~/.cache/wugong.
 CARGO_TARGET_DIR is respected. With CI=true and without it, builds go to ~/.cache/wugong/target and stay warm there.
 TEXT
 }
@@ -92,6 +95,18 @@ compare_with_references() {
   fi
 }
 
+package_tests() {
+  local name="The Debian package, in a container" cache=${XDG_CACHE_HOME:-$HOME/.cache}/wugong
+  if [ "${CI:-}" != true ] && ! can_boot_container; then
+    step "$name: not run, it needs apt, root or sudo, and namespaces" true
+    return
+  fi
+  need_packaging
+  need_container
+  mkdir -p "$cache"
+  tests "$name" with_root x.d/package-test "$target/debug" "$cache"
+}
+
 test_all() {
   need_rust
   need_postgres
@@ -123,6 +138,8 @@ test_all() {
   wait "${beside[0]}" || clicked=$?
   since=$began tests "Tests in the browser, beside those" told "$scratch/browser" "$clicked"
   beside=()
+  # Last, because sudo may wait for a password.
+  package_tests
   finish
 }
 
@@ -134,6 +151,24 @@ test_some() {
   start_postgres
   find_references || true
   cargo test --locked "$@"
+}
+
+package() {
+  need_rust
+  need_packaging
+  case $* in
+    '')
+      say "Building wugong and count for release (this takes some minutes)"
+      cargo build --locked --release -p wugong -p count
+      say "Making the package"
+      deploy/debian/build "$target/release" "$target/package" ;;
+    test)
+      cargo build --locked -p wugong -p count
+      open_scratch
+      package_tests
+      finish ;;
+    *) die "usage: ./x package [test]" ;;
+  esac
 }
 
 shots() {
@@ -198,6 +233,7 @@ case $command in
     elif [ $# = 0 ]; then test_all
     else die "./x test takes no arguments; for some tests of cargo: ./x test -- $*"
     fi ;;
+  package) package "$@" ;;
   shots) shots "$@" ;;
   bench) bench "$@" ;;
   help | -h | --help) help ;;

@@ -54,6 +54,19 @@ need_postgres() {
   install postgresql
 }
 
+need_packaging() {
+  have dpkg-shlibdeps || install dpkg-dev
+  have python3 || install python3
+}
+
+can_boot_container() { have apt-get && (with_root unshare --mount --net --pid --fork true) 2>/dev/null; }
+
+need_container() {
+  have mmdebstrap || install mmdebstrap
+  have systemd-nspawn || install systemd-container
+  have pgrep || install procps
+}
+
 # The server before the program in `deploy/nginx.conf`, and what the tests ask it with.
 need_nginx() {
   have openssl || install openssl

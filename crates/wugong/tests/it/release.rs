@@ -2,6 +2,7 @@
 //!
 //! `release-0124/` holds one invented county with a sample of every noun: its backup, and in `published.zip` a dossier, the exported record,
 //! the certificates of a vote and of a panel, and a list of links. A vote, a survey and a conversation there ended with too few answers.
+//! `data.tar.xz` is the data folder of that county, for `x.d/package-test`.
 
 use crate::crawl::Seen;
 use crate::harm_time::{TIMES, UNNAMED, none_shows};
