@@ -152,7 +152,7 @@ pub fn create(settings: &Settings, create: &Create) -> Result<String, Failure> {
     let token = with_officer(&db, founding, create, now)?;
     Ok(format!(
         "{} is made, with {} places.\n\n\
-         Start it:            wugong serve\n\
+         Start it:            wugong serve, or with the package: systemctl start wugong\n\
          First officer:       {} signs in as `{}`\n\
          Sets a password at:  {}\n\n\
          The link works once, for seven days. Whoever has it becomes the county officer: hand it over yourself.\n",

@@ -28,6 +28,7 @@ mod demo;
 mod disclosure;
 mod door;
 mod dossier;
+mod first_hour;
 mod frame;
 mod harm_ballot;
 mod harm_complaint;

@@ -25,13 +25,13 @@ fn made(place: &Place, url: &str, places: &str) -> String {
 }
 
 /// The one-time link in what a command printed.
-fn staff_link(out: &str) -> String {
+pub fn staff_link(out: &str) -> String {
     let link = out.split_whitespace().find(|word| word.contains("/staff-link/")).unwrap();
     link[link.find("/staff-link/").unwrap()..].to_owned()
 }
 
 /// The site over a database that the program made, at the true day.
-fn site_over(place: &Place, url: &str) -> (impl Fn() -> Visitor, Arc<AtomicI64>, Db) {
+pub fn site_over(place: &Place, url: &str) -> (impl Fn() -> Visitor, Arc<AtomicI64>, Db) {
     let db = Db::open(&Options { url: url.to_owned(), threads: 3 }).unwrap();
     let clock = Arc::new(AtomicI64::new(wugong_now().millis()));
     let (chance, time) = (Seeded::new(11), clock.clone());
@@ -64,7 +64,7 @@ fn wugong_now() -> Timestamp {
 }
 
 /// Sets a password by a one-time link and is signed in.
-fn by_link(visitor: Visitor, link: &str) -> Visitor {
+pub fn by_link(visitor: Visitor, link: &str) -> Visitor {
     let good = "竹溪村的水很清很甜呀";
     visitor.get(link).ok().form(link).set("password", good).set("again", good).send().is(303);
     visitor
