@@ -145,7 +145,8 @@ fn tell(book: &mut Book, world: &World, (village, hamlet): (&Village, &Hamlet), 
         return Ok(());
     }
     let closes = until.plus(1);
-    let (closed, file, result) = site::decide::poll::reckoned(&made, &ballots, closes)
+    let line = [hamlet.place.clone(), village.place.clone()];
+    let (closed, file, result) = site::decide::poll::reckoned(&made, &line, &ballots, closes)
         .map_err(|error| anyhow!("the count of a vote: {error:?}"))?;
     let (id, at) = (made.id, world.when.at(closes, 10, 0));
     made = closed;

@@ -253,3 +253,14 @@ fn of_few_ballots_nothing_is_shown_or_kept_and_nobody_has_to_press_a_button() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn the_file_of_ballots_says_when_the_money_is_enough_for_all() {
+    on_both(|town| {
+        let number = town.public_matter(town.hamlet, "剩的钱");
+        let poll = over(town, &committee(town), &number, "路灯，12000\n护栏，18000");
+        let file = town.visitor().get(&format!("{poll}/ballots.pb")).ok().html();
+        assert!(file.contains("\nfully_funded;1\n") && file.contains("\nunit;竹溪村"), "{file}");
+        assert_eq!(recount(town, &poll).0, 0);
+    });
+}

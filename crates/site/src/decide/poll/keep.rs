@@ -1,7 +1,7 @@
 //! What the keeper of a vote does: hands out sheets of paper, types them in, counts, and draws by lot between equals.
 
 use super::sheets::{self, SheetsView};
-use super::{Loaded, loaded, tally};
+use super::{Loaded, loaded, pabulib, tally};
 use crate::frame::{App, Error, Fields, OrRefuse, Page, Result, View, Visit, offload, once, once_quiet};
 use crate::people::find::{self, FoundView};
 use crate::people::notification::{tell, tell_once};
@@ -12,14 +12,15 @@ use civic::decide::poll::{Part, Poll, PollRefusal, PollState, Turnout};
 use civic::decide::poll_paper::{Papers, Step, Teller};
 use civic::id::ResidentId;
 use civic::people::notification::Occasion;
+use civic::people::place::Place;
 use civic::record::Verb;
 use civic::time::Day;
 use store::Deed;
 use store::Kept;
 use store::decide::{caster, matter, poll, poll_paper};
 use store::evaluate::survey;
-use store::people::account;
 use store::people::county::County;
+use store::people::{account, place};
 use store::{Quiet, Tx};
 
 #[derive(Template)]
@@ -158,12 +159,12 @@ struct Counted {
 
 impl Counted {
     /// Counts the ballots of a vote. A county's take a while: never on the thread that writes.
-    fn of(one: Poll, pages: &[Vec<usize>], papers: &Papers) -> Result<Self> {
+    fn of(one: Poll, line: &[Place], pages: &[Vec<usize>], papers: &Papers) -> Result<Self> {
         let sheets = papers.agreed();
         let mut ballots = [pages, &sheets].concat();
         // In the order of what they say, so that nothing tells how a ballot came or whose it is.
         ballots.sort_unstable();
-        let file = tally::file(&one, &ballots);
+        let file = pabulib::file(&one, line, &ballots);
         let [pages, sheets] = [pages.len(), sheets.len()].map(|n| i64::try_from(n).unwrap_or(i64::MAX));
         let turnout = Turnout { pages, sheets, file: tally::digest(&file), paper: papers.count };
         let result = tally::count(&file, None)?;
@@ -197,8 +198,9 @@ impl Counted {
 }
 
 /// What comes of ballots without a page: the vote with its result, the file of ballots, and what the count said.
-pub fn reckoned(one: &Poll, ballots: &[Vec<usize>], today: Day) -> Result<(Poll, String, String)> {
-    let counted = Counted::of(one.clone(), ballots, &Papers::default())?;
+/// `line` is the vote's place and those above it, innermost first.
+pub fn reckoned(one: &Poll, line: &[Place], ballots: &[Vec<usize>], today: Day) -> Result<(Poll, String, String)> {
+    let counted = Counted::of(one.clone(), line, ballots, &Papers::default())?;
     Ok((counted.closed(today)?, counted.file, counted.result))
 }
 
@@ -213,7 +215,8 @@ pub(super) async fn close(visit: Visit, Path(id): Path<String>, mut f: Fields) -
         return keep_page(&visit, &loaded, "", f).await?.again();
     }
     let ballots = visit.read(move |tx| Ok(poll::ballots(tx, own)?)).await?;
-    let counted = offload(move || Counted::of(one, &ballots, &papers)).await?;
+    let line = loaded.about.line.clone();
+    let counted = offload(move || Counted::of(one, &line, &ballots, &papers)).await?;
     let written = once(&visit, post, &f, move |deed| {
         counted.write(deed)?;
         Ok(format!("/polls/{own}"))
@@ -229,7 +232,9 @@ pub fn sweep(app: &App, county: &County) -> Result<usize> {
         let read =
             move |tx: &mut Tx<'_>| Ok::<_, Error>((tx.get(id)?, poll::ballots(tx, id)?, poll_paper::get(tx, id)?));
         let (one, ballots, papers) = app.db().read_now(county.id, read)?;
-        let counted = Counted::of(one, &ballots, &papers)?;
+        let at = one.place;
+        let line = app.db().read_now(county.id, move |tx: &mut Tx<'_>| place::line(tx, at).map_err(Error::from))?;
+        let counted = Counted::of(one, &line, &ballots, &papers)?;
         done += usize::from(app.step(county, move |deed| counted.write(deed))?);
     }
     Ok(done)

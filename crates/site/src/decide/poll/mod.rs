@@ -5,6 +5,7 @@ mod ballot;
 pub mod chain;
 mod forms;
 mod keep;
+mod pabulib;
 mod pages;
 mod recount;
 mod reword;

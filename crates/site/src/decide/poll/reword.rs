@@ -1,11 +1,12 @@
 //! The files of a counted vote quote its question and its options. After words were removed from these, the files are written anew.
 
-use super::tally;
+use super::{pabulib, tally};
 use civic::id::PollId;
 use civic::record::Verb;
 use count::budget::pabulib::read;
 use store::Deed;
 use store::decide::poll;
+use store::people::place;
 use store::{Error, Result};
 
 /// Counts the same ballots again under the present words, and records the digest of the new file.
@@ -20,7 +21,7 @@ pub(crate) fn reworded(deed: &mut Deed<'_, '_>, id: PollId) -> Result<()> {
     }
     // Empty ballots are counted and not listed.
     ballots.resize(usize::try_from(election.voters).map_err(|_| corrupt())?, Vec::new());
-    let file = tally::file(&one, &ballots);
+    let file = pabulib::file(&one, &place::line(deed.tx, one.place)?, &ballots);
     if let Some(outcome) = &mut one.outcome {
         let result = tally::count(&file, outcome.lot.as_deref()).map_err(|_| corrupt())?;
         // A file that is not published has no digest.

@@ -1,11 +1,9 @@
 //! Counting: the ballots as a file that everybody can count again, and what `count budget` says of it.
 
 use crate::frame::{Error, Result};
-use civic::decide::poll::Poll;
 use civic::hex::hex;
 use civic::money::Fen;
-use count::budget::pabulib::{File, read, write};
-use count::budget::{Election, Project};
+use count::budget::pabulib::read;
 use count::command::Command;
 use count::said::Lang;
 use serde::Deserialize;
@@ -60,38 +58,6 @@ pub(super) struct Lost {
 pub(super) struct Beside {
     pub any: i64,
     pub any_usual: i64,
-}
-
-/// The ballots of a vote without anybody's name, as a Pabulib file.
-pub(super) fn file(poll: &Poll, ballots: &[Vec<usize>]) -> String {
-    let project = |(place, one): (usize, &civic::decide::poll::PollOption)| Project {
-        id: place.to_string(),
-        name: one.name.clone(),
-        cost: one.cost.fen(),
-    };
-    let projects = (1..).zip(&poll.options).map(project).collect();
-    let marks = ballots.iter().map(|picks| picks.iter().map(|pick| (pick.saturating_sub(1), 1)).collect());
-    let meta = [
-        // A question is a text of people; a line of META ends where a line ends.
-        ("description", poll.title.replace(['\n', '\r'], " ")),
-        ("currency", "CNY".to_owned()),
-        ("num_projects", poll.options.len().to_string()),
-        ("num_votes", ballots.len().to_string()),
-        ("budget", yuan(poll.budget)),
-        ("vote_type", "approval".to_owned()),
-        ("rule", "equalshares".to_owned()),
-        ("date_begin", poll.from.to_string()),
-        ("date_end", poll.until.to_string()),
-    ];
-    write(&File {
-        meta: meta.map(|(key, value)| (key.to_owned(), value)).to_vec(),
-        election: Election::new(projects, marks, poll.budget.fen(), 100, false),
-        more: Vec::new(),
-    })
-}
-
-fn yuan(money: Fen) -> String {
-    money.to_string().replace(',', "")
 }
 
 /// SHA-256 of a file, as the record and the certificate name it.

@@ -1,0 +1,54 @@
+//! The ballots of a vote as a Pabulib file, with the fields that Pabulib's checker requires (decision 0215).
+
+use civic::decide::poll::{Poll, PollOption};
+use civic::people::place::Place;
+use civic::time::Day;
+use count::budget::pabulib::{File, write};
+use count::budget::{Election, Project};
+
+/// Pabulib has no name for this completion of the rule.
+const COMMENT: &str =
+    "#1: Money left after add1 goes to the remaining projects by votes (add1u). #2: The winners are in result.json.";
+
+/// The file, without anybody's name. `line` is the vote's place and those above it, innermost first. A ballot lists options, counted from 1.
+pub(super) fn file(poll: &Poll, line: &[Place], ballots: &[Vec<usize>]) -> String {
+    let project =
+        |(n, one): (usize, &PollOption)| Project { id: n.to_string(), name: one.name.clone(), cost: one.cost.fen() };
+    let projects = (1..).zip(&poll.options).map(project).collect();
+    let marks = ballots.iter().map(|picks| picks.iter().map(|pick| (pick.saturating_sub(1), 1)).collect());
+    let votes = (1..=poll.options.len()).map(|n| ballots.iter().filter(|picks| picks.contains(&n)).count().to_string());
+    let unit: String = line.iter().take(2).rev().map(|place| place.name.as_str()).collect();
+    let cost = poll.options.iter().map(|one| one.cost.fen()).fold(0, i64::saturating_add);
+    let mut meta = vec![
+        ("description", cell(&poll.title)),
+        ("country", "China".to_owned()),
+        ("unit", cell(&unit)),
+        ("instance", poll.id.to_string()),
+        ("num_projects", poll.options.len().to_string()),
+        ("num_votes", ballots.len().to_string()),
+        ("budget", poll.budget.to_string().replace(',', "")),
+        ("vote_type", "approval".to_owned()),
+        ("rule", "equalshares/add1".to_owned()),
+        ("date_begin", date(poll.from)),
+        ("date_end", date(poll.until)),
+        ("currency", "CNY".to_owned()),
+    ];
+    if cost <= poll.budget.fen() {
+        meta.push(("fully_funded", "1".to_owned()));
+    }
+    meta.push(("comment", COMMENT.to_owned()));
+    write(&File {
+        meta: meta.into_iter().map(|(key, value)| (key.to_owned(), value)).collect(),
+        election: Election::new(projects, marks, poll.budget.fen(), 100, false),
+        more: vec![("votes".to_owned(), votes.collect())],
+    })
+}
+
+/// Readers disagree on quoting in META, so a value holds nothing that would need it.
+fn cell(text: &str) -> String {
+    text.replace(['\n', '\r'], " ").replace(';', "；").replace('"', "＂")
+}
+
+fn date(day: Day) -> String {
+    format!("{:02}.{:02}.{}", day.day(), day.month(), day.year())
+}
