@@ -12,7 +12,7 @@ use axum::response::Response;
 use civic::people::place::{Place, PlaceCode, whole_name};
 use civic::people::standing::{Action, Visibility};
 use civic::public::{Kind, published};
-use civic::time::Day;
+use civic::time::Timestamp;
 use civic::token::Token;
 use store::decide::matter::{self, Far, Within};
 use store::people::place;
@@ -37,7 +37,7 @@ struct EntryView {
     id: String,
     title: String,
     href: String,
-    updated: String,
+    updated: Timestamp,
     text: String,
 }
 
@@ -49,7 +49,7 @@ struct Feed {
     title: String,
     page: String,
     own: String,
-    updated: String,
+    updated: Timestamp,
     author: String,
     entries: Vec<EntryView>,
 }
@@ -62,6 +62,15 @@ fn place_name(visit: &Visit, line: &[Place]) -> String {
 /// `own` is the address of the feed, `page` that of its page.
 fn answer(visit: &Visit, own: &str, title: String, page: &str, mut entries: Vec<EntryView>) -> Result<Response> {
     entries.truncate(usize::try_from(ENTRIES_MAX).unwrap_or(usize::MAX));
+    for entry in &mut entries {
+        // Feed readers hide an entry that is dated in the future, such as a coming meeting.
+        if entry.updated > visit.now {
+            entry.updated = visit.zone.start(visit.today);
+        }
+        if entry.title.trim().is_empty() {
+            entry.title.clone_from(&entry.text);
+        }
+    }
     let feed = Feed {
         lang: visit.lang.tag(),
         id: address(&visit.app, own),
@@ -69,11 +78,14 @@ fn answer(visit: &Visit, own: &str, title: String, page: &str, mut entries: Vec<
         page: address(&visit.app, page),
         own: address(&visit.app, own),
         // An empty feed was made with its county.
-        updated: entries.first().map_or_else(|| visit.county.created_at.rfc3339(), |first| first.updated.clone()),
+        updated: entries.iter().map(|entry| entry.updated).max().unwrap_or(visit.county.created_at),
         author: visit.county.name.clone(),
         entries,
     };
-    Ok(marked(MEDIA_TYPE, feed.render()?.into_bytes()))
+    let mut xml = feed.render()?;
+    // XML has no way to write these characters, and one of them makes the whole feed unreadable.
+    xml.retain(|c| matches!(c, '\t' | '\n' | ' '..='\u{fffd}' | '\u{10000}'..));
+    Ok(marked(MEDIA_TYPE, xml.into_bytes()))
 }
 
 /// What moved at a place and below it, the latest first.
@@ -98,7 +110,7 @@ async fn of_place(visit: Visit, Path(code): Path<String>) -> Result<Response> {
             EntryView {
                 id: href.clone(),
                 title: row.matter.title.clone().unwrap_or_default(),
-                updated: row.moved_at.rfc3339(),
+                updated: row.moved_at,
                 text: w.list(&[&row.place_name, &number, &present::word(row.matter.plan, row.matter.stages, &w)]),
                 href,
             }
@@ -135,8 +147,7 @@ async fn public(visit: Visit, Path(code): Path<String>, asked: Fields) -> Result
             id: format!("urn:uuid:{}", hit::alias(row)),
             title: w.list(&[&w.token(row.kind), &row.title]),
             href: address(&visit.app, &hit::href(row)),
-            // Feed readers may hide an entry that is dated in the future, such as a coming meeting.
-            updated: visit.zone.start(row.day.min(today)).rfc3339(),
+            updated: visit.zone.start(row.day),
             text: w.list(&[&row.place_name, &row.day.to_string(), &hit::summary(row)]),
         })
         .collect();
@@ -158,8 +169,6 @@ async fn of_matter(visit: Visit, Path(number): Path<String>) -> Result<Response>
     let mut events: Vec<_> =
         told.stages.into_iter().flat_map(|(stage, events)| events.into_iter().map(move |one| (stage, one))).collect();
     events.sort_by_key(|(_, event)| std::cmp::Reverse(event.day));
-    // An event has a day and no moment; noon is that day everywhere in the country.
-    let noon = |day: Day| visit.zone.at(day, 12, 0);
     let entries = events
         .into_iter()
         .map(|(stage, event)| {
@@ -167,11 +176,11 @@ async fn of_matter(visit: Visit, Path(number): Path<String>) -> Result<Response>
             EntryView {
                 id: href.clone(),
                 title: event.say,
-                updated: noon(event.day).rfc3339(),
+                updated: visit.zone.start(event.day),
                 text: w.token(stage),
                 href,
             }
         })
         .collect();
-    answer(&visit, &visit.path, told.matter.title.unwrap_or_default(), &page, entries)
+    answer(&visit, &visit.path, told.matter.title.unwrap_or(number), &page, entries)
 }

@@ -21,6 +21,11 @@ use store::people::place;
 const EVENTS_MAX: u32 = 200;
 /// The longest line of a calendar, in bytes, without its break (RFC 5545, 3.1).
 const LINE_BYTES_MAX: usize = 75;
+/// A notice names no end, but calendars draw an event without one as a thin line.
+const MEETING_SECONDS: i64 = 2 * 60 * 60;
+/// A calendar must hold a component (RFC 5545, 3.6). One without events holds this time zone, which no program shows.
+const NO_EVENTS: &str = "BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDARD\r\nDTSTART:19700101T000000\r\n\
+                         TZOFFSETFROM:+0000\r\nTZOFFSETTO:+0000\r\nEND:STANDARD\r\nEND:VTIMEZONE\r\n";
 
 /// The routes.
 pub(super) fn routes() -> Vec<Route> {
@@ -59,6 +64,10 @@ enum Begins {
 
 struct Event {
     id: String,
+    /// Grows with every change. A calendar keeps the copy with the highest one.
+    version: i64,
+    /// `DTSTAMP` is this moment plus one second for each version, so that two changes never share a stamp.
+    stamped_from: Timestamp,
     begins: Begins,
     title: String,
     location: String,
@@ -80,18 +89,24 @@ fn calendar(visit: &Visit, name: &str, events: &[Event]) -> Response {
     line(&mut out, "PRODID", "-//Wugong//Wugong 1//ZH");
     line(&mut out, "METHOD", "PUBLISH");
     line(&mut out, "X-WR-CALNAME", &text(name));
+    if events.is_empty() {
+        out.push_str(NO_EVENTS);
+    }
     for event in events {
         line(&mut out, "BEGIN", "VEVENT");
         line(&mut out, "UID", &format!("{}@{host}", event.id));
-        // The stamp is the day's: the same calendar is the same file all day, so that it can be kept.
-        line(&mut out, "DTSTAMP", &compact(visit.zone.start(visit.today)));
+        line(&mut out, "SEQUENCE", &event.version.to_string());
+        line(&mut out, "DTSTAMP", &compact(event.stamped_from.plus_seconds(event.version)));
         match &event.begins {
             Begins::On(from, until) => {
                 line(&mut out, "DTSTART;VALUE=DATE", &compact_day(*from));
                 // The end of a day is the next one's beginning.
                 line(&mut out, "DTEND;VALUE=DATE", &compact_day(until.plus(1)));
             }
-            Begins::At(at) => line(&mut out, "DTSTART", &compact(*at)),
+            Begins::At(at) => {
+                line(&mut out, "DTSTART", &compact(*at));
+                line(&mut out, "DTEND", &compact(at.plus_seconds(MEETING_SECONDS)));
+            }
         }
         line(&mut out, "SUMMARY", &text(&event.title));
         if !event.location.is_empty() {
@@ -101,9 +116,7 @@ fn calendar(visit: &Visit, name: &str, events: &[Event]) -> Response {
             line(&mut out, "DESCRIPTION", &text(&event.about));
         }
         line(&mut out, "URL", &event.href);
-        if event.cancelled {
-            line(&mut out, "STATUS", "CANCELLED");
-        }
+        line(&mut out, "STATUS", if event.cancelled { "CANCELLED" } else { "CONFIRMED" });
         line(&mut out, "END", "VEVENT");
     }
     line(&mut out, "END", "VCALENDAR");
@@ -123,12 +136,15 @@ fn meeting_event(visit: &Visit, w: &W, row: ListedMeeting) -> Option<Event> {
     };
     Some(Event {
         id: own.id.to_string(),
+        version: own.version,
+        stamped_from: own.created_at,
         begins,
         title: own.title.or(row.matter_title).unwrap_or_else(|| w.t("calendar-meeting")),
         location: w.list(&[&row.place_name, own.venue.as_deref().unwrap_or_default()]),
         about: w.token(own.state),
         href: address(&visit.app, &format!("/meetings/{}", own.id)),
-        cancelled: matches!(own.state, MeetingState::Cancelled | MeetingState::Postponed),
+        cancelled: matches!(own.state, MeetingState::Cancelled | MeetingState::Postponed)
+            || (own.state == MeetingState::FailedNotice && own.opened_at.is_none()),
     })
 }
 
@@ -202,6 +218,9 @@ async fn turns(visit: Visit, Path(id): Path<String>) -> Result<Response> {
             let missing = i64::from(slot.people).saturating_sub(i64::try_from(taken).unwrap_or(i64::MAX)).max(0);
             Event {
                 id: slot.id.to_string(),
+                version: slot.version,
+                // Taking a turn changes its text but not its version, so the stamp also moves each day.
+                stamped_from: visit.zone.start(today),
                 begins: Begins::On(slot.from, slot.until),
                 title: slot.task,
                 location: own.sheet.spot.clone(),

@@ -2,6 +2,7 @@
 
 use super::json::{build, decide, evaluate, manage, meeting, people, programme, promise, public, record, share, stage};
 use utoipa::OpenApi;
+use utoipa::openapi::{RefOr, Response};
 
 #[derive(OpenApi)]
 #[openapi(
@@ -61,5 +62,30 @@ struct Description;
 
 /// The description (OpenAPI 3.1).
 pub fn description() -> utoipa::openapi::OpenApi {
-    Description::openapi()
+    let mut document = Description::openapi();
+    for operation in document.paths.paths.values_mut().filter_map(|path| path.get.as_mut()) {
+        for (status, response) in &mut operation.responses.responses {
+            if let RefOr::T(response) = response {
+                complete(response, status, operation.summary.as_deref().unwrap_or_default());
+            }
+        }
+    }
+    document
+}
+
+/// Adds the description that OpenAPI requires, and gives errors their real media type.
+fn complete(response: &mut Response, status: &str, summary: &str) {
+    if response.description.is_empty() {
+        let description = match status {
+            "400" => "A parameter cannot be read.",
+            "404" => "It does not exist, or it is not public.",
+            _ => summary,
+        };
+        description.clone_into(&mut response.description);
+    }
+    if status.starts_with('4')
+        && let Some(problem) = response.content.shift_remove("application/json")
+    {
+        response.content.insert("application/problem+json".to_owned(), problem);
+    }
 }
