@@ -83,7 +83,7 @@ export async function run({ page, base, step, axe, shot }) {
     await page.getByRole("button", { name: /录好了/ }).click();
     await page.getByRole("button", { name: "重录" }).waitFor();
     const first = await page.evaluate(`(() => { const f = document.querySelector("#v").files[0]; return { name: f.name, type: f.type, size: f.size }; })()`);
-    assert.equal(first.name, "voice.webm");
+    assert.match(`${first.name} ${first.type}`, /^voice\.(m4a audio\/mp4|webm audio\/webm)$/);
     assert.ok(first.size > 500, `${first.size} bytes`);
     assert.equal(await page.locator("audio").isVisible(), true);
     await page.waitForFunction(`document.querySelector("audio").readyState > 0`);

@@ -71,6 +71,8 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     assert.equal(heard.status, 200);
     assert.equal(heard.headers.get("content-type"), "audio/wav");
     assert.deepEqual(Buffer.from(await heard.arrayBuffer()), tone(), "every sample as it was said");
+    const [saved] = await Promise.all([p.waitForEvent("download"), link(p, "needs-voice-download").click()]);
+    assert.equal(saved.suggestedFilename(), "voice.wav");
     await look(p);
     await shot("heard", p);
     assert.notEqual((await fetched(anybody)).status, 200, "nobody else hears it");

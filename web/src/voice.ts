@@ -1,9 +1,12 @@
 import { clock, sayAfter } from "./words";
 
 const LONGEST_S = 180;
+/** Every phone plays AAC. The codec is named because Chrome puts Opus into a plain `audio/mp4`, which older iPhones do not play. */
+const AAC = "audio/mp4;codecs=mp4a.40.2";
 
 /** The kinds of sound that the server keeps, best first, with the ending of the file's name. */
 export const KINDS: readonly { mime: string; ending: string }[] = [
+  { mime: AAC, ending: "m4a" },
   { mime: "audio/webm;codecs=opus", ending: "webm" },
   { mime: "audio/ogg;codecs=opus", ending: "ogg" },
   { mime: "audio/mp4", ending: "m4a" },
@@ -59,7 +62,9 @@ export function voice(input: HTMLInputElement): void {
     }
     hear(null);
     const parts: Blob[] = [];
-    const rec = new MediaRecorder(stream, { mimeType: kind.mime, audioBitsPerSecond: 24_000 });
+    // The AAC encoder of Windows takes nothing below 96 kbit/s.
+    const audioBitsPerSecond = kind.mime === AAC && navigator.userAgent.includes("Windows") ? 96_000 : 24_000;
+    const rec = new MediaRecorder(stream, { mimeType: kind.mime, audioBitsPerSecond });
     const since = Date.now();
     const tick = window.setInterval(() => {
       const s = (Date.now() - since) / 1000;

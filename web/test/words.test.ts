@@ -51,7 +51,8 @@ test("a look-alike is searched for only when there is something new to read", ()
 
 test("a recorder takes the first kind of sound that it can make", () => {
   assert.equal(kindFor((m) => m.startsWith("audio/mp4"))?.ending, "m4a");
-  assert.equal(kindFor(() => true)?.ending, "webm");
+  assert.equal(kindFor(() => true)?.mime, "audio/mp4;codecs=mp4a.40.2");
+  assert.equal(kindFor((m) => !m.includes("mp4a"))?.ending, "webm");
   assert.equal(kindFor(() => false), null);
 });
 

@@ -59,7 +59,8 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
             (heard.header("content-type"), heard.header("cache-control")),
             (Some("audio/wav"), Some("no-store"))
         );
-        assert_eq!(heard.header("content-disposition"), Some("inline"));
+        assert_eq!(heard.header("content-disposition"), Some("inline; filename=\"voice.wav\""));
+        assert_eq!(page.click("下载录音").ok().bytes, heard.bytes);
         assert!(heard.bytes.starts_with(b"RIFF"));
 
         // Sorted: the number is there, the words are the committee's.

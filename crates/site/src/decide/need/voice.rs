@@ -87,9 +87,21 @@ pub(super) async fn take(visit: &Visit, fields: &Fields) -> Result<Taken> {
     .await
 }
 
-/// Whether browsers play it. Others of the kinds that we keep are offered as a download.
+/// Whether browsers play it. Every kind is also offered as a download.
 pub(crate) fn plays(media_type: &str) -> bool {
     !matches!(media_type, "audio/amr" | "audio/amr-wb" | "audio/3gpp")
+}
+
+/// The file ending by which a phone finds a program for a downloaded note.
+fn ending(media_type: &str) -> &str {
+    match media_type.trim_start_matches("audio/") {
+        "mp4" => "m4a",
+        "mpeg" => "mp3",
+        "3gpp" => "3gp",
+        "matroska" => "mka",
+        "amr-wb" => "awb",
+        same => same,
+    }
 }
 
 /// Sends the voice note of a need. The caller has asked the guard.
@@ -103,13 +115,14 @@ pub(crate) async fn serve(visit: &Visit, audio: Option<FileId>, headers: &Header
 
 /// The bytes of a voice note as an answer. Some browsers play a sound only from a server that gives out parts of it (RFC 9110 §14).
 fn answer(headers: &HeaderMap, media_type: &str, bytes: Vec<u8>) -> Response {
-    let disposition = if plays(media_type) { "inline" } else { "attachment; filename=\"voice\"" };
+    let how = if plays(media_type) { "inline" } else { "attachment" };
+    let disposition = HeaderValue::try_from(format!("{how}; filename=\"voice.{}\"", ending(media_type)));
     let len = bytes.len();
     let part = headers.get(header::RANGE).and_then(|v| v.to_str().ok()).and_then(|v| range(v, len));
     let kind = HeaderValue::try_from(media_type).unwrap_or(HeaderValue::from_static("application/octet-stream"));
     let head = [
         (header::CONTENT_TYPE, kind),
-        (header::CONTENT_DISPOSITION, HeaderValue::from_static(disposition)),
+        (header::CONTENT_DISPOSITION, disposition.unwrap_or(HeaderValue::from_static(how))),
         (header::ACCEPT_RANGES, HeaderValue::from_static("bytes")),
         (header::CACHE_CONTROL, HeaderValue::from_static("no-store")),
     ];
