@@ -174,7 +174,8 @@ fn check_rules(app: &App, db: &Db) -> Result<()> {
 
 /// How long the lines before a request's body may take to come. A phone on a bad network sends them in one or two packets; who lets
 /// them trickle holds a connection and nothing else, and this gives it back.
-const HEAD_WAIT: Duration = Duration::from_secs(10);
+/// An idle connection is closed after the same time.
+pub const HEAD_WAIT: Duration = Duration::from_secs(10);
 
 async fn until_told(
     listener: std::net::TcpListener,

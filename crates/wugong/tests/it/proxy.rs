@@ -144,6 +144,14 @@ impl Drop for Nginx {
 }
 
 #[test]
+fn nginx_gives_up_an_idle_connection_well_before_the_program() {
+    let site = deploy("nginx.conf");
+    let upstream = site.split_once("upstream wugong {").unwrap().1.split_once('}').unwrap().0;
+    let seconds = upstream.split_once("keepalive_timeout ").unwrap().1.split_once("s;").unwrap().0;
+    assert!(Duration::from_secs(seconds.parse().unwrap()) <= wugong::serve::HEAD_WAIT / 2);
+}
+
+#[test]
 fn the_example_of_nginx_carries_sign_in_addresses_and_large_forms_as_the_program_needs_them() {
     let place = Place::new();
     let said = place.county();
