@@ -175,7 +175,9 @@ fn what_was_announced_is_corrected_with_its_history_and_ends_on_its_day() {
         village.get("/announcements?at=429990101201").ok().says("以前的").says("周三停水一天");
         village.get(&page).ok().says("这条通知过期了");
         ask(&village, &page, "后来修好了吗");
-        officer.get(&format!("{page}/correct")).ok().form_ending("/correct").set("reason", "x").send().is(422);
+        for form in ["correct", "end"] {
+            officer.get(&format!("{page}/{form}")).is(303).follow().says("这条通知过期了");
+        }
 
         let other = announce_until(&officer, "2026-05-01");
         let end = officer.get(&other).ok().click("提前停掉").ok().form_ending("/end");

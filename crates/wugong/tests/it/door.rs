@@ -55,3 +55,20 @@ fn a_counted_vote_opens_its_result() {
         people[0].get(&format!("{vote}?voted=1")).ok().says("路灯").hides("想改").hides("可以改");
     });
 }
+
+#[test]
+fn no_form_of_upkeep_opens_for_something_that_ended() {
+    on_both(|town| {
+        let (keeper, facility) = manage::old(town);
+        let roster = manage::roster(town, &keeper, &facility, "2");
+        let doors = [(&roster, "slots"), (&facility, "roster"), (&facility, "convention"), (&facility, "edit")];
+        for (page, form) in doors {
+            assert!(has_form(&keeper.get(&format!("{page}/{form}")).ok()), "{form}");
+        }
+        keeper.get(&roster).ok().form_ending("/close").send().is(303);
+        keeper.get(&format!("{facility}/edit")).ok().form_ending("/remove").set("reason", "拆了").send().is(303);
+        for (page, form) in doors {
+            assert_eq!(keeper.get(&format!("{page}/{form}")).is(303).location(), page.as_str());
+        }
+    });
+}

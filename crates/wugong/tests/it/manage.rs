@@ -199,11 +199,12 @@ fn what_stood_there_before_is_entered_with_its_reason_and_the_register_shows_eac
         anybody.get(&facility).ok().says("暂停使用").says("边上在挖沟");
         list("&state=closed").says("西巷水泥路");
         edit().form_ending("/reopen").send().is(303);
+        let left_open = told(edit().form_ending("/edit"));
         edit().form_ending("/remove").set("reason", "并入新路").send().is(303);
         anybody.get(&facility).ok().says("没有了").says("并入新路").hides("看到它好不好");
         list("").hides("西巷水泥路");
         list("&state=removed").says("西巷水泥路");
-        told(edit().form_ending("/edit")).send().is(422).says("不能这样做");
+        left_open.send().is(422).says("不能这样做");
         let forged = who.get(&format!("{facility}/report")).ok().says("已经没有了");
         assert!(forged.forms().iter().all(|form| !form.action.ends_with("/report")));
         assert!(town.verify().problems.is_empty());

@@ -251,7 +251,9 @@ fn a_project_whose_resolution_fell_is_not_published_and_one_that_is_given_up_say
         town.visitor().get(&project).ok().says("地基挖出老井");
         town.visitor().get(&format!("/m/{}", passed.number)).ok().says("“西巷水泥路”停了");
         // Nothing is built any more.
-        who.get(&format!("{project}/change")).ok().form_ending("/change").set("reason", "x").send().is(422);
+        for form in ["change", "acceptance/new"] {
+            assert_eq!(who.get(&format!("{project}/{form}")).is(303).location(), project);
+        }
         assert!(town.verify().problems.is_empty());
     });
 }

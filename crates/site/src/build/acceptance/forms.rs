@@ -2,14 +2,14 @@
 
 use crate::build::beside::planned;
 use crate::build::project::{Loaded, entered};
-use crate::frame::{Fields, Page, Result, View, Visit, W, once, photos};
+use crate::frame::{Fields, Page, Result, View, Visit, W, once, photos, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::acceptance::{
     self as law, AcceptanceForm, AcceptanceLevel, ActualForm, DefectForm, PHOTOS_MAX, Verdict,
 };
-use civic::build::project::Cover;
+use civic::build::project::{Cover, ProjectState};
 use civic::id::{AcceptanceId, DefectId, FileId};
 use civic::people::standing::Post;
 use civic::record::Verb;
@@ -95,6 +95,9 @@ fn new_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<NewPage> {
 /// The form, with what was planned beside each field.
 pub(super) async fn new_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (loaded, post) = entered(&visit, &id).await?;
+    if loaded.project.state == ProjectState::Stopped {
+        return Ok(see_other(&format!("/projects/{id}")));
+    }
     let level = match post {
         Some(Post::County) => AcceptanceLevel::County,
         Some(Post::Township) => AcceptanceLevel::Town,

@@ -2,7 +2,7 @@
 
 use super::load::{Loaded, entered};
 use super::rows::{Rows, budget, filled};
-use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -200,7 +200,7 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
 pub(super) async fn edit_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = entered(&visit, &id).await?;
     if loaded.project.state != ProjectState::Draft {
-        return Ok(crate::frame::see_other(&format!("/projects/{}", loaded.project.id)));
+        return Ok(see_other(&format!("/projects/{}", loaded.project.id)));
     }
     let plan = &loaded.project.plan;
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
@@ -288,6 +288,9 @@ fn order_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<OrderPage> {
 /// The form of a change order: the budget as it stands, to be written over.
 pub(super) async fn order_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = entered(&visit, &id).await?;
+    if !loaded.project.is_at_work() {
+        return Ok(see_other(&format!("/projects/{id}")));
+    }
     let f = Fields::empty(&visit.app)
         .with("day", visit.today.to_string())
         .with("until", loaded.project.plan.until.to_string());

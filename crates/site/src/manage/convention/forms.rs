@@ -9,6 +9,7 @@ use axum::response::Response;
 use civic::decide::meeting::{Meeting, MeetingState};
 use civic::id::{ConventionId, MeetingId};
 use civic::manage::convention::{self as law, Convention, ConventionForm, ConventionState, Terms};
+use civic::manage::facility::FacilityState;
 use civic::record::Verb;
 use store::decide::meeting;
 use store::manage::convention;
@@ -114,6 +115,9 @@ async fn terms(visit: &Visit, loaded: &Loaded, f: &mut Fields) -> Result<Option<
 /// The form for a new one, or for one that takes the place of another.
 pub(super) async fn new_form(visit: Visit, Path(number): Path<String>, asked: Fields) -> Result<Response> {
     let (loaded, _) = entered(&visit, &number).await?;
+    if loaded.facility.state == FacilityState::Removed {
+        return Ok(see_other(&loaded.href()));
+    }
     let mut f = Fields::empty(&visit.app);
     match ConventionId::parse(asked.value("replaces")) {
         Some(id) => {
@@ -232,6 +236,9 @@ fn end_page(visit: &Visit, found: &Found, f: Fields) -> Page<EndPage> {
 /// The form that ends one.
 pub(super) async fn end_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (found, _) = found(&visit, &id).await?;
+    if found.one.state != ConventionState::InForce {
+        return Ok(see_other(&format!("/conventions/{id}")));
+    }
     end_page(&visit, &found, Fields::empty(&visit.app)).ok()
 }
 

@@ -3,7 +3,7 @@
 use super::datum::true_position;
 use super::load::{Loaded, entered};
 use crate::decide::need::fresh_number;
-use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once, photos};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once, photos, see_other};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
@@ -314,6 +314,9 @@ fn filled(visit: &Visit, sheet: &Entered) -> Fields {
 /// The register's words, to be changed.
 pub(super) async fn edit_form(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let (loaded, _) = entered(&visit, &number).await?;
+    if loaded.facility.state == FacilityState::Removed {
+        return Ok(see_other(&loaded.href()));
+    }
     let f = filled(&visit, &loaded.facility.sheet);
     edit_page(&visit, &loaded, f).ok()
 }

@@ -246,7 +246,7 @@ pub(super) async fn show(visit: Visit, Path(number): Path<String>, fields: Field
         conventions: public.map(convention_link).collect(),
         rosters: around.rosters.iter().map(roster_link).collect(),
         back: back(&around, &w, today),
-        edit: keeps.then(|| format!("{href}/edit")),
+        edit: (keeps && !gone).then(|| format!("{href}/edit")),
         convention: (keeps && !gone).then(|| format!("{href}/convention")).filter(|href| visit.leads_on(href)),
         roster: (keeps && !gone).then(|| format!("{href}/roster")).filter(|href| visit.leads_on(href)),
         v: loaded.view(&visit),

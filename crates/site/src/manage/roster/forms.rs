@@ -1,13 +1,14 @@
 //! What the keeper of a roster does: opens it, makes turns, calls one off, closes it. Nobody is put on a turn here.
 
 use super::pages::{Found, id_of, load};
-use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once, see_other};
 use crate::manage::facility::{Loaded, entered};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::SlotId;
-use civic::manage::roster::{self as law, Every, Slot, SlotsForm};
+use civic::manage::facility::FacilityState;
+use civic::manage::roster::{self as law, Every, RosterState, Slot, SlotsForm};
 use civic::people::standing::{Post, Visibility};
 use civic::record::Verb;
 use civic::time::Day;
@@ -88,6 +89,9 @@ impl Asked {
 /// The form for a new roster with its first turns.
 pub(super) async fn new_form(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let (loaded, _) = entered(&visit, &number).await?;
+    if loaded.facility.state == FacilityState::Removed {
+        return Ok(see_other(&loaded.href()));
+    }
     form_page(&visit, &loaded, None, first(&visit)).ok()
 }
 
@@ -122,6 +126,9 @@ pub(super) async fn create(visit: Visit, Path(number): Path<String>, mut f: Fiel
 /// The form for more turns.
 pub(super) async fn slots_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (found, _) = found(&visit, &id).await?;
+    if found.roster.state == RosterState::Closed {
+        return Ok(see_other(&format!("/rosters/{id}")));
+    }
     let mut f = first(&visit);
     if let Some(last) = found.slots.last() {
         f = f.with_text("from", last.until.plus(1).to_string()).with("task", &last.task);

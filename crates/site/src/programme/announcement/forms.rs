@@ -1,7 +1,7 @@
 //! Announcing something, correcting it, ending it before its last day.
 
 use super::pages::{Loaded, id_of, load};
-use crate::frame::{Fields, OrRefuse, Page, Result, View, Visit, once};
+use crate::frame::{Fields, OrRefuse, Page, Result, View, Visit, once, see_other};
 use crate::people::place::{entered, own_places};
 use askama::Template;
 use axum::extract::Path;
@@ -120,6 +120,9 @@ fn correct_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<CorrectPage> 
 /// The form for a correction: what it says stands in it already.
 pub(super) async fn correct_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = entered(&visit, id_of(&id)?, load).await?;
+    if !loaded.noun.holds_on(visit.today) {
+        return Ok(see_other(&format!("/announcements/{id}")));
+    }
     let one = &loaded.noun;
     let f = Fields::empty(&visit.app).with("plain", one.plain.as_str()).with("until", one.until.to_string());
     let f = f.with("happens", one.happens.map(|day| day.to_string()).unwrap_or_default());
@@ -184,6 +187,9 @@ fn end_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<EndPage> {
 /// The form for an early end.
 pub(super) async fn end_form(visit: Visit, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = entered(&visit, id_of(&id)?, load).await?;
+    if !loaded.noun.holds_on(visit.today) {
+        return Ok(see_other(&format!("/announcements/{id}")));
+    }
     let f = Fields::empty(&visit.app);
     end_page(&visit, &loaded, f).ok()
 }
