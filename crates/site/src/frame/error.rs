@@ -54,6 +54,8 @@ pub enum Error {
     SignIn,
     /// The form was not sent by a page of ours, or the page was open too long (403, with a way to send it again).
     Stale,
+    /// The browser came over plain HTTP and would drop the session's cookie (403).
+    PlainHttp,
     /// Too many tries in a short time (429).
     TooMany,
     /// More bytes than are taken (413).
@@ -98,7 +100,7 @@ impl Error {
                 Kind::Invalid => StatusCode::UNPROCESSABLE_ENTITY,
             },
             Self::Faults(_) | Self::Stopped(_) => StatusCode::UNPROCESSABLE_ENTITY,
-            Self::Forbidden | Self::Stale => StatusCode::FORBIDDEN,
+            Self::Forbidden | Self::Stale | Self::PlainHttp => StatusCode::FORBIDDEN,
             Self::SignIn => StatusCode::UNAUTHORIZED,
             Self::TooMany => StatusCode::TOO_MANY_REQUESTS,
             Self::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
@@ -122,6 +124,7 @@ impl Error {
             Self::Forbidden => "error-forbidden",
             Self::SignIn => "error-sign-in",
             Self::Stale => "error-stale",
+            Self::PlainHttp => "error-plain-http",
             Self::TooMany => "error-too-many",
             Self::TooLarge => "error-too-large",
             Self::TooSlow => "error-too-slow",

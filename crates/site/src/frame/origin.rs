@@ -55,6 +55,12 @@ pub(super) fn from(headers: &HeaderMap, host: &str, base_url: &str) -> From {
     }
 }
 
+/// Whether a request comes from a page of this host that was loaded without TLS.
+pub(super) fn is_plain(headers: &HeaderMap, host: &str) -> bool {
+    let mut said = ["origin", "referer"].into_iter().filter_map(|name| headers.get(name)?.to_str().ok());
+    said.any(|page| same(scheme(page), "http") && authority(page) == bare(host, "http"))
+}
+
 /// The address from which a request comes. Behind a proxy that is what the proxy itself wrote last; what stands before it anybody can
 /// write. Who has an IPv6 address has a whole network of them, so that only the network is told apart.
 pub(super) fn client(headers: &HeaderMap, behind_proxy: bool, peer: Option<IpAddr>) -> String {

@@ -16,6 +16,13 @@ static DESKS: Semaphore = Semaphore::const_new(2);
 /// How long a request waits for a desk, and for its document.
 const WAIT_MAX: Duration = Duration::from_secs(20);
 const SET_MAX: Duration = Duration::from_secs(60);
+/// These replace the headers of a page. Older browsers show a PDF through an embedded viewer with inline styles, and apply the file's
+/// policy to that viewer.
+const FOR_VIEWERS: [(&str, &str); 3] = [
+    ("content-security-policy", "frame-ancestors 'self'"),
+    ("x-frame-options", "SAMEORIGIN"),
+    ("cross-origin-opener-policy", "unsafe-none"),
+];
 
 /// Whether the document is asked for as a file.
 pub fn as_pdf(asked: &Fields) -> bool {
@@ -42,5 +49,5 @@ pub async fn pdf(visit: &Visit, name: &str, mut sheet: Sheet) -> Result<Response
     let disposition = HeaderValue::try_from(format!("inline; filename=\"{name}.pdf\""))
         .unwrap_or_else(|_| HeaderValue::from_static("inline"));
     let kind = HeaderValue::from_static("application/pdf");
-    Ok(([(header::CONTENT_TYPE, kind), (header::CONTENT_DISPOSITION, disposition)], bytes).into_response())
+    Ok(([(header::CONTENT_TYPE, kind), (header::CONTENT_DISPOSITION, disposition)], FOR_VIEWERS, bytes).into_response())
 }

@@ -4,8 +4,8 @@ use super::app::App;
 use super::cache::Keepable;
 use super::error::Error;
 use super::fields::{BODY_BYTES_MAX, FORM_BYTES_MAX, Fields, WithFiles, WithTable};
-use super::retired;
 use super::visit::{Declared, Visit, enter};
+use super::{plain_http, retired};
 use axum::Router;
 use axum::extract::{DefaultBodyLimit, FromRequest, Request, State};
 use axum::handler::Handler;
@@ -20,6 +20,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tower_http::catch_panic::CatchPanicLayer;
 use tower_http::compression::CompressionLayer;
+use tower_http::compression::predicate::{DefaultPredicate, NotForContentType, Predicate};
 
 /// How long a request may take with its body: the largest one on a weak signal.
 pub(super) const REQUEST_MAX: Duration = Duration::from_secs(300);
@@ -72,6 +73,10 @@ impl Route {
     fn known(method: Method, filter: MethodFilter, path: &'static str, action: Action, own: Own) -> Self {
         let begins = retired::begun_by(path, method == Method::POST);
         let handler = on(filter, async move |State(app): State<App>, request: Request| {
+            // Before the handler, so that no one-time link, card or code is used up.
+            if plain_http::signs_in(path) && plain_http::loses_session(app.setup(), request.headers()) {
+                return Error::PlainHttp.into_response();
+            }
             let guarded = begins.and_then(|function| Some((request.extensions().get::<Visit>()?.clone(), function)));
             if let Some((visit, function)) = guarded
                 && let Err(error) = retired::guard(&visit, function).await
@@ -138,6 +143,10 @@ pub fn assemble(app: App, routes: Vec<Route>) -> Router {
 pub fn assemble_patient(app: App, routes: Vec<Route>, patience: Duration) -> Router {
     let kept = routes.iter().filter(|route| route.keepable).map(|route| route.path).collect();
     let kept = KeptPaths(Arc::new(kept));
+    // Viewers and players need a file's length, which compression on the way removes.
+    let compressed = DefaultPredicate::new()
+        .and(NotForContentType::const_new("application/pdf"))
+        .and(NotForContentType::const_new("audio/"));
     let mut router = Router::new();
     for route in routes {
         router = router.route(route.path, route.handler);
@@ -152,14 +161,16 @@ pub fn assemble_patient(app: App, routes: Vec<Route>, patience: Duration) -> Rou
         }))
         // Each layer is cloned with all below it for every request, so there are as few as can be.
         .layer(axum::middleware::from_fn_with_state((app.clone(), kept), enter))
-        .layer(CompressionLayer::new())
+        .layer(CompressionLayer::new().compress_when(compressed))
         .with_state(app)
 }
 
 /// Answers in a few bytes when the reader has what would be sent: its mark comes back in `If-None-Match` (RFC 9110, 13.1.2).
 pub(super) fn unchanged(has: &HeaderValue, response: &mut Response) {
-    let Some(mark) = response.headers().get(header::ETAG) else { return };
-    let same = has.to_str().is_ok_and(|has| has.split(',').any(|one| one.trim().as_bytes() == mark.as_bytes()));
+    let Some(mark) = response.headers().get(header::ETAG).and_then(|mark| mark.to_str().ok()) else { return };
+    // The comparison is weak: proxies add and remove `W/`.
+    let fits = |one: &str| one == "*" || one.trim_start_matches("W/") == mark.trim_start_matches("W/");
+    let same = has.to_str().is_ok_and(|has| has.split(',').map(str::trim).any(fits));
     if same && response.status() == StatusCode::OK {
         *response.status_mut() = StatusCode::NOT_MODIFIED;
         *response.body_mut() = axum::body::Body::empty();

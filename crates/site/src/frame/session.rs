@@ -1,9 +1,11 @@
 //! Sessions: a random token in a `__Host-` cookie, its digest in the table.
 
 use super::app::App;
+use super::cookie::cookie;
 use super::error::Result;
+use super::plain_http;
 use super::visit::Visit;
-use axum::http::{HeaderValue, header};
+use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::Response;
 use civic::hex::{hex, unhex_exact};
 use civic::id::{AccountId, Chance, CountyId, ResidentId};
@@ -16,6 +18,26 @@ use store::{Quiet, Tx};
 
 /// The cookie's name. `__Host-` makes the browser keep it to this host, this path and secure connections.
 pub const SESSION_COOKIE: &str = "__Host-wugong";
+/// The same token for browsers that drop the first cookie, where [`plain_http::allowed`].
+const PLAIN_COOKIE: &str = "wugong";
+
+/// The session token that a request carries.
+pub(super) fn token<'a>(app: &App, headers: &'a HeaderMap) -> Option<&'a str> {
+    let plain = || cookie(headers, PLAIN_COOKIE).filter(|_| plain_http::allowed(app.setup(), headers));
+    cookie(headers, SESSION_COOKIE).or_else(plain).filter(|token| token.len() == 64)
+}
+
+/// `age` is the `Max-Age` attribute with its semicolon, or empty.
+fn with_cookies(visit: &Visit, mut response: Response, token: &str, age: &str) -> Response {
+    let plain = visit.needs_plain_cookie().then_some((PLAIN_COOKIE, ""));
+    for (name, secure) in [(SESSION_COOKIE, "; Secure")].into_iter().chain(plain) {
+        if let Ok(value) = HeaderValue::try_from(format!("{name}={token}; Path=/{secure}; HttpOnly; SameSite=Lax{age}"))
+        {
+            response.headers_mut().append(header::SET_COOKIE, value);
+        }
+    }
+    response
+}
 
 /// Begins a session inside a unit of work and answers the cookie's token.
 pub fn begin_session(
@@ -35,20 +57,16 @@ pub fn begin_session(
 const NOTE_WAIT: Duration = Duration::from_millis(500);
 
 /// Sets the session's cookie on a response. A short session's cookie goes when the browser is closed.
-pub fn with_session(mut response: Response, token: &str, lasting: Lasting) -> Response {
+pub fn with_session(visit: &Visit, response: Response, token: &str, lasting: Lasting) -> Response {
     let age = match lasting {
         Lasting::Long => format!("; Max-Age={}", lasting.absolute_seconds()),
         Lasting::Short => String::new(),
     };
-    let cookie = format!("{SESSION_COOKIE}={token}; Path=/; Secure; HttpOnly; SameSite=Lax{age}");
-    if let Ok(value) = HeaderValue::try_from(cookie) {
-        response.headers_mut().append(header::SET_COOKIE, value);
-    }
-    response
+    with_cookies(visit, response, token, &age)
 }
 
 /// Ends the visitor's session and takes the cookie away.
-pub async fn end_session(visit: &Visit, mut response: Response) -> Result<Response> {
+pub async fn end_session(visit: &Visit, response: Response) -> Result<Response> {
     if let Some(signed) = &visit.signed {
         let id = signed.session.hash;
         visit
@@ -60,11 +78,7 @@ pub async fn end_session(visit: &Visit, mut response: Response) -> Result<Respon
             })
             .await?;
     }
-    let gone = format!("{SESSION_COOKIE}=; Path=/; Secure; HttpOnly; SameSite=Lax; Max-Age=0");
-    if let Ok(value) = HeaderValue::try_from(gone) {
-        response.headers_mut().append(header::SET_COOKIE, value);
-    }
-    Ok(response)
+    Ok(with_cookies(visit, response, "", "; Max-Age=0"))
 }
 
 /// Loads who is behind a token, and notes the use when the last note is old.

@@ -2,6 +2,7 @@
 
 use super::app::App;
 use super::cache::{self, Cache};
+use super::cookie::cookie;
 use super::error::{Error, Result};
 use super::fields::Fields;
 use super::layout::{error_page, with_words};
@@ -10,7 +11,7 @@ use super::opened::{self, LetIn};
 use super::origin::{self, From};
 use super::route::{KeptPaths, Returns, secure, unchanged};
 use super::sent::Sent;
-use super::session::{self, SESSION_COOKIE, Signed};
+use super::session::{self, Signed};
 use super::shared::Shared;
 use super::words::{Lang, W};
 use axum::extract::{FromRequest, FromRequestParts, MatchedPath, Request, State};
@@ -106,6 +107,11 @@ impl Visit {
     /// A cookie of this request.
     pub fn cookie(&self, name: &str) -> Option<&str> {
         cookie(&self.cookies, name)
+    }
+
+    /// Whether a new session also needs a cookie that is not `Secure`.
+    pub(super) fn needs_plain_cookie(&self) -> bool {
+        super::plain_http::used(&self.cookies) && super::plain_http::allowed(self.app.setup(), &self.cookies)
     }
 
     /// The resident as whom somebody is signed in for their own things; `None` for an account that is nobody on the roll. A helper sees and
@@ -314,17 +320,6 @@ pub fn form_token(secret: &[u8; 32], session: &str) -> String {
     hex(&hasher.finalize())
 }
 
-fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
-    headers
-        .get_all(header::COOKIE)
-        .iter()
-        .filter_map(|v| v.to_str().ok())
-        .flat_map(|v| v.split(';'))
-        .filter_map(|pair| pair.trim().split_once('='))
-        .find(|(n, _)| *n == name)
-        .map(|(_, value)| value)
-}
-
 /// What the web library answered by itself, without a page: a part of the path or a query that cannot be read.
 fn bare(response: &Response) -> Option<Error> {
     let plain = response
@@ -367,6 +362,11 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
     if let Some(answer) = super::pages::health(app, &path, &request_id).await {
         return numbered(answer, request_id);
     }
+    if method.is_safe()
+        && let Some(meant) = super::punctuation::meant(request.uri())
+    {
+        return answered(app, super::see_other(meant), (request_id, method, route, started));
+    }
     let peer = request.extensions().get::<axum::extract::ConnectInfo<std::net::SocketAddr>>().map(|info| info.0.ip());
     let client = origin::client(headers, app.setup().behind_proxy, peer);
     let county = match app.county(&host).await {
@@ -394,7 +394,7 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
         _ => Theme::System,
     };
     let packed = cache::takes_packed(headers);
-    let token = cookie(headers, SESSION_COOKIE).filter(|t| t.len() == 64).map(str::to_owned);
+    let token = session::token(app, headers).map(str::to_owned);
     let reads = method == Method::GET || method == Method::HEAD;
     let from = if reads { From::Here } else { origin::from(headers, &host, &app.setup().base_url) };
     let here = request.uri().path_and_query().map_or_else(|| path.clone(), |p| p.as_str().to_owned());

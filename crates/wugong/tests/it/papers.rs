@@ -11,6 +11,8 @@ use civic::people::standing::Post;
 pub fn pages(page: Page) -> usize {
     let page = page.is(200);
     assert_eq!(page.header("content-type"), Some("application/pdf"));
+    assert_eq!(page.header("content-security-policy"), Some("frame-ancestors 'self'"));
+    assert_eq!(page.header("x-frame-options"), Some("SAMEORIGIN"));
     assert!(page.header("content-disposition").is_some_and(|text| text.ends_with(".pdf\"")));
     assert!(page.bytes.starts_with(b"%PDF-"));
     let read = hayro_syntax::Pdf::new(page.bytes.clone()).unwrap_or_else(|_| panic!("it does not open"));

@@ -12,7 +12,7 @@ fn begin(page: &Page, post: &str, name: &str, from: &str) -> crate::page::Form {
 }
 
 /// The address of a one-time link on a page.
-fn staff_link(page: &Page) -> String {
+pub fn staff_link(page: &Page) -> String {
     page.links("/staff-link/")[0].split_once("wugong.test").unwrap().1.to_owned()
 }
 

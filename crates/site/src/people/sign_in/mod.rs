@@ -133,7 +133,7 @@ impl In {
             Some(sent) if self.serves.is_empty() => signed_in_page(visit, &self.token, &sent)?,
             Some(_) => who::carry(visit, &self.token, &self.serves, carried)?,
         };
-        Ok(with_session(response, &self.token, self.lasting))
+        Ok(with_session(visit, response, &self.token, self.lasting))
     }
 }
 
