@@ -24,6 +24,7 @@ help() {
 
 What is missing is installed with apt-get: a C compiler always; Node.js, PostgreSQL, nginx, Chromium and Noto CJK fonts for the tests.
 The test of the package also installs mmdebstrap and systemd-container, and keeps a clean system of 200 MB in ~/.cache/wugong.
+The tests install Python 3 as well, and with pip the checkers of our formats, into ~/.cache/wugong/checkers.
 CARGO_TARGET_DIR is respected. With CI=true and without it, builds go to ~/.cache/wugong/target and stay warm there.
 TEXT
 }
@@ -34,6 +35,7 @@ say() { printf '\n==> %s\n' "$*"; }
 die() { printf '\nx: %s\n' "$*" >&2; exit 1; }
 
 . x.d/needs.sh
+. x.d/python.sh
 . x.d/target.sh
 . x.d/steps.sh
 
@@ -47,7 +49,7 @@ browser() {
   local script=$1
   shift
   npm_ci e2e || exit
-  WUGONG_BIN=$target/debug/wugong CHROMIUM=$(chromium_program) exec node "e2e/$script" "$@"
+  WUGONG_BIN=$target/debug/wugong WUGONG_PYTHON=$checkers/bin/python CHROMIUM=$(chromium_program) exec node "e2e/$script" "$@"
 }
 
 # ---- the commands --------------------------------------------------------------------------------------------------------
@@ -69,8 +71,10 @@ check() {
   need_rust
   need_node
   take_turn
+  need_checkers
   step "Types of the pages' script (web)" web_check
   step "Formatting (cargo fmt)" cargo fmt --all --check
+  step "Python (ruff, mypy)" python_check
   step "Lints (cargo clippy)" cargo clippy --workspace --all-targets --locked -- -D warnings
   if cargo deny --version >/dev/null 2>&1; then step "Licences and sources (cargo deny)" cargo deny check; fi
   open_scratch
@@ -114,11 +118,13 @@ test_all() {
   need_node
   need_browser
   take_turn
+  need_checkers
   open_scratch
   start_postgres
   step "Types of the pages' script (web)" web_check
   tests "Script of the pages (web)" web_tests
   step "Formatting (cargo fmt)" cargo fmt --all --check
+  step "Python (ruff, mypy)" python_check
   # The tests of cargo build the program as well. An old one must not stand in for one that no longer compiles.
   rm -f "$target/debug/wugong"
   step "Building the program and its tests" cargo test --locked --workspace --all-targets --no-run

@@ -4,6 +4,7 @@
 //   WUGONG_MODE               only this mode of each story
 //   WUGONG_BASE               a demo that already runs; then none is started
 //   WUGONG_SHOTS              takes the pictures of the stories, into e2e/out; failures have theirs always
+//   WUGONG_PYTHON             a Python with formats/requirements.txt installed (default: python3)
 //   CHROMIUM                  the browser (default: /usr/bin/chromium)
 // A story is a module with `name`, `run(tools)` and perhaps `modes`, a list out of: plain nojs elder max en elder-nojs elder-en dark desk.
 // It runs once a mode (default: plain), each time on a demo of its own, several at once. Tools: page, browser, base, command, copy, mode,

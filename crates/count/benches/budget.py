@@ -3,12 +3,16 @@
 import json
 import sys
 import time
+from collections.abc import Callable
+from typing import TypeVar
 
 from pabutools.election import Cost_Sat, parse_pabulib
 from pabutools.rules import method_of_equal_shares
 
+T = TypeVar("T")
 
-def took(what):
+
+def took(what: Callable[[], T]) -> tuple[float, T]:
     began = time.process_time()
     answer = what()
     return time.process_time() - began, answer

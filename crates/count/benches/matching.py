@@ -13,7 +13,7 @@ sink, root = offers + needs, offers + needs + 1
 flow = min_cost_flow.SimpleMinCostFlow()
 for offer, need, limit, penalty in numbers[4:]:
     flow.add_arc_with_capacity_and_unit_cost(offer, offers + need, limit, penalty)
-for need, (many, weight) in enumerate(zip(wanted, weights)):
+for need, (many, weight) in enumerate(zip(wanted, weights, strict=True)):
     for x in range(1, many + 1):
         worth = 24 * weight * (2 * (many - x) + 1) // many
         flow.add_arc_with_capacity_and_unit_cost(offers + need, sink, 1, -(10**7) * worth)

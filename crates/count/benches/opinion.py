@@ -21,7 +21,7 @@ with open(folder / "participants-votes.csv", encoding="utf-8") as file:
     ]
 
 
-def took():
+def took() -> float:
     began = time.process_time()
     run_pipeline(votes, mod_out_statement_ids=out, random_state=0)
     return time.process_time() - began

@@ -15,18 +15,16 @@ from sortition_algorithms.settings import Settings
 SECONDS = 20
 
 
-def table(name, head=None):
+def table(name: str, head: list[str] | None = None) -> tuple[list[str], list[dict[str, str]]]:
     """Columns and rows; a head takes the place of that in the file."""
     with open(os.path.join(asked["folder"], name), encoding="utf-8") as file:
         rows = csv.DictReader(file, head)
-        return rows.fieldnames, list(rows)[bool(head) :]
+        return list(rows.fieldnames or []), list(rows)[bool(head) :]
 
 
-def draw():
+def draw() -> float:
     homes = [asked["households"]] if asked["households"] else []
-    settings = Settings(
-        id_column="id", columns_to_keep=[], check_same_address=bool(homes), check_same_address_columns=homes
-    )
+    settings = Settings(id_column="id", columns_to_keep=[], check_same_address=bool(homes), check_same_address_columns=homes)
     features = read_in_features(*table("categories.csv", ["feature", "value", "min", "max"]))[0]
     people = read_in_people(*table("respondents.csv"), features, settings)[0]
     began = time.process_time()
