@@ -46,6 +46,8 @@ need_node() {
 }
 
 need_postgres() {
+  # One test cuts the network to the database.
+  have ip || [ -x /usr/sbin/ip ] || install iproute2
   if [ -n "$(find /usr/lib/postgresql -mindepth 3 -maxdepth 3 -name initdb 2>/dev/null)" ] || have initdb; then return; fi
   install postgresql-common
   # Debian would start a server of its own at once. Nobody here asked for one.

@@ -59,6 +59,8 @@ impl Error {
                 "23505" | "23503" | "23514" | "23502" | "42P07" | "42710" => Self::Clash,
                 // A conflict, a server that stops, starts or has no room, or one that has become a follower (25006).
                 "40001" | "40P01" | "53200" | "57P01" | "57P02" | "57P03" | "53300" | "55P03" | "25006" => Self::Busy,
+                // The server ended a session that stalled.
+                "25P03" | "57P05" => Self::Busy,
                 "53100" => Self::Full,
                 code => Self::Engine {
                     code: code.to_owned(),

@@ -136,7 +136,9 @@ enum Conn {
 
 fn connect(url: &str) -> Outcome<Conn> {
     if url.starts_with("postgres://") || url.starts_with("postgresql://") {
-        Ok(Conn::Postgres(Box::new(Address::parse(url)?.connect()?)))
+        let mut client = Address::parse(url)?.connect()?;
+        client.batch_execute(super::postgres::limits::COPY)?;
+        Ok(Conn::Postgres(Box::new(client)))
     } else {
         Ok(Conn::Sqlite(sqlite::open(Path::new(url.strip_prefix("sqlite:").unwrap_or(url)), false)?))
     }

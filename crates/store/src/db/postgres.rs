@@ -4,6 +4,7 @@
 
 #![expect(clippy::disallowed_types, reason = "this is the one place that opens connections")]
 
+pub(super) mod limits;
 mod stamps;
 
 use super::{Counters, QUEUE_MAX, Unit};
@@ -164,7 +165,7 @@ impl Connection {
     /// at once would meet in the same pages of an index and throw each other back for nothing.
     fn let_go(&mut self) {
         if let (Some(key), Some(client)) = (self.held.take(), self.client.as_mut())
-            && client.execute("SELECT pg_advisory_unlock($1)", &[&key]).is_err()
+            && client.execute(limits::UNLOCK, &[&key]).is_err()
         {
             // What the connection holds ends with it.
             self.client = None;
@@ -248,11 +249,10 @@ fn one_try(connection: &mut Connection, units: &mut [Unit], counters: &Counters)
     if writes && held.is_none() {
         let key = key(units.first().and_then(|unit| unit.county));
         // Before the transaction begins: it must see what the one before it wrote.
-        client.execute("SELECT pg_advisory_lock($1)", &[&key]).map_err(again)?;
+        client.execute(limits::LOCK, &[&key]).map_err(again)?;
         *held = Some(key);
     }
-    let begin =
-        if writes { "BEGIN ISOLATION LEVEL SERIALIZABLE" } else { "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY" };
+    let begin = if writes { "BEGIN ISOLATION LEVEL SERIALIZABLE" } else { limits::BEGIN_READ };
     client.batch_execute(begin).map_err(again)?;
     // A savepoint each, so that the refusal of one leaves the others of the group alone.
     let alone = units.len() == 1;
@@ -345,7 +345,9 @@ impl Address {
             .connect_timeout(Duration::from_secs(5))
             // A server that vanished without a word is noticed in seconds and not in the system's quarter of an hour.
             .tcp_user_timeout(Duration::from_secs(10))
-            .keepalives_idle(Duration::from_secs(30))
+            .keepalives_idle(Duration::from_secs(5))
+            .keepalives_interval(Duration::from_secs(2))
+            .keepalives_retries(3)
             // Of several hosts the one that takes writes; one that only follows is as good as none.
             .target_session_attrs(TargetSessionAttrs::ReadWrite)
             .application_name("wugong");
@@ -374,8 +376,10 @@ impl Address {
             Some(tls) => self.config.connect(tls.clone()),
         };
         let mut client = connected.map_err(|e| Error::postgres(&e))?;
-        // Nobody waits behind a lock for longer than a reader would wait for a page.
-        client.batch_execute("SET lock_timeout = '10s'").map_err(|e| Error::postgres(&e))?;
+        client.batch_execute(limits::SESSION).map_err(|e| Error::postgres(&e))?;
+        if let Err(error) = client.batch_execute(limits::WATCH) {
+            tracing::debug!(%error, "the database cannot watch its clients during a statement");
+        }
         Ok(client)
     }
 }

@@ -165,6 +165,10 @@ impl Server {
         let url = control("start", &folder);
         Self { folder, url }
     }
+    /// Its address without the network.
+    pub fn socket(&self) -> String {
+        control("socket", &self.folder)
+    }
     pub fn kill(&self) {
         control("kill9", &self.folder);
     }

@@ -11,6 +11,7 @@
 )]
 
 mod away;
+mod cut;
 mod files;
 mod form_key;
 mod found;

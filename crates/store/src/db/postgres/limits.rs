@@ -1,0 +1,22 @@
+//! The limits of a session. They free a county's write lock when the machine that holds it loses power, or its process hangs.
+
+/// For every session. The server drops a silent machine after about eleven seconds, and a stalled transaction after twenty.
+/// No limit applies to a running statement, so a long migration survives.
+pub const SESSION: &str = "SET lock_timeout = '10s'; SET idle_in_transaction_session_timeout = '20s';
+    SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3; SET tcp_user_timeout = 10000";
+
+/// Makes the server notice a dropped connection during a long statement. Servers on Windows refuse this setting.
+pub const WATCH: &str = "SET client_connection_check_interval = '2s'";
+
+/// Takes the write lock `$1`. The lock outlasts its transaction, so the session may not idle outside one either.
+pub const LOCK: &str = "SELECT pg_advisory_lock($1), set_config('idle_session_timeout', '20s', false)";
+
+/// Undoes [`LOCK`].
+pub const UNLOCK: &str = "SELECT pg_advisory_unlock($1), set_config('idle_session_timeout', '0', false)";
+
+/// Begins a read. It holds no write lock, so it may compute for long between statements.
+pub const BEGIN_READ: &str =
+    "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL idle_in_transaction_session_timeout = '10min'";
+
+/// For backup and restore, which wait for slow disks. The user time-out would also drop a live client that stops reading.
+pub const COPY: &str = "SET idle_in_transaction_session_timeout = '1h'; SET tcp_user_timeout = 0";
