@@ -16,6 +16,7 @@ pub mod evaluate;
 mod few;
 pub mod frame;
 pub mod manage;
+pub mod message;
 pub mod open;
 pub mod operator;
 pub mod overview;

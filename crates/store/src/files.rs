@@ -41,6 +41,11 @@ fn write_synced(path: &Path, bytes: &[u8]) -> std::io::Result<()> {
 pub struct Folder(PathBuf);
 
 impl Folder {
+    /// The folder for reading. It may be missing.
+    pub fn at(path: &Path) -> Self {
+        Self(path.to_owned())
+    }
+
     /// Opens (and makes) the folder.
     pub fn open(path: &Path) -> std::io::Result<Self> {
         std::fs::create_dir_all(path)?;

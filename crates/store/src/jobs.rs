@@ -1,6 +1,6 @@
 //! Jobs: effects written in the same transaction as their cause, done by the worker, safe to run twice.
 
-use crate::{FromRow, Reader, Result, Tx, args, sql};
+use crate::{FromRow, Reader, Result, Tx, args, messages, sql};
 use civic::id::{Chance, JobId};
 use civic::time::Timestamp;
 use civic::token::Token;
@@ -33,12 +33,35 @@ pub struct Job {
     pub payload: String,
     /// Tries so far, this one not counted.
     pub attempts: i64,
+    pub created_at: Timestamp,
+}
+
+impl Job {
+    /// The tries after which it is given up in any case.
+    pub fn attempts_max(&self) -> i64 {
+        if self.kind == messages::SEND { messages::ATTEMPTS_MAX } else { ATTEMPTS_MAX }
+    }
+
+    /// The pause after this try, in milliseconds. It doubles from two seconds up to an hour.
+    pub fn pause(&self) -> i64 {
+        (2000_i64 << self.attempts.clamp(0, 11)).min(3_600_000)
+    }
+
+    /// When the next try is due if this one fails at `now`; `None` after the last.
+    pub fn next_try(&self, now: Timestamp) -> Option<Timestamp> {
+        (self.attempts + 1 < self.attempts_max()).then(|| now.plus_millis(self.pause()))
+    }
+
+    /// The payload that stays when it is given up. A message loses number and text; any other job can be done [`again`].
+    fn remains(&self) -> String {
+        if self.kind == messages::SEND { messages::purpose(&self.payload) } else { self.payload.clone() }
+    }
 }
 
 impl FromRow for Job {
     const TABLE: &'static str = "job";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
-        Ok(Self { id: row.get()?, kind: row.get()?, payload: row.get()?, attempts: row.get()? })
+        Ok(Self { id: row.get()?, kind: row.get()?, payload: row.get()?, attempts: row.get()?, created_at: row.get()? })
     }
 }
 
@@ -66,7 +89,7 @@ pub fn put(
 pub fn due(tx: &mut Tx<'_>, now: Timestamp, rows_max: u32) -> Result<Vec<Job>> {
     tx.all(
         sql!(
-            "SELECT id, kind, payload, attempts FROM job
+            "SELECT id, kind, payload, attempts, created_at FROM job
              WHERE county_id = $1 AND state = $2 AND due_at <= $3 AND claimed_until <= $3 ORDER BY due_at, id LIMIT $4"
         ),
         args![JobState::Waiting.as_str(), now, rows_max],
@@ -76,10 +99,10 @@ pub fn due(tx: &mut Tx<'_>, now: Timestamp, rows_max: u32) -> Result<Vec<Job>> {
 /// Claims a job by compare-and-set; `false` when another worker was first. A job whose last try neither ended nor failed (its
 /// worker died each time) is given up here.
 pub fn claim(tx: &mut Tx<'_>, job: &Job, now: Timestamp) -> Result<bool> {
-    if job.attempts >= ATTEMPTS_MAX {
+    if job.attempts >= job.attempts_max() {
         tx.run(
             sql!(
-                "UPDATE job SET state = $3, problem = $4, payload = CASE WHEN kind = $8 THEN '' ELSE payload END
+                "UPDATE job SET state = $3, problem = $4, payload = $8
                  WHERE county_id = $1 AND id = $2 AND state = $5 AND attempts = $6 AND claimed_until <= $7"
             ),
             args![
@@ -89,7 +112,7 @@ pub fn claim(tx: &mut Tx<'_>, job: &Job, now: Timestamp) -> Result<bool> {
                 JobState::Waiting.as_str(),
                 job.attempts,
                 now,
-                crate::messages::SEND
+                job.remains()
             ],
         )?;
         return Ok(false);
@@ -113,28 +136,26 @@ pub fn done(tx: &mut Tx<'_>, job: JobId) -> Result<()> {
     Ok(())
 }
 
-/// Notes a failed try of a claimed job: it waits longer each time, and is given up after [`ATTEMPTS_MAX`], where the operator sees
-/// it. `problem` is a word for the operator and never holds a person's text. A worker whose claim has run out changes nothing:
-/// another one has the job, or has ended it. The payload of a message that is given up goes, as that of one that is done: it names a
-/// person, and whoever answers is told to do so in another way. Any other job keeps it and can be done [`again`].
-pub fn failed(tx: &mut Tx<'_>, job: &Job, problem: &str, now: Timestamp) -> Result<()> {
-    let tries = job.attempts + 1;
-    let state = if tries >= ATTEMPTS_MAX { JobState::Failed } else { JobState::Waiting };
-    let wait = 1000_i64.saturating_mul(1 << tries.clamp(0, 12));
+/// Notes a failed try of a claimed job. The job waits until `next`, or is given up without one. `problem` is for the operator and never
+/// holds a person's text. A worker whose claim has run out changes nothing.
+pub fn failed(tx: &mut Tx<'_>, job: &Job, problem: &str, next: Option<Timestamp>) -> Result<()> {
+    let (state, payload) = match next {
+        Some(_) => (JobState::Waiting, job.payload.clone()),
+        None => (JobState::Failed, job.remains()),
+    };
     tx.run(
         sql!(
-            "UPDATE job SET state = $3, problem = $4, due_at = $5, claimed_until = 0,
-                 payload = CASE WHEN $8 THEN '' ELSE payload END
+            "UPDATE job SET state = $3, problem = $4, due_at = $5, claimed_until = 0, payload = $8
              WHERE county_id = $1 AND id = $2 AND state = $6 AND attempts = $7"
         ),
         args![
             job.id,
             state.as_str(),
             problem,
-            now.plus_millis(wait),
+            next.unwrap_or(job.created_at),
             JobState::Waiting.as_str(),
-            tries,
-            tries >= ATTEMPTS_MAX && job.kind == crate::messages::SEND
+            job.attempts + 1,
+            payload
         ],
     )?;
     Ok(())
@@ -161,14 +182,12 @@ pub struct GivenUp {
     pub problem: Option<String>,
     /// When it was queued.
     pub created_at: Timestamp,
-    /// Whether it can be done again.
-    pub whole: bool,
 }
 
 impl FromRow for GivenUp {
     const TABLE: &'static str = "job";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
-        Ok(Self { id: row.get()?, kind: row.get()?, problem: row.get()?, created_at: row.get()?, whole: row.get()? })
+        Ok(Self { id: row.get()?, kind: row.get()?, problem: row.get()?, created_at: row.get()? })
     }
 }
 
@@ -177,9 +196,9 @@ pub fn again(tx: &mut Tx<'_>, job: JobId, now: Timestamp) -> Result<bool> {
     let rows = tx.run(
         sql!(
             "UPDATE job SET state = $3, problem = NULL, attempts = 0, claimed_until = 0, due_at = $4
-             WHERE county_id = $1 AND id = $2 AND state = $5 AND payload <> ''"
+             WHERE county_id = $1 AND id = $2 AND state = $5 AND kind <> $6"
         ),
-        args![job, JobState::Waiting.as_str(), now, JobState::Failed.as_str()],
+        args![job, JobState::Waiting.as_str(), now, JobState::Failed.as_str(), messages::SEND],
     )?;
     Ok(rows == 1)
 }
@@ -208,13 +227,13 @@ pub fn open(tx: &mut Tx<'_>, now: Timestamp) -> Result<Open> {
 }
 
 /// The jobs that were given up, newest first, at most `rows_max`.
-pub fn given_up(tx: &mut Tx<'_>, rows_max: u32) -> Result<Vec<GivenUp>> {
+pub fn given_up(tx: &mut Tx<'_>, with_messages: bool, rows_max: u32) -> Result<Vec<GivenUp>> {
     tx.all(
         sql!(
-            "SELECT id, kind, problem, created_at, payload <> '' FROM job
-             WHERE county_id = $1 AND state = $2 ORDER BY created_at DESC, id DESC LIMIT $3"
+            "SELECT id, kind, problem, created_at FROM job
+             WHERE county_id = $1 AND state = $2 AND ($4 OR kind <> $5) ORDER BY created_at DESC, id DESC LIMIT $3"
         ),
-        args![JobState::Failed.as_str(), rows_max],
+        args![JobState::Failed.as_str(), rows_max, with_messages, messages::SEND],
     )
 }
 

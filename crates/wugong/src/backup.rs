@@ -48,7 +48,7 @@ pub fn run(settings: &Settings, target: &Path, now: Timestamp) -> Result<Made> {
     }
     // Opening what is not there would make it.
     if let Some(file) = installation::file_of(settings).filter(|file| !file.exists()) {
-        bail!("there is no database at {}", file.display());
+        bail!("there is no database at {}, so {}", file.display(), installation::NO_COUNTY);
     }
     let file_name = path.file_name().and_then(|name| name.to_str()).context("the file needs a name")?;
     // Under this name until it is whole and on the disk: what bears the name of a backup is one.
@@ -79,7 +79,7 @@ pub fn run(settings: &Settings, target: &Path, now: Timestamp) -> Result<Made> {
 
 /// Notes the backup in every county's own table, where the operator's page and `wugong doctor` look for it.
 fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<()> {
-    let db = installation::open(settings)?;
+    let db = installation::connect(settings)?;
     // One that is older than the program may lack the table; the backup before a migration is not noted.
     if !store::migrate::waiting(&db)?.is_empty() {
         return Ok(());
@@ -126,10 +126,10 @@ fn write(settings: &Settings, part: &Path, now: Timestamp) -> Result<Made> {
         Out { writer: Writer::new(file), tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new() };
     let origin = copy::out(&settings.database, &mut out).context("the rows of the database")?;
     if out.counties.is_empty() {
-        bail!("there is no county yet, so there is nothing to back up");
+        bail!(installation::NO_COUNTY);
     }
     let Out { mut writer, tables, counties, digests } = out;
-    let folder = Folder::open(&settings.data.join("files")).context("the folder of files")?;
+    let folder = Folder::at(&settings.data.join("files"));
     let mut missing = Vec::new();
     for digest in &digests {
         let name = hex(digest);

@@ -1,8 +1,8 @@
 //! The commands.
 
 use crate::days::Days;
-use crate::settings::{self, Flags, Settings};
-use crate::{Failure, counting, doctor, erase_again, installation, log, serve, verify};
+use crate::settings::{self, Flags, LogForm, Settings};
+use crate::{Failure, counting, doctor, erase_again, installation, log, owner, serve, verify};
 use anyhow::Context;
 use civic::time::Zone;
 use clap::{Args, Parser, Subcommand};
@@ -90,6 +90,8 @@ enum Command {
         /// A new file, or a folder in which it gets a name of the moment
         target: PathBuf,
     },
+    /// Delete old archives from a folder of backups; the newest always stays
+    PruneBackups(crate::prune::Prune),
     /// Hand everything over before the installation closes: a backup, each county's record, and its public pages as plain files
     Export {
         /// A folder that is not there yet
@@ -212,13 +214,57 @@ pub fn main(args: impl Iterator<Item = OsString>) -> ExitCode {
     }
 }
 
+impl Command {
+    /// Whether it works on the installation's database. The demo and the bench make their own.
+    fn uses_installation(&self) -> bool {
+        match self {
+            Self::Verify { file, .. } => file.is_none(),
+            Self::Serve { .. }
+            | Self::Work
+            | Self::Doctor { .. }
+            | Self::Migrate
+            | Self::County(_)
+            | Self::Record(_)
+            | Self::Jobs { .. }
+            | Self::Backup { .. }
+            | Self::Export { .. }
+            | Self::Restore(_)
+            | Self::EraseAgain { .. } => true,
+            _ => false,
+        }
+    }
+}
+
+/// Names the database on standard error, and sets owner and mode of the files that the command will make.
+fn enter(settings: &Settings, command: &Command) {
+    let database = installation::database_name(settings);
+    if settings.log == LogForm::Json || matches!(command, Command::Serve { .. } | Command::Work) {
+        tracing::info!(database, "opening");
+    } else {
+        let _ = writeln!(std::io::stderr(), "Database: {database}");
+    }
+    let adopted = owner::adopt(&settings.data).unwrap_or_else(|error| {
+        tracing::warn!(%error, "new files will belong to root, not to the owner of the data folder");
+        false
+    });
+    // A web server must be able to read the public pages of an export.
+    if matches!(command, Command::Restore(_)) || (adopted && !matches!(command, Command::Export { .. })) {
+        owner::keep_private();
+    }
+}
+
 fn run(cli: Cli) -> Result<(), Failure> {
     let mut flags = cli.flags;
     if let Command::Demo(options) = &cli.command {
         crate::trial::prepare(options, &mut flags);
     }
-    let settings = Settings::find(&flags).map_err(Failure::usage)?;
+    let installed = cli.command.uses_installation();
+    let settings =
+        Settings::find(&flags, installed || matches!(cli.command, Command::Settings { .. })).map_err(Failure::usage)?;
     log::start(&settings);
+    if installed {
+        enter(&settings, &cli.command);
+    }
     match cli.command {
         Command::Serve { migrate, no_worker } => {
             let db = serve::ready(&settings, migrate)?;
@@ -248,12 +294,14 @@ fn run(cli: Cli) -> Result<(), Failure> {
             doctor::ended(&findings)
         }
         Command::Migrate => {
-            let db = installation::open(&settings)?;
+            let db = installation::existing(&settings)?;
             let applied = store::migrate::migrate(&db, installation::now())?;
             say(&match applied {
                 0 => "The database was up to date already.\n".to_owned(),
                 n => format!("The database was brought up to date ({n} steps).\n"),
-            })
+            })?;
+            installation::some_counties(&db)?;
+            Ok(())
         }
         Command::County(CountyCommand::Create(create)) => say(&crate::county::create(&settings, &create)?),
         Command::County(CountyCommand::Host { host, county }) => {
@@ -303,10 +351,12 @@ fn run(cli: Cli) -> Result<(), Failure> {
         Command::Recount(recount) => counting::run(&count::command::Command::Recount(recount), None),
         Command::Jobs { county } => jobs(&settings, county.as_deref()),
         Command::Backup { target } => backup(&settings, &target),
+        Command::PruneBackups(prune) => say(&crate::prune::run(&prune, installation::now())?),
         Command::Export { folder } => export_all(&settings, &folder),
         Command::Restore(restore) => say(&crate::restore::run(&settings, &restore, &words(restore.lang.as_deref()))?),
         Command::EraseAgain { file } => {
             let db = serve::ready(&settings, false)?;
+            installation::some_counties(&db)?;
             let path = file.unwrap_or_else(|| settings.data.join(erase_again::NAME));
             let done = erase_again::run(&db, &path)?;
             say(&format!("{} erased again; {} needed nothing.\n", done.erased, done.left))
@@ -376,7 +426,7 @@ fn words(named: Option<&str>) -> W {
 fn one_or_all(db: &Db, named: Option<&str>) -> Result<Vec<County>, Failure> {
     Ok(match named {
         Some(_) => vec![installation::county(db, named)?],
-        None => installation::counties(db)?,
+        None => installation::some_counties(db)?,
     })
 }
 
@@ -391,7 +441,7 @@ fn jobs(settings: &Settings, named: Option<&str>) -> Result<(), Failure> {
         let line = if line.is_empty() { "no jobs".to_owned() } else { line.join(", ") };
         say(&format!("{}: {line}\n", county.name))?;
         let zone = Zone::named(&county.zone).unwrap_or_else(Zone::china);
-        for job in db.read_now(county.id, |tx| store::jobs::given_up(tx, GIVEN_UP_MAX))? {
+        for job in db.read_now(county.id, |tx| store::jobs::given_up(tx, true, GIVEN_UP_MAX))? {
             let (day, why) = (zone.day(job.created_at), job.problem.unwrap_or_default());
             say(&format!("  {day} {} {}: {why}\n", job.kind, job.id))?;
         }
@@ -404,12 +454,13 @@ fn export_all(settings: &Settings, folder: &Path) -> Result<(), Failure> {
         return Err(Failure::usage(anyhow::anyhow!("{} is there already; nothing is overwritten", folder.display())));
     }
     let db = serve::ready(settings, false)?;
+    let counties = installation::some_counties(&db)?;
     let app = serve::assemble(settings, &db, None, settings.base_url.clone().unwrap_or_default())?;
     crate::work::Worker::new(app.clone()).seal()?;
     installation::make_private(folder)?;
     // A missing photo must not keep the rest back; the command still ends with the backup's failure.
     let backed_up = backup(settings, &folder.join("backup.zip"));
-    for county in installation::counties(&db)? {
+    for county in counties {
         let code = &county.division_code;
         export(settings, &folder.join(format!("record-{code}.jsonl")), Some(code))?;
         let pages = folder.join(format!("public-{code}"));

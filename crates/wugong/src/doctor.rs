@@ -1,5 +1,7 @@
 //! `wugong doctor`: looks at everything that an installation rests on, and says of each thing what was found and what to do.
 
+mod dates;
+
 use crate::settings::{LogForm, Messages, Settings};
 use crate::{Failure, installation, machine, packs};
 use anyhow::Result;
@@ -83,11 +85,14 @@ pub fn examine(settings: &Settings, now: Timestamp) -> Vec<Finding> {
     fonts(&mut f, settings);
     if let Some(db) = database(&mut f, settings, now) {
         for county in installation::counties(&db).unwrap_or_default() {
-            if let Err(error) = of_county(&mut f, &db, &county, now) {
+            let dated = dates::examine(&mut f, settings, &db, &county, now);
+            if let Err(error) = dated.and(of_county(&mut f, &db, &county, now)) {
                 f.wrong("county", format!("{}: {error}", county.name), "see what the database says");
             }
         }
     }
+    // A wrong clock makes backups look old and workers late, so the operator reads of it first.
+    f.0.sort_by_key(|finding| finding.what != "clock" || finding.grade == Grade::Good);
     f.0
 }
 
@@ -96,6 +101,12 @@ fn folder(f: &mut Findings, settings: &Settings) {
     if !data.is_dir() {
         let todo = "name the folder with `data`, or make it: `wugong county create` does";
         return f.wrong("folder of data", format!("{} is not there", data.display()), todo);
+    }
+    for name in ["wugong.db", "secret", "files", crate::erase_again::NAME] {
+        if crate::owner::left_to_root(data, &data.join(name)) {
+            let todo = format!("unless the service runs as root: chown -R --reference={0} {0}", data.display());
+            f.look("owner", format!("{name} belongs to root, and its folder does not"), &todo);
+        }
     }
     let probe = data.join(format!(".doctor-{}", std::process::id()));
     let written = std::fs::write(&probe, b"x").and_then(|()| std::fs::remove_file(&probe));
@@ -280,7 +291,7 @@ fn database(f: &mut Findings, settings: &Settings, now: Timestamp) -> Option<Db>
         return None;
     }
     // Opening refuses an engine that is too old, an encoding and an order of texts that do not fit, and says what to do.
-    let opened = installation::open(settings).and_then(|db| Ok((store::about::about(&settings.database)?, db)));
+    let opened = installation::connect(settings).and_then(|db| Ok((store::about::about(&settings.database)?, db)));
     let (about, db) = match opened {
         Ok(opened) => opened,
         Err(error) => {
@@ -291,6 +302,10 @@ fn database(f: &mut Findings, settings: &Settings, now: Timestamp) -> Option<Db>
     f.good("database", format!("{engine} {}, {} MiB, texts: {}", about.version, about.bytes >> 20, about.texts));
     match store::migrate::waiting(&db) {
         Ok(waiting) if waiting.is_empty() => f.good("schema", "up to date"),
+        Ok(waiting) if waiting.len() == store::migrate::total() => {
+            f.wrong("county", "there is none yet", "`wugong county create`, or `wugong restore`");
+            return None;
+        }
         Ok(waiting) => {
             f.wrong("schema", format!("waiting: {}", waiting.join(", ")), "`wugong backup`, then `wugong migrate`");
             return None;
@@ -344,21 +359,20 @@ fn clock(f: &mut Findings, settings: &Settings, now: Timestamp, theirs: Option<i
 }
 
 fn of_county(f: &mut Findings, db: &Db, county: &County, now: Timestamp) -> Result<()> {
-    let (open, backups, sealed, unsealed) = db.read_now(county.id, move |tx| {
+    let (open, backups, delayed, unsealed) = db.read_now(county.id, move |tx| {
         Ok::<_, store::Error>((
             store::jobs::open(tx, now)?,
             store::backup::last(tx, 1)?,
-            store::record::entry::last_sealed(tx)?,
+            store::messages::delayed(tx)?,
             store::record::entry::unsealed_since(tx)?,
         ))
     })?;
     let name = &county.name;
-    // In a demo days were let pass.
-    if !county.demo && sealed.is_some_and(|at| at.millis() > now.millis().saturating_add(MINUTE_MS)) {
-        f.wrong(
-            "clock",
-            format!("{name}: the last entry of the record is from the future, so the clock went back"),
-            "set the clock right before anybody writes",
+    if delayed > 0 {
+        f.look(
+            "messages",
+            format!("{name}: {delayed} wait for another try"),
+            "ask the gateway; the log says why it refuses",
         );
     }
     let late = |at: Option<Timestamp>, ms: i64| at.is_some_and(|at| now.millis().saturating_sub(at.millis()) > ms);
@@ -373,7 +387,7 @@ fn of_county(f: &mut Findings, db: &Db, county: &County, now: Timestamp) -> Resu
         n => f.look(
             "jobs",
             format!("{name}: {n} were given up"),
-            "`wugong jobs` says why; the operator's page lets them be done again",
+            "`wugong jobs` says why; the operator's page says what to do",
         ),
     }
     match backups.first() {

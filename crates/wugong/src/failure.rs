@@ -6,7 +6,7 @@ use std::fmt;
 #[derive(Debug)]
 pub struct Failure {
     /// The exit code: 1 something went wrong, 2 it was called wrongly or a setting is wrong, 3 the record was altered, 4 the
-    /// database is older than the program, 5 a file is no backup of this program, damaged or of a newer one. Counts have their own: 1 a
+    /// database is missing or older than the program, 5 a file is no backup of this program, damaged or of a newer one. Counts have their own: 1 a
     /// difference was found, 2 it was called wrongly or a file cannot be read, 3 nothing fits what was asked for.
     pub code: u8,
     error: anyhow::Error,
@@ -39,6 +39,10 @@ impl Failure {
     /// A file is no backup of this program, is damaged, or was made by a newer program.
     pub fn unfit(error: anyhow::Error) -> Self {
         Self { code: 5, error }
+    }
+    /// The database is missing or has no schema. As with an old schema, a restart does not help.
+    pub fn empty(error: anyhow::Error) -> Self {
+        Self { code: 4, error }
     }
     /// The database is older than the program.
     pub fn migrations(waiting: &[&str]) -> Self {

@@ -1,6 +1,7 @@
 //! What every command begins with: the folder of data, the database, the secret, the clock and chance of this machine.
 
-use crate::settings::Settings;
+use crate::Failure;
+use crate::settings::{Settings, without_password};
 use anyhow::{Context, Result, anyhow, bail};
 use civic::id::Chance;
 use civic::time::Timestamp;
@@ -42,6 +43,36 @@ impl Chance for Unforeseen {
 /// Opens the database, and makes the folder of data where there is none.
 pub fn open(settings: &Settings) -> Result<Db> {
     make_private(&settings.data)?;
+    connect(settings)
+}
+
+/// The error of a command that finds no county.
+pub const NO_COUNTY: &str = "there is no county here. Make a county with `wugong county create`, or bring one back with `wugong restore`. \
+    If it lies elsewhere, name it with --settings, --data or --database";
+
+/// Opens a database that has a schema, and makes nothing. A missing or empty database is [`Failure::empty`].
+pub fn existing(settings: &Settings) -> Result<Db, Failure> {
+    let empty = || Failure::empty(anyhow!("{}: {NO_COUNTY}", database_name(settings)));
+    if let Some(file) = file_of(settings)
+        && !file.try_exists().with_context(|| format!("{} cannot be read", file.display()))?
+    {
+        return Err(empty());
+    }
+    let db = connect(settings)?;
+    let waiting = store::migrate::waiting(&db).context("the schema of the database cannot be read")?;
+    if waiting.len() == store::migrate::total() { Err(empty()) } else { Ok(db) }
+}
+
+/// The database for an operator to read: an absolute path, or an address without its password.
+pub fn database_name(settings: &Settings) -> String {
+    match file_of(settings) {
+        Some(file) => std::path::absolute(&file).unwrap_or(file).display().to_string(),
+        None => without_password(&settings.database),
+    }
+}
+
+/// Opens the database without making the folder of data.
+pub(crate) fn connect(settings: &Settings) -> Result<Db> {
     let options = Options { url: settings.database.clone(), threads: settings.database_threads };
     Db::open(&options).map_err(|error| anyhow!("the database cannot be opened: {error}"))
 }
@@ -110,12 +141,16 @@ pub fn counties(db: &Db) -> Result<Vec<County>> {
     Ok(db.shared_now(false, county::all)?)
 }
 
+/// Every county; an error if there is none.
+pub fn some_counties(db: &Db) -> Result<Vec<County>> {
+    Some(counties(db)?).filter(|all| !all.is_empty()).context(NO_COUNTY)
+}
+
 /// The county that a command is about: the one that is named by code, name or host, or the only one there is.
 pub fn county(db: &Db, named: Option<&str>) -> Result<County> {
-    let all = counties(db)?;
+    let all = some_counties(db)?;
     let list = || all.iter().map(|c| format!("{} {}", c.division_code, c.name)).collect::<Vec<_>>().join(", ");
     match named {
-        None if all.is_empty() => bail!("there is no county yet; make one with `wugong county create`"),
         None => match all.as_slice() {
             [only] => Ok(only.clone()),
             _ => bail!("there are several counties, say which one with --county: {}", list()),

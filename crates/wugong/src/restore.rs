@@ -232,7 +232,7 @@ fn fill(
     if !lines.is_empty() {
         let text: String = lines.iter().map(|line| format!("{line}\n")).collect();
         let part = beside(&place.erased);
-        keep(&part, text.as_bytes(), false)?;
+        keep(&part, text.as_bytes())?;
         std::fs::rename(&part, &place.erased)?;
         let again = erase_again::run(&db, &place.erased)?;
         let _ = writeln!(said, "{} erased again; {} needed nothing.", again.erased, again.left);
@@ -273,14 +273,14 @@ fn put_in_place(place: &Place, reader: &mut Reader) -> Result<()> {
         std::fs::create_dir_all(&place.rules)?;
         let to = place.rules.join(&name);
         if !to.exists() {
-            keep(&to, &reader.bytes(&format!("rules/{name}"))?, false)?;
+            keep(&to, &reader.bytes(&format!("rules/{name}"))?)?;
         }
     }
     for name in reader.below("beside/") {
         let bytes = reader.bytes(&format!("beside/{name}"))?;
         match name.as_str() {
-            backup::SECRET => keep(&place.secret, &bytes, true)?,
-            Days::NAME => keep(&place.days, &bytes, false)?,
+            backup::SECRET => keep(&place.secret, &bytes)?,
+            Days::NAME => keep(&place.days, &bytes)?,
             _ => {}
         }
     }
@@ -299,13 +299,15 @@ fn put_in_place(place: &Place, reader: &mut Reader) -> Result<()> {
     Ok(())
 }
 
-fn keep(path: &Path, bytes: &[u8], hidden: bool) -> Result<()> {
+fn keep(path: &Path, bytes: &[u8]) -> Result<()> {
     use std::io::Write;
     let write = || -> io::Result<()> {
+        // Root must not write through a link that lies here.
+        let _ = std::fs::remove_file(path);
         let mut options = std::fs::OpenOptions::new();
-        options.write(true).create(true).truncate(true);
+        options.write(true).create_new(true);
         #[cfg(unix)]
-        std::os::unix::fs::OpenOptionsExt::mode(&mut options, if hidden { 0o600 } else { 0o640 });
+        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
         let mut file = options.open(path)?;
         file.write_all(bytes)?;
         file.sync_all()

@@ -19,9 +19,9 @@ use std::time::Duration;
 use store::Db;
 use store::files::Folder;
 
-/// Opens the database and makes sure that its schema is this program's. `migrate` brings it up to date instead of refusing.
+/// Opens the database and makes sure that its schema is this program's. `migrate` makes or upgrades it instead of refusing.
 pub fn ready(settings: &Settings, migrate: bool) -> std::result::Result<Db, Failure> {
-    let db = installation::open(settings)?;
+    let db = if migrate { installation::open(settings)? } else { installation::existing(settings)? };
     let waiting = store::migrate::waiting(&db).context("the schema of the database cannot be read")?;
     if !waiting.is_empty() {
         if !migrate {
@@ -37,6 +37,7 @@ pub type Greeting<'g> = &'g dyn Fn(&str) -> String;
 
 /// Puts the application together: what the pages and the worker work with.
 pub(crate) fn assemble(settings: &Settings, db: &Db, days: Option<Arc<Days>>, base_url: String) -> Result<App> {
+    installation::make_private(&settings.data)?;
     let files = Folder::open(&settings.data.join("files")).context("the folder of files cannot be made")?;
     let today = Zone::china().day(installation::now());
     let packs = packs::all(settings.rules.as_deref(), today)?;

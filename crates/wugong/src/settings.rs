@@ -4,6 +4,8 @@
 //! This is the one place that reads the environment. What each setting means stands at its line in [`ALL`], and
 //! `docs/settings.md` is made from there.
 
+mod etc;
+
 use crate::region::Region;
 use anyhow::{Context, Result, bail};
 use site::frame::Lang;
@@ -38,7 +40,7 @@ macro_rules! settings {
         /// A flag for every setting.
         #[derive(clap::Args, Clone, Debug, Default)]
         pub struct Flags {
-            /// A file of settings (TOML); also WUGONG_SETTINGS
+            /// A file of settings (TOML); also WUGONG_SETTINGS; by default /etc/wugong/settings.toml
             #[arg(long, value_name = "FILE", global = true)]
             pub settings: Option<PathBuf>,
             $(
@@ -83,6 +85,8 @@ settings! {
         "The https:// URL of a message gateway, or log. Use log only for trials: it writes messages and codes to DATA/messages.log.";
     messages_secret = "" (hidden):
         "Bearer token that Wugong sends to the gateway in the Authorization header.";
+    messages_signature = "五共":
+        "Sender's name that the carrier approved, up to 20 characters. Every message begins with it in 【】. Empty leaves it out.";
     secret_file = "DATA/secret":
         "File with the 32-byte key for codes and forms. The first start creates it. All servers of one database need the same key.";
     log = "auto":
@@ -170,6 +174,8 @@ pub struct Settings {
     pub fonts: Option<PathBuf>,
     /// Where messages go.
     pub messages: Messages,
+    /// The sender's name, without brackets; may be empty.
+    pub messages_signature: String,
     /// The file with the secret.
     pub secret_file: PathBuf,
     /// How the log looks.
@@ -196,13 +202,22 @@ impl Settings {
         self.fonts.iter().cloned().chain(paper::pdf::FOLDERS.iter().map(PathBuf::from)).collect()
     }
     /// Finds every setting: from flags, this process's environment and the file that one of them names.
+    /// With `installed`, the service's files apply where no other file is named.
     #[expect(clippy::disallowed_methods, reason = "this is the one place that reads the environment")]
-    pub fn find(flags: &Flags) -> Result<Self> {
-        let variables: BTreeMap<String, String> = std::env::vars_os()
+    pub fn find(flags: &Flags, installed: bool) -> Result<Self> {
+        let mut variables: BTreeMap<String, String> = std::env::vars_os()
             .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)))
             .filter(|(name, _)| name.starts_with("WUGONG_"))
             .collect();
         let named = flags.settings.clone().or_else(|| variables.get("WUGONG_SETTINGS").map(PathBuf::from));
+        let data = flags.data.as_ref().or(variables.get("WUGONG_DATA"));
+        let named =
+            named.or_else(|| (installed && etc::applies(data.map(Path::new))).then(|| PathBuf::from(etc::SETTINGS)));
+        if installed && named.as_deref() == Some(Path::new(etc::SETTINGS)) {
+            for (name, value) in etc::secrets()? {
+                variables.entry(name).or_insert(value);
+            }
+        }
         let file = match named {
             None => None,
             Some(path) => {
@@ -311,6 +326,11 @@ impl Settings {
             url if url.starts_with("https://") || local(url) => Messages::Gateway { url: url.to_owned(), secret },
             _ => return Err(wrong("messages", source, &messages, "log or an https:// address")),
         };
+        let (signature, source) = take("messages_signature");
+        let messages_signature = signature.trim().trim_matches(['【', '】']).trim().to_owned();
+        if messages_signature.chars().count() > 20 || messages_signature.contains(['【', '】', '\n']) {
+            return Err(wrong("messages_signature", source, &signature, "one name of up to 20 characters"));
+        }
         let (log, source) = take("log");
         let log = match log.as_str() {
             "human" => LogForm::Human,
@@ -364,6 +384,7 @@ impl Settings {
             rules: (!rules.is_empty()).then(|| PathBuf::from(rules)),
             fonts: (!fonts.is_empty()).then(|| PathBuf::from(fonts)),
             messages,
+            messages_signature,
             secret_file,
             log,
             log_level,
@@ -405,8 +426,13 @@ fn local(url: &str) -> bool {
         .any(|host| rest.strip_prefix(host).is_some_and(|after| after.is_empty() || after.starts_with([':', '/'])))
 }
 
-/// `postgres://user:password@host` with the password covered.
-fn without_password(value: &str) -> String {
+/// An address with its password covered, before the host or in the query.
+pub(crate) fn without_password(value: &str) -> String {
+    let value = match value.split_once("password=") {
+        Some((before, rest)) => format!("{before}password=(hidden){}", rest.trim_start_matches(|c| c != '&')),
+        None => value.to_owned(),
+    };
+    let value = value.as_str();
     let Some((scheme, rest)) = value.split_once("://") else { return value.to_owned() };
     let Some((who, host)) = rest.rsplit_once('@') else { return value.to_owned() };
     let user = who.split(':').next().unwrap_or_default();
@@ -443,6 +469,8 @@ pub fn document() -> String {
         "# Settings\n\n\
          You can give each setting as a flag (`--base-url`), an environment variable (`WUGONG_BASE_URL`) or a key in a TOML file (`base_url`).\n\
          Name the file with `--settings FILE` or `WUGONG_SETTINGS`. Flags override the environment, and the environment overrides the file.\n\
+         Without either, Wugong reads `/etc/wugong/settings.toml` and the `WUGONG_NAME=value` lines of `/etc/wugong/secrets`, as the service does.\n\
+         It ignores both if `--data` or `WUGONG_DATA` names another folder than that file. Write absolute paths into the file.\n\
          `wugong settings --explain` prints each value and its source. Wugong refuses to start with an unknown setting.\n\n\
          | name | default | meaning |\n\
          |---|---|---|\n",
@@ -462,16 +490,7 @@ pub fn document() -> String {
          ```\n\n\
          Keep secrets out of files that other users can read. Use `WUGONG_MESSAGES_SECRET` and `WUGONG_DATABASE` instead.\n\n\
          ## Gateway requests\n\n\
-         ```\n\
-         POST /send\n\
-         Authorization: Bearer the-secret\n\
-         Idempotency-Key: 01a2b3c4-...\n\
-         Content-Type: application/json\n\n\
-         {\"id\":\"01a2b3c4-...\",\"to\":\"13900000000\",\"text\":\"...\"}\n\
-         ```\n\n\
-         The gateway accepts a message by returning a 2xx status within five seconds. Otherwise Wugong retries with growing delays.\n\
-         It makes at most eight attempts, all with the same key. For a key that it has already accepted, the gateway must return 200 and send nothing.\n\
-         After the last attempt, the operator sees the message among the failed jobs.\n\n\
+         [Text messages](messages.md) describes the requests, the templates and the retries.\n\n\
          ## Health checks\n\n\
          | path | response | used by |\n\
          |---|---|---|\n\

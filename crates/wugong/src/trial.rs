@@ -54,6 +54,9 @@ pub(crate) fn run(settings: &Settings, options: &Demo) -> Result<(), Failure> {
     only_demos(settings, &counties)?;
     if counties.is_empty() {
         make(&db, settings, options, installation::now())?;
+        db.settle()?;
+        #[cfg(unix)]
+        start_again();
     }
     let county = installation::county(&db, None)?;
     let passage = Arc::new(Days::open(&settings.data).context("the days that this demo let pass")?);
@@ -67,6 +70,19 @@ pub(crate) fn run(settings: &Settings, options: &Demo) -> Result<(), Failure> {
     }
     let tour = std::fs::read_to_string(settings.data.join(TOUR)).ok().and_then(|text| kept(&text));
     Ok(serve::serve(settings, db, Some(passage), true, &|url| greeting(&county.name, url, tour.as_ref()))?)
+}
+
+/// Replaces this process by a fresh one with the same id, which finds the county and serves it. The allocator would keep the memory that
+/// making the county took. If the replacement fails, this process serves.
+#[cfg(unix)]
+fn start_again() {
+    use std::os::unix::process::CommandExt;
+    let arguments = std::env::args_os().skip(1).filter(|argument| argument != "--fresh");
+    let error = match std::env::current_exe() {
+        Ok(program) => std::process::Command::new(program).args(arguments).exec(),
+        Err(error) => error,
+    };
+    tracing::warn!(%error, "the demo keeps the memory that making it took");
 }
 
 /// Makes the county of that seed, and says what is being made.

@@ -3,7 +3,7 @@
 
 use crate::messages::Port;
 use anyhow::Result;
-use civic::id::{AnswerId, Chance};
+use civic::id::Chance;
 use civic::people::opening;
 use civic::record::Actor;
 use civic::time::{Day, Timestamp, Zone};
@@ -12,7 +12,7 @@ use site::frame::AGAIN_MS;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::thread::JoinHandle;
 use std::time::Duration;
-use store::jobs::{ATTEMPTS_MAX, Job};
+use store::jobs::Job;
 use store::messages::{Message, SEND};
 use store::people::county::County;
 use store::{Db, Deed, Done, Error, Quiet, Tx};
@@ -126,54 +126,78 @@ impl Worker {
     fn job(&self, county: &County, job: Job, port: &dyn Port) -> Result<Option<bool>> {
         let now = self.0.now();
         let zone = Zone::named(&county.zone).unwrap_or_else(Zone::china);
-        let message = (job.kind == SEND).then(|| Message::parse(&job.payload));
-        if let Some(Some(message)) = &message
+        let message = (job.kind == SEND).then(|| Message::parse(&job.payload)).flatten();
+        if let Some(message) = &message
             && self.hold(county, &job, message)?
         {
             return Ok(None);
         }
-        let answer = message.as_ref().and_then(|m| m.as_ref()).and_then(|m| m.answer);
-        let (app, claimed, today) = (self.0.clone(), job.clone(), zone.day(now));
+        let (app, claimed, carried, today) = (self.0.clone(), job.clone(), message.clone(), zone.day(now));
         let mine = self.db().write_now(county.id, move |tx| {
             let mine = store::jobs::claim(tx, &claimed, now)?;
             // A job whose workers all died on the way was given up just now.
-            let lost = answer.filter(|_| !mine && claimed.attempts >= ATTEMPTS_MAX);
+            let lost = carried.as_ref().filter(|_| !mine && claimed.attempts >= claimed.attempts_max());
             end(tx, lost, false, today, now, &mut app.chance()).map(|done| done.map(|()| mine))
         })?;
         if !mine {
             return Ok(None);
         }
-        let outcome = match &message {
-            // A worker that was away for days does not send the codes of all these days.
-            Some(Some(message)) if message.until.is_some_and(|until| until < now) => Ok(()),
-            Some(Some(message)) => port.send(job.id, message),
-            Some(None) => Err("the message cannot be read".to_owned()),
-            None if job.kind == store::people::erasure::JOB => self.note_erasure(county, &job),
-            None if job.kind == store::decide::promise::source::JOB => {
-                site::decide::promise::fill(&self.0, county).map_err(|error| format!("{error:?}"))
+        // A failure holds the problem and the moment of the next try.
+        let outcome: std::result::Result<(), (String, Option<Timestamp>)> = match &message {
+            Some(message) if self.outdated(county, &job, message)? => {
+                Err(("it was out of date before it could be sent".to_owned(), None))
             }
-            None if job.kind == store::manage::roster::REMIND => self.remind(county, &job),
-            None if job.kind == store::search::JOB => {
-                store::search::fill(self.db(), county.id).map_err(|error| error.to_string())
-            }
-            None => Err("no worker knows this kind of job".to_owned()),
+            Some(message) => port.send(job.id, message).map_err(|refused| {
+                let next = refused.next_try(&job, message, self.0.now());
+                (refused.problem, next)
+            }),
+            None => self.other(county, &job).map_err(|problem| (problem, job.next_try(self.0.now()))),
         };
-        if let Err(problem) = &outcome {
+        if let Err((problem, _)) = &outcome {
             tracing::warn!(job = %job.id, kind = job.kind, attempt = job.attempts + 1, problem, "a job failed");
         }
         let ended = self.0.now();
         let (well, today) = (outcome.is_ok(), zone.day(ended));
-        let last = job.attempts + 1 >= ATTEMPTS_MAX;
-        let answer = answer.filter(|_| well || last);
+        let message = message.filter(|_| !matches!(outcome, Err((_, Some(_)))));
+        let late = well && message.is_some() && job.attempts > 0 && zone.day(job.created_at) < today;
         let app = self.0.clone();
         self.db().write_now(county.id, move |tx| {
             match &outcome {
                 Ok(()) => store::jobs::done(tx, job.id)?,
-                Err(problem) => store::jobs::failed(tx, &job, problem, ended)?,
+                Err((problem, next)) => store::jobs::failed(tx, &job, problem, *next)?,
             }
-            end(tx, answer, well, today, ended, &mut app.chance())
+            if late {
+                store::decide::poll_paper::asked_late(tx, job.id, today)?;
+            }
+            end(tx, message.as_ref(), well, today, ended, &mut app.chance())
         })?;
         Ok(Some(well))
+    }
+
+    /// Does a job that carries no message.
+    fn other(&self, county: &County, job: &Job) -> std::result::Result<(), String> {
+        match job.kind.as_str() {
+            SEND => Err("the message cannot be read".to_owned()),
+            store::people::erasure::JOB => self.note_erasure(county, job),
+            store::decide::promise::source::JOB => {
+                site::decide::promise::fill(&self.0, county).map_err(|error| format!("{error:?}"))
+            }
+            store::manage::roster::REMIND => self.remind(county, job),
+            store::search::JOB => store::search::fill(self.db(), county.id).map_err(|error| error.to_string()),
+            _ => Err("no worker knows this kind of job".to_owned()),
+        }
+    }
+
+    /// Whether a message has expired, or brings a sign-in code that was used or replaced since its first try.
+    fn outdated(&self, county: &County, job: &Job, message: &Message) -> Result<bool> {
+        if message.at_once && job.attempts > 0 {
+            let phone = message.to.clone();
+            let code = self.db().read_now(county.id, move |tx| store::people::phone_code::get(tx, &phone))?;
+            if code.is_none_or(|code| code.sent > job.created_at) {
+                return Ok(true);
+            }
+        }
+        Ok(message.until.is_some_and(|until| until <= self.0.now()))
     }
 
     /// Holds a message during the quiet hours of its phone, and says whether it did. Every try passes here, a repeated one too.
@@ -216,8 +240,13 @@ impl Worker {
             .write_now(county.id, move |tx| {
                 if let Some(found) = store::manage::roster::take_reminder(tx, &payload, today)? {
                     let day = w.day(&found.from, &today);
-                    let text = w.t3("roster-reminder", "day", day, "task", &found.task, "spot", &found.spot);
-                    store::messages::send_until(tx, zone.end(found.from), &found.phone, &text, now, &mut app.chance())?;
+                    let text = site::message::REMINDER.fill(&w, &found.phone, [&day, &found.task, &found.spot]);
+                    store::messages::send(
+                        tx,
+                        &Message { until: Some(zone.end(found.from)), ..text },
+                        now,
+                        &mut app.chance(),
+                    )?;
                 }
                 Ok::<_, Error>(tx.commit_quiet(Quiet::Job, ()))
             })
@@ -248,6 +277,7 @@ impl Worker {
                     gone += store::people::opening::forget(tx, today.plus(-opening::KEPT_DAYS), SWEEP_ROWS)?;
                     gone +=
                         store::manage::roster::forget(tx, today.plus(-civic::manage::roster::KEPT_DAYS), SWEEP_ROWS)?;
+                    gone += store::messages::forget(tx, now.plus_millis(-JOB_MS), SWEEP_ROWS)?;
                     gone += store::jobs::forget(tx, now.plus_millis(-JOB_MS), SWEEP_ROWS)?;
                     Ok::<_, Error>(tx.commit_quiet(Quiet::Session, gone))
                 })?;
@@ -370,17 +400,20 @@ impl Worker {
     }
 }
 
-/// Ends the unit of work of a job; where the job brought an answer, the answer's state follows.
+/// Ends the unit of work of a job. If its message has ended, an answer notes that, and a failed notification goes to print.
 fn end(
     tx: &mut Tx<'_>,
-    answer: Option<AnswerId>,
+    message: Option<&Message>,
     taken: bool,
     today: Day,
     now: Timestamp,
     chance: &mut dyn Chance,
 ) -> std::result::Result<Done<()>, Error> {
     let mut deed = Deed::new(tx, Actor::NOBODY, now, today, chance);
-    if let Some(id) = answer {
+    if let Some((id, village)) = message.and_then(|one| one.note).filter(|_| !taken) {
+        store::people::notification::print(deed.tx, id, village)?;
+    }
+    if let Some(id) = message.and_then(|one| one.answer) {
         store::decide::answer::message_ended(&mut deed, id, taken)?;
     }
     Ok(deed.done_or(Quiet::Job, ()))

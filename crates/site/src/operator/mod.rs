@@ -1,5 +1,7 @@
 //! The page for whoever keeps the county's installation running: jobs, backups, room, what is slow. Nothing of persons stands on it.
 
+mod messages;
+
 use crate::frame::{Error, Fields, Page, Result, Route, View, Visit, see_other};
 use askama::Template;
 use axum::response::Response;
@@ -24,7 +26,6 @@ struct JobView {
     kind: String,
     when: String,
     problem: String,
-    whole: bool,
 }
 
 struct BackupView {
@@ -54,6 +55,8 @@ struct OperatorPage {
     late: Option<String>,
     unsealed: Option<String>,
     jobs: Vec<JobView>,
+    delayed: i64,
+    unsent: Vec<messages::Line>,
     backups: Vec<BackupView>,
     room: Option<(u64, u64)>,
     memory: Option<u64>,
@@ -76,13 +79,14 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
         .read(move |tx| {
             Ok((
                 jobs::open(tx, now)?,
-                jobs::given_up(tx, JOBS_MAX)?,
+                jobs::given_up(tx, false, JOBS_MAX)?,
                 backup::last(tx, BACKUPS_MAX)?,
                 record::entry::unsealed_since(tx)?,
                 crate::retirement::proposed(tx, &county, today)?.len(),
             ))
         })
         .await?;
+    let (delayed, unsent) = messages::load(&visit).await?;
     let w = visit.w();
     let measures = visit.app.measures();
     let mut routes = measures.routes();
@@ -105,6 +109,8 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
             .map(|word| w.t(&format!("operator-done-{word}"))),
         version: format!("Wugong {}, {engine}", env!("CARGO_PKG_VERSION")),
         unused,
+        delayed,
+        unsent,
         waiting: open.waiting,
         failed: open.failed,
         late: late(open.late),
@@ -116,7 +122,6 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
                 when: moment(&visit, job.created_at),
                 kind: job.kind,
                 problem: job.problem.unwrap_or_default(),
-                whole: job.whole,
             })
             .collect(),
         backups: backups

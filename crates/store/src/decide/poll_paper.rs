@@ -114,6 +114,15 @@ pub fn ask(tx: &mut Tx<'_>, poll: PollId, voter: Uuid, message: JobId, today: Da
     )
 }
 
+/// Starts the time to object anew if this delayed message asked a voter.
+pub fn asked_late(tx: &mut Tx<'_>, message: JobId, today: Day) -> Result<()> {
+    tx.run(
+        sql!("UPDATE poll_ballot SET asked_on = $3 WHERE county_id = $1 AND message_id = $2"),
+        args![message, today],
+    )?;
+    Ok(())
+}
+
 /// Notes that a voter objects to a request or to a sheet in their name. Answers `false` if there is neither.
 pub fn object(tx: &mut Tx<'_>, poll: PollId, voter: Uuid) -> Result<bool> {
     let rows = tx.run(

@@ -58,6 +58,12 @@ pub fn put(tx: &mut Tx<'_>, one: &Notification) -> Result<bool> {
     Ok(rows == 1)
 }
 
+/// Turns a notification whose message failed into a printed note in that village.
+pub fn print(tx: &mut Tx<'_>, id: Uuid, village: PlaceId) -> Result<()> {
+    tx.run(sql!("UPDATE notification SET print_place_id = $3 WHERE county_id = $1 AND id = $2"), args![id, village])?;
+    wait::again(tx, village)
+}
+
 /// Derives again the waits of the places whose printed notes changed.
 fn touch(tx: &mut Tx<'_>, places: Vec<(Option<PlaceId>,)>) -> Result<()> {
     let places: BTreeSet<PlaceId> = places.into_iter().filter_map(|(place,)| place).collect();

@@ -176,6 +176,14 @@ pub fn last_sealed(tx: &mut Tx<'_>) -> Result<Option<Timestamp>> {
     Ok(at.map(|(at,)| at))
 }
 
+/// The number of entries that are dated after `after` and up to `until`, and the latest of their times. It reads the whole record.
+pub fn dated(tx: &mut Tx<'_>, after: Timestamp, until: Timestamp) -> Result<(i64, Option<Timestamp>)> {
+    tx.one(
+        sql!("SELECT COUNT(*), MAX(at) FROM entry WHERE county_id = $1 AND at > $2 AND at <= $3"),
+        args![after, until],
+    )
+}
+
 /// When the oldest entry was written that waits for its seal.
 pub fn unsealed_since(tx: &mut Tx<'_>) -> Result<Option<Timestamp>> {
     let at: Option<(Timestamp,)> =

@@ -85,7 +85,7 @@ fn a_job_that_fails_waits_longer_each_time_and_is_given_up_where_the_operator_se
             let job = due(&ground, now).remove(0);
             assert_eq!(job.attempts, attempt - 1, "{}", ground.name);
             assert!(claim(&ground, &job, now), "{}", ground.name);
-            write(&ground, move |tx| jobs::failed(tx, &job, "gateway", now));
+            write(&ground, move |tx| jobs::failed(tx, &job, "gateway", job.next_try(now)));
             if attempt < ATTEMPTS_MAX {
                 let wait = (1..600_000).step_by(500).find(|ms| !due(&ground, now.plus_millis(*ms)).is_empty()).unwrap();
                 assert!(wait > before, "{}: {wait} ms after {before} ms", ground.name);
@@ -124,10 +124,10 @@ fn a_worker_that_comes_back_late_cannot_undo_what_another_ended() {
         assert!(claim(&ground, &second, later), "{}", ground.name);
         // The slow one fails while the second one is at it: its claim stands.
         let failed = slow.clone();
-        write(&ground, move |tx| jobs::failed(tx, &failed, "late", later));
+        write(&ground, move |tx| jobs::failed(tx, &failed, "late", failed.next_try(later)));
         assert_eq!(due(&ground, later.plus_millis(CLAIM_MS - 1)), [], "{}", ground.name);
         write(&ground, move |tx| jobs::done(tx, second.id));
-        write(&ground, move |tx| jobs::failed(tx, &slow, "late", later));
+        write(&ground, move |tx| jobs::failed(tx, &slow, "late", slow.next_try(later)));
         assert_eq!(counts(&ground), [("done".to_owned(), 1)], "{}", ground.name);
     }
 }

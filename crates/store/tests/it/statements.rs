@@ -120,6 +120,8 @@ const WALKS: &[(&str, &str)] = &[
         "few, and all of them are read",
     ),
     ("SELECT id, pack, pack_version, toml FROM overlay", "the same"),
+    ("SELECT COUNT(*), MAX(at) FROM entry ", "only `wugong doctor` asks"),
+    ("UPDATE poll_ballot SET asked_on = $3 ", "only for a message that a gateway delayed past midnight"),
     ("SELECT state, COUNT(*) FROM job ", "for the operator; done jobs are forgotten"),
     ("DELETE FROM rate_limit ", "once a day, for those that are forgotten"),
     ("DELETE FROM password_link ", "the same"),

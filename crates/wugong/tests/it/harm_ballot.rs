@@ -75,6 +75,24 @@ fn paper_replaces_my_phone_ballot_only_if_i_was_asked_and_did_not_object() {
 }
 
 #[test]
+fn a_delayed_message_does_not_shorten_my_time_to_object() {
+    on_both(|town| {
+        let people = households(town, 1);
+        let poll = poll(town);
+        vote(&people[0], &poll, &[2]).is(303);
+        let paper = || hand_out(&committee(town), &poll, "柳春1").is(303).follow();
+        paper().says("先不要发");
+        crate::messages::refuse(town);
+        days_later(town, 1);
+        assert_eq!(crate::harm_quiet_hours::sent_at(town, &format!("{} 12:00", town.today())).len(), 1);
+        days_later(town, 2);
+        paper().says("先不要发");
+        days_later(town, 1);
+        paper().says("发出1张");
+    });
+}
+
+#[test]
 fn a_new_card_a_new_phone_and_my_own_household_neither_see_nor_change_my_ballot() {
     on_both(|town| {
         let home = town.household(town.hamlet, "西巷3号");

@@ -19,9 +19,9 @@ struct Gateway {
 }
 
 impl Port for Gateway {
-    fn send(&self, _: JobId, message: &Message) -> Result<(), String> {
+    fn send(&self, _: JobId, message: &Message) -> Result<(), wugong::messages::Refused> {
         self.got.lock().unwrap().push(message.text.clone());
-        if self.broken { Err("out of order".to_owned()) } else { Ok(()) }
+        if self.broken { Err("out of order".to_owned().into()) } else { Ok(()) }
     }
 }
 
@@ -34,7 +34,7 @@ pub fn sent_at(town: &Town, moment: &str) -> Vec<String> {
 }
 
 /// The committee answers a need whose author asked for a text message.
-fn answered_at(town: &Town, moment: &str) {
+pub fn answered_at(town: &Town, moment: &str) {
     town.at(moment);
     let form = crate::need::filled(&town.visitor(), "路灯不亮", "村口").set("reply", "sms").set("phone", PHONE);
     let need = crate::need::row(town, crate::need::code_of(&form.send()));
@@ -84,7 +84,9 @@ fn a_second_try_waits_for_the_morning_and_no_message_expires_by_waiting() {
         let (now, chance) = (town.now(), town.chance());
         town.write(move |tx| {
             for (hours, text) in [(2, "urgent"), (20, "patient")] {
-                store::messages::send_until(tx, now.plus_seconds(hours * 3600), PHONE, text, now, &mut chance.clone())?;
+                let message =
+                    Message { until: Some(now.plus_seconds(hours * 3600)), ..crate::work::plain(PHONE, text) };
+                store::messages::send(tx, &message, now, &mut chance.clone())?;
             }
             Ok(tx.commit_quiet(store::Quiet::Job, ()))
         });

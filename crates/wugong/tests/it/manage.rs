@@ -446,7 +446,7 @@ fn turns_are_made_called_off_and_closed_and_their_names_go_after_ninety_days() {
 struct Said(std::sync::Mutex<Vec<String>>);
 
 impl wugong::messages::Port for Said {
-    fn send(&self, _: civic::id::JobId, message: &store::messages::Message) -> Result<(), String> {
+    fn send(&self, _: civic::id::JobId, message: &store::messages::Message) -> Result<(), wugong::messages::Refused> {
         self.0.lock().unwrap().push(message.text.clone());
         Ok(())
     }

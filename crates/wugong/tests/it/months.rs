@@ -150,7 +150,7 @@ struct Door {
 struct Sent(Arc<Mutex<Vec<String>>>);
 
 impl Port for Sent {
-    fn send(&self, _: JobId, message: &Message) -> Result<(), String> {
+    fn send(&self, _: JobId, message: &Message) -> Result<(), wugong::messages::Refused> {
         self.0.lock().unwrap().push(message.to.clone());
         Ok(())
     }

@@ -114,13 +114,13 @@ fn the_operator_sees_jobs_backups_and_slow_pages_and_lets_a_job_be_done_again() 
         town.write(move |tx| {
             let mut chance = chance.clone();
             store::jobs::put(tx, "index.again", "{}", now, now, &mut chance)?;
-            store::messages::send(tx, "13900001234", "验证码", now, &mut chance)?;
+            store::messages::send(tx, &crate::work::plain("13900001234", "验证码"), now, &mut chance)?;
             Ok(tx.commit_quiet(store::Quiet::Job, ()))
         });
         let worker = Worker::new(town.app.clone());
         // A folder in the place of the file, so that no message leaves.
         std::fs::create_dir_all(town.data.join(File::NAME)).unwrap();
-        for _ in 0..store::jobs::ATTEMPTS_MAX {
+        for _ in 0..26 {
             worker.jobs(&File::new(&town.data)).unwrap();
             town.wait_minutes(60);
         }
@@ -133,8 +133,8 @@ fn the_operator_sees_jobs_backups_and_slow_pages_and_lets_a_job_be_done_again() 
             .hides("13900001234");
         let forms = page.form("/operator/again");
         let job = town.read(|tx| {
-            let given_up = store::jobs::given_up(tx, 10)?;
-            Ok(given_up.iter().find(|job| job.whole).map(|job| job.id.to_string()).unwrap())
+            let given_up = store::jobs::given_up(tx, false, 10)?;
+            Ok(given_up[0].id.to_string())
         });
         forms.press("job", &job).is(303).follow().ok().says("已经重新排上");
         let open = town.read(|tx| store::jobs::open(tx, Timestamp::from_millis(i64::MAX)));

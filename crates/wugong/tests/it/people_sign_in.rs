@@ -422,7 +422,7 @@ fn a_sign_in_in_english_is_in_english() {
         visitor.get("/set?lang=en").is(303);
         visitor.get("/sign-in").ok().says("Mobile number").says("How long");
         let page = ask_for_code(&visitor, PHONE).ok().says("Sent to 139 **** 1234");
-        assert!(town.messages()[0].text.starts_with("Wugong: your code is"));
+        assert!(town.messages()[0].text.starts_with("Your code is"));
         page.form("/sign-in/code").set("code", &town.code()).send().ok().says("Your first time here");
     });
 }

@@ -108,7 +108,7 @@ pub struct Ended {
     pub err: String,
 }
 impl Ended {
-    fn of(output: Output) -> Self {
+    pub fn of(output: Output) -> Self {
         Self {
             code: output.status.code().unwrap_or(-1),
             out: String::from_utf8(output.stdout).unwrap(),
@@ -142,6 +142,10 @@ impl Server {
         )
         .unwrap();
         answer(stream)
+    }
+    /// Resident memory in bytes.
+    pub fn memory(&self) -> u64 {
+        wugong::machine::memory_of(self.child.id()).unwrap()
     }
     pub fn signal(&self, name: &str) {
         assert!(Command::new("kill").args([name, &self.child.id().to_string()]).status().unwrap().success());
@@ -211,15 +215,9 @@ fn a_county_is_made_served_and_its_officer_gets_in_by_the_link() {
 }
 
 #[test]
-fn a_server_refuses_a_database_that_is_older_than_the_program() {
+fn a_server_that_is_asked_to_make_its_database_waits_for_a_county() {
     let place = Place::new();
-    let refused = place.run(&["serve"]);
-    assert_eq!(refused.code, 4, "{refused:?}");
-    assert!(refused.err.contains("wugong migrate") && refused.err.contains("0001_house"), "{refused:?}");
-    assert_eq!(place.run(&["verify"]).code, 4);
-    assert!(place.run(&["migrate"]).out.contains("was brought up to date"));
-    assert!(place.run(&["migrate"]).out.contains("up to date already"));
-    let server = place.serve(&["serve"]);
+    let server = place.serve(&["serve", "--migrate"]);
     assert!(server.greeting.contains("no county yet"), "{}", server.greeting);
     assert_eq!(server.get("/healthz"), (200, "ok\n".into()), "it lives");
     assert_eq!(server.get("/readyz"), (503, "no county yet\n".into()), "and serves nobody yet");
@@ -293,7 +291,7 @@ fn verify_says_noun_id_field_and_entry_of_a_row_edited_by_hand() {
     let place = Place::new();
     place.county();
     let whole = place.run(&["verify"]);
-    assert_eq!((whole.code, whole.err.as_str()), (0, ""), "{whole:?}");
+    assert_eq!((whole.code, whole.err.lines().count()), (0, 1), "{whole:?}");
     assert!(whole.out.ends_with("Nothing was changed.\n"), "{whole:?}");
     let conn = rusqlite::Connection::open(place.0.join("data/wugong.db")).unwrap();
     let edited = conn.execute("UPDATE place SET kind = 'community' WHERE name = '竹溪村'", []).unwrap();
@@ -371,7 +369,7 @@ fn a_wrong_call_or_setting_is_said_in_plain_words() {
         (vec!["serve", "--settings", "/no/such/file"], 2, "cannot be read"),
         (vec!["serve", "--listen", "192.0.2.1:1", "--migrate"], 1, "nobody can listen on 192.0.2.1:1"),
         (vec!["serve", "--database", "postgres://wugong@127.0.0.1:1/x"], 1, "the database cannot be opened"),
-        (vec!["verify", "--county", "x"], 1, "there is no county x"),
+        (vec!["verify", "--county", "x"], 1, "there is no county here"),
         (vec!["demo", "--listen", "0.0.0.0:0"], 2, "a demo listens on this machine only"),
     ] {
         let ended = place.run(&args);

@@ -44,7 +44,7 @@ fn a_postgresql_stopped_and_started_under_load_loses_nothing_and_is_found_again(
 }
 
 /// Whether this machine lets a test have a disk of its own.
-fn may_mount() -> Option<Vec<&'static str>> {
+pub fn may_mount() -> Option<Vec<&'static str>> {
     [vec!["unshare", "-m"], vec!["unshare", "-r", "-m"]].into_iter().find(|way| {
         let mut command = Command::new(way[0]);
         command.args(&way[1..]).args(["sh", "-c", "mount -t tmpfs -o size=1m tmpfs /mnt"]);

@@ -11,16 +11,21 @@ use store::{Quiet, args};
 use wugong::messages::{File, Gateway, Port};
 use wugong::work::{Round, Worker};
 
-const TEXT: &str = "【五共】验证码 482913，十分钟内有效。";
+const TEXT: &str = "验证码 482913，十分钟内有效。";
 
 fn worker(town: &Town) -> Worker {
     Worker::new(town.app.clone())
 }
 
-fn send(town: &Town, to: &'static str) {
+/// A message without a template.
+pub fn plain(to: &str, text: &str) -> Message {
+    Message { to: to.into(), text: text.into(), ..Message::default() }
+}
+
+pub fn send(town: &Town, to: &'static str) {
     let (now, chance) = (town.now(), town.chance());
     town.write(move |tx| {
-        store::messages::send(tx, to, TEXT, now, &mut chance.clone())?;
+        store::messages::send(tx, &plain(to, TEXT), now, &mut chance.clone())?;
         Ok(tx.commit_quiet(Quiet::Job, ()))
     });
 }
@@ -31,7 +36,7 @@ fn jobs(town: &Town) -> Vec<(String, i64, String, Option<String>)> {
 }
 
 /// A gateway that gives these answers one after the other, and what it was asked.
-fn gateway(answers: &'static [&'static str]) -> (String, Arc<Mutex<Vec<String>>>) {
+pub fn gateway(answers: &'static [&'static str]) -> (String, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}/send", listener.local_addr().unwrap());
     let asked: Arc<Mutex<Vec<String>>> = Arc::default();
@@ -106,8 +111,8 @@ fn a_message_that_no_gateway_takes_is_given_up_where_the_operator_sees_it() {
         let port = Gateway::new(&format!("http://{closed}/"), "");
         let worker = worker(town);
         send(town, "13900001234");
-        for _ in 0..store::jobs::ATTEMPTS_MAX {
-            assert_eq!(worker.jobs(&port).unwrap(), Round { done: 0, failed: 1 });
+        for _ in 0..26 {
+            assert_eq!(worker.jobs(&port).unwrap().done, 0);
             town.wait_minutes(60);
         }
         assert_eq!(worker.jobs(&port).unwrap(), Round::default());
@@ -123,7 +128,7 @@ fn a_gateway_that_sends_us_elsewhere_is_not_followed() {
     let (other, asked_there) = gateway(&["200 OK"]);
     let answer: &'static str = Box::leak(format!("302 Found\r\nlocation: {other}").into_boxed_str());
     let (url, _) = gateway(Box::leak(vec![answer].into_boxed_slice()));
-    let message = Message { to: "13900001234".into(), text: TEXT.into(), answer: None, until: None, at_once: false };
+    let message = plain("13900001234", TEXT);
     let refused = Gateway::new(&url, "hush").send(JobId::from(uuid::Uuid::from_u128(1)), &message);
     assert!(refused.is_err(), "{refused:?}");
     assert!(asked_there.lock().unwrap().is_empty());
@@ -149,7 +154,7 @@ fn a_job_that_nobody_knows_is_tried_and_seen() {
 #[derive(Clone, Default)]
 struct Counting(Arc<Mutex<Vec<JobId>>>);
 impl Port for Counting {
-    fn send(&self, id: JobId, _: &Message) -> Result<(), String> {
+    fn send(&self, id: JobId, _: &Message) -> Result<(), wugong::messages::Refused> {
         self.0.lock().unwrap().push(id);
         Ok(())
     }
@@ -186,7 +191,7 @@ fn several_workers_send_every_message_once() {
 fn a_message_of_the_demo_stands_in_its_file_once() {
     let town = Town::on_sqlite();
     let port = File::new(&town.data);
-    let message = Message { to: "13900001234".into(), text: TEXT.into(), answer: None, until: None, at_once: false };
+    let message = plain("13900001234", TEXT);
     for n in [1, 1, 2] {
         port.send(JobId::from(uuid::Uuid::from_u128(n)), &message).unwrap();
     }

@@ -4,6 +4,7 @@ use super::pass::{self, DeskView};
 use super::{hand_over, office, sits_at};
 use crate::decide::need::{AnswerView, ClockView, answer_view, brought, clock_view, told, voice};
 use crate::frame::{Error, Fields, Lang, OrRefuse, Page, Result, View, Visit, address, once};
+use crate::message::{ANSWER_LINK, ANSWER_OFFICE};
 use askama::Template;
 use axum::extract::Path;
 use axum::http::HeaderMap;
@@ -16,6 +17,7 @@ use civic::people::place::{Place, whole_name};
 use civic::record::Verb;
 use store::Deed;
 use store::decide::{answer, complaint};
+use store::messages::Message;
 use store::people::place;
 use store::{Tx, files, messages};
 
@@ -167,12 +169,12 @@ pub(super) async fn pass_up(visit: Visit, Path(id): Path<String>, fields: Fields
 }
 
 /// The text message says only that there is an answer: other people read a phone too.
-fn message(visit: &Visit, need: &Need, line: &[Place]) -> String {
+fn message(visit: &Visit, need: &Need, phone: &str, line: &[Place]) -> Message {
     let w = visit.app.words(Lang::Zh);
     if need.slip_is_receipt() {
-        return w.t1("complaint-message-ask", "office", office(need.desk, line, &w));
+        return ANSWER_OFFICE.fill(&w, phone, [&office(need.desk, line, &w)]);
     }
-    w.t1("complaint-message", "to", address(&visit.app, &format!("/s/{}", need.code.digits())))
+    ANSWER_LINK.fill(&w, phone, [&address(&visit.app, &format!("/s/{}", need.code.digits()))])
 }
 
 pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {
@@ -192,8 +194,8 @@ pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) 
             deed.put(&one, Verb::Create)?;
         }
         if let (ReplyChannel::Sms, Some(phone)) = (one.channel, &new.phone) {
-            let text = message(visit, &new, &place::line(deed.tx, new.place)?);
-            messages::send_answer(deed.tx, one.id, phone, &text, deed.now, deed.chance)?;
+            let text = message(visit, &new, phone, &place::line(deed.tx, new.place)?);
+            messages::send(deed.tx, &Message { answer: Some(one.id), ..text }, deed.now, deed.chance)?;
         }
         Ok(format!("/complaints/{}?done=answered", new.id))
     })

@@ -8,6 +8,7 @@ use crate::decide::complaint::hand_over;
 use crate::decide::complaint::pass::{self, DeskView};
 use crate::decide::matter::present;
 use crate::frame::{Answer as Refused, Error, Fields, Lang, OrRefuse, Page, Result, View, Visit, W, address, once};
+use crate::message::{ANSWER, ANSWER_READY};
 use crate::stage::kind_options;
 use askama::Template;
 use axum::extract::Path;
@@ -31,6 +32,7 @@ use civic::token::Token;
 use store::Deed;
 use store::Kept;
 use store::decide::{answer, matter, need};
+use store::messages::Message;
 use store::people::place;
 use store::{Tx, files, messages};
 
@@ -541,18 +543,15 @@ fn not_there(key: &'static str) -> Error {
 
 /// What a text message with an answer says. Of what is nobody else's business it says only that there is an answer: others read a
 /// phone too.
-fn message(need: &Need, living: &Matter, village: &str, w: &W, to: &str, today: Day) -> String {
+fn message(need: &Need, living: &Matter, village: &str, w: &W, phone: &str, to: &str, today: Day) -> Message {
     let day = w.day(&need.raised, &today);
     let reply = need.reply.as_deref().filter(|_| living.is_public()).unwrap_or_default();
     if reply.is_empty() {
-        return w.t3("need-message-bare", "place", village, "day", day, "to", to);
+        return ANSWER_READY.fill(w, phone, [village, &day, to]);
     }
     let short: String = reply.chars().take(MESSAGE_MAX).collect();
     let short = if short.len() < reply.len() { format!("{short}…") } else { short };
-    w.with(
-        "need-message",
-        &[("place", village.into()), ("day", day.into()), ("reply", short.into()), ("to", to.into())],
-    )
+    ANSWER.fill(w, phone, [village, &day, &short, to])
 }
 
 /// Answers a need, and with it everybody who waits at the same matter, each on the channel chosen.
@@ -586,8 +585,8 @@ pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) 
                 let line = place::line(deed.tx, need.place)?;
                 let village = village_of(&line).map(|p| p.name.as_str()).unwrap_or_default();
                 let to = address(&app, &format!("/s/{}", need.code.digits()));
-                let text = message(&need, &matter, village, &zh, &to, deed.today);
-                messages::send_answer(deed.tx, one.id, phone, &text, deed.now, deed.chance)?;
+                let text = message(&need, &matter, village, &zh, phone, &to, deed.today);
+                messages::send(deed.tx, &Message { answer: Some(one.id), ..text }, deed.now, deed.chance)?;
             }
         }
         if let Some(due) = due {

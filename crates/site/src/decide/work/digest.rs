@@ -5,6 +5,7 @@ use crate::frame::{App, Error, Fields, Lang, Page, Result, View, Visit, once_qui
 use askama::Template;
 use axum::response::Response;
 use store::Quiet;
+use store::messages::Message;
 use store::people::county::County;
 use store::wait::digest;
 
@@ -59,8 +60,8 @@ pub fn send_digests(app: &App, county: &County) -> Result<()> {
             let own = app.clone();
             app.db().write_now(county.id, move |tx| {
                 if let Some((phone, late)) = digest::claim(tx, account, today)? {
-                    let text = own.words(Lang::Zh).t1("digest-message", "n", capped(late));
-                    store::messages::send_until(tx, until, &phone, &text, now, &mut own.chance())?;
+                    let text = crate::message::DIGEST.fill(&own.words(Lang::Zh), &phone, [&capped(late)]);
+                    store::messages::send(tx, &Message { until: Some(until), ..text }, now, &mut own.chance())?;
                 }
                 Ok::<_, Error>(tx.commit_quiet(Quiet::Job, ()))
             })?;

@@ -9,6 +9,7 @@ use civic::people::place::village_of;
 use civic::people::sign_in::keyed;
 use civic::people::standing::Action;
 use civic::token::Token;
+use store::messages::Message;
 use store::people::notification::{self, Told};
 use store::people::{account, place, signed};
 use store::{Tx, messages};
@@ -47,11 +48,12 @@ pub fn tell_once(
     let phones: Vec<_> =
         account::of_resident(tx, who, today)?.into_iter().filter_map(|one| Some((one.id, one.phone?))).collect();
     // People of the village carry printed notes, so a note would tell them who complained.
-    let printed = !visit.helped_complain() && (phones.is_empty() || notification::phone_is_new(tx, who, today)?);
-    let print_at = match home.first().filter(|_| printed) {
+    let village = match home.first().filter(|_| !visit.helped_complain()) {
         Some(home) => village_of(&place::line(tx, *home)?).map(|village| village.id),
         None => None,
     };
+    let printed = phones.is_empty() || notification::phone_is_new(tx, who, today)?;
+    let print_at = village.filter(|_| printed);
     let occasion = format!("{who} {today} {} {occasion}", deed.as_str());
     let digest = keyed(&visit.app.code_secret(visit.county.id), "wugong.notification.1", &[occasion.as_bytes()]);
     let id = Uuid::from_bytes(digest.first_chunk().copied().unwrap_or_default());
@@ -62,9 +64,14 @@ pub fn tell_once(
         // Not the language of the request: the sender must not choose one that the resident cannot read.
         let w = visit.app.words(Lang::default());
         let told = Told { id, deed, done_on: today, staff: staff.and_then(|staff| staff.shown_name.clone()) };
-        let text = w.t2("notification-message", "name", name.unwrap_or_default(), "sentence", sentence(&w, &told));
+        let (name, said) = (name.unwrap_or_default(), sentence(&w, &told));
+        // A failed message becomes a printed note, unless the note would tell its carrier that the resident voted by phone.
+        let secret =
+            matches!(deed, Occasion::Tried | Occasion::Replaced | Occasion::PaperAsked | Occasion::PaperRefused);
+        let note = village.filter(|_| !printed && !secret).map(|village| (id, village));
         for (account, phone) in phones {
-            sent.push((account, messages::send(tx, &phone, &text, visit.now, &mut visit.app.chance())?));
+            let message = Message { note, ..crate::message::NOTIFICATION.fill(&w, &phone, [&name, &said]) };
+            sent.push((account, messages::send(tx, &message, visit.now, &mut visit.app.chance())?));
         }
     }
     Ok(sent)

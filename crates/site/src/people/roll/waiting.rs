@@ -158,12 +158,12 @@ pub(super) async fn decide_account(visit: Visit, mut fields: Fields) -> Result<R
             account::link(deed.tx, &link)?;
             // Whoever waited is signed in already, as nobody yet.
             session::know(deed.tx, confirmed.id, who)?;
-            words.t1("waiting-message-yes", "village", &name)
+            crate::message::CONFIRMED.fill(&words, &phone, [&name])
         } else {
             erasure::account(deed, id)?;
-            words.t1("waiting-message-no", "village", &name)
+            crate::message::REFUSED.fill(&words, &phone, [&name])
         };
-        messages::send(deed.tx, &phone, &text, deed.now, deed.chance)?;
+        messages::send(deed.tx, &text, deed.now, deed.chance)?;
         Ok(to.clone())
     })
     .await

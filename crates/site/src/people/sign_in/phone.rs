@@ -13,6 +13,7 @@ use civic::people::standing::Visibility;
 use civic::record::Verb;
 use civic::text;
 use civic::time::Timestamp;
+use store::messages::Message;
 use store::people::{account, phone_code, place};
 use store::{Quiet, messages};
 use subtle::ConstantTimeEq;
@@ -85,9 +86,14 @@ pub(super) async fn send(visit: Visit, mut fields: Fields) -> Result<Response> {
                 Err(refusal) => Sent::Refused(refusal),
                 Ok((code, kept)) => {
                     phone_code::put(deed.tx, &kept)?;
-                    let text = own.w().t2("sign-in-message", "code", &code, "minutes", CODE_SECONDS / 60);
+                    let text = crate::message::CODE.fill(&own.w(), &number, [&code, &(CODE_SECONDS / 60).to_string()]);
                     let until = deed.now.plus_seconds(CODE_SECONDS);
-                    messages::send_code(deed.tx, until, &number, &text, deed.now, deed.chance)?;
+                    messages::send(
+                        deed.tx,
+                        &Message { until: Some(until), at_once: true, ..text },
+                        deed.now,
+                        deed.chance,
+                    )?;
                     Sent::Code(code)
                 }
             };

@@ -94,5 +94,5 @@ digest-off = The number is deleted. You will get no message.
 digest-kept-why = Only to send this message
 digest-kept-until = Until you delete it or leave your post
 digest-kept-who = You and the provider that sends the message
-digest-message = Wugong: late items in your work list: { $n }. Please look when you have time.
+digest-message = Late items in your work list: { $n }. Please look when you have time.
 holding-digest_phone = If you gave a number for messages about late work, you can see and delete it under Work

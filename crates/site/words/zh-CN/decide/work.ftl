@@ -88,5 +88,5 @@ digest-off = 号码删了，不再提醒。
 digest-kept-why = 只用来发这条提醒
 digest-kept-until = 到您删掉，或者不再任职
 digest-kept-who = 您自己和短信公司
-digest-message = 五共：您的待办里有{ $n }件过了期限，方便时请看一看。
+digest-message = 您的待办里有{ $n }件过了期限，方便时请看一看。
 holding-digest_phone = 您要是在待办里留了收提醒的手机号，在那里能看、能删

@@ -1,0 +1,48 @@
+//! Compares the clock with the dates in a county's record.
+
+use super::{Findings, Grade, HOUR_MS, MINUTE_MS};
+use crate::days::Days;
+use crate::settings::Settings;
+use anyhow::Result;
+use civic::time::Timestamp;
+use store::Db;
+use store::people::county::County;
+
+const DAY_MS: i64 = 24 * HOUR_MS;
+/// A record without an entry for so long suggests a clock that jumped ahead.
+const SILENCE_MS: i64 = 30 * DAY_MS;
+
+/// Reports entries from the future and a recent long silence. Either withdraws the finding that the clock is good.
+pub(super) fn examine(f: &mut Findings, settings: &Settings, db: &Db, county: &County, now: Timestamp) -> Result<()> {
+    // A demo lives in the days that it let pass, and invents entries for all of its first day.
+    let (passed, slack) =
+        if county.demo { (i64::from(Days::kept(&settings.data)?) * DAY_MS, DAY_MS) } else { (0, MINUTE_MS) };
+    let (zone, name) = (site::App::zone(county), &county.name);
+    let dated = |after: i64, until: i64| {
+        let (after, until) = (Timestamp::from_millis(after), Timestamp::from_millis(until));
+        db.read_now(county.id, move |tx| store::record::entry::dated(tx, after, until))
+    };
+    let today = zone.day(now);
+    if let (n, Some(latest)) = dated(now.plus_millis(passed + slack).millis(), i64::MAX)? {
+        f.wrong(
+            "clock",
+            format!("{name}: the clock says {today}, but {n} entries are from the future, the latest of {}", zone.day(latest)),
+            "set the clock right first. If it is right now, it was ahead before: those entries and their deadlines keep wrong dates",
+        );
+    } else if let (_, Some(before)) = dated(i64::MIN, now.plus_millis(-SILENCE_MS).millis())?
+        && dated(before.millis(), before.plus_millis(SILENCE_MS + passed).millis())?.0 == 0
+    {
+        f.look(
+            "clock",
+            format!(
+                "{name}: the clock says {today}, and the record has no entry for over a month after {}",
+                zone.day(before)
+            ),
+            "check today's date first: a clock that is ahead makes backups look old and work late",
+        );
+    } else {
+        return Ok(());
+    }
+    f.0.retain(|finding| finding.what != "clock" || finding.grade != Grade::Good);
+    Ok(())
+}

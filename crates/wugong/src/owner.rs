@@ -1,0 +1,49 @@
+//! Files that root makes in the service's folder must belong to the service (decision 0220).
+
+use std::path::Path;
+
+/// Makes every file of this process mode 600 and every folder mode 700.
+pub fn keep_private() {
+    #[cfg(unix)]
+    rustix::process::umask(rustix::fs::Mode::RWXG | rustix::fs::Mode::RWXO);
+}
+
+/// If root runs the program on another user's folder, takes that user's effective ids and answers `true`. A missing folder counts as its
+/// nearest parent. The process keeps root's capabilities, so it still reaches an archive in root's home.
+///
+/// Linux changes ids per thread, so call this before any thread starts.
+///
+/// # Errors
+/// When the system forbids the change, as a container without `CAP_SETUID` does.
+#[cfg(target_os = "linux")]
+pub fn adopt(folder: &Path) -> std::io::Result<bool> {
+    use rustix::process::{Gid, Uid, geteuid};
+    use rustix::thread::{capabilities, set_capabilities, set_thread_res_gid, set_thread_res_uid};
+    use std::os::unix::fs::MetadataExt;
+    let found = std::path::absolute(folder)?.ancestors().find_map(|path| path.metadata().ok());
+    let Some(of) = found.filter(|of| geteuid().is_root() && of.uid() != 0) else { return Ok(false) };
+    let before = capabilities(None)?;
+    set_thread_res_gid(None::<Gid>, Gid::from_raw(of.gid()), None::<Gid>)?;
+    set_thread_res_uid(None::<Uid>, Uid::from_raw(of.uid()), None::<Uid>)?;
+    set_capabilities(None, before)?;
+    Ok(true)
+}
+
+/// Changes nothing on other systems. Run commands as the service's user there.
+#[cfg(not(target_os = "linux"))]
+pub fn adopt(_: &Path) -> std::io::Result<bool> {
+    Ok(false)
+}
+
+/// Whether root owns `file` while another user owns `folder`.
+#[cfg(unix)]
+pub fn left_to_root(folder: &Path, file: &Path) -> bool {
+    let owner = |path: &Path| path.metadata().ok().map(|of| std::os::unix::fs::MetadataExt::uid(&of));
+    owner(file) == Some(0) && owner(folder) != Some(0)
+}
+
+/// Other systems have no root.
+#[cfg(not(unix))]
+pub fn left_to_root(_: &Path, _: &Path) -> bool {
+    false
+}

@@ -1,0 +1,51 @@
+//! `wugong prune-backups`: deletes old archives. It needs no database, so it works after a backup that failed.
+
+use crate::archive::Reader;
+use anyhow::{Context, Result, bail};
+use civic::time::Timestamp;
+use clap::Args;
+use std::path::PathBuf;
+use std::time::{Duration, UNIX_EPOCH};
+
+/// The arguments of `wugong prune-backups`.
+#[derive(Args, Debug)]
+pub struct Prune {
+    /// The folder that `wugong backup` writes into
+    pub folder: PathBuf,
+    /// Delete archives named wugong-*.zip that are older than so many days
+    #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u32).range(1..))]
+    pub days: u32,
+}
+
+/// Deletes old archives and the old parts of killed backups, and says how many. The newest readable archive always stays.
+///
+/// # Errors
+/// When the folder cannot be read, or a file cannot be deleted. The other files are deleted first.
+pub fn run(prune: &Prune, now: Timestamp) -> Result<String> {
+    let shown = prune.folder.display();
+    let mut found = Vec::new();
+    for entry in std::fs::read_dir(&prune.folder).with_context(|| format!("the folder {shown} cannot be read"))? {
+        let entry = entry?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let archive = name.starts_with("wugong-") && name.ends_with(".zip");
+        let part = name.starts_with(".wugong-") && name.ends_with(".part");
+        if (archive || part) && entry.file_type()?.is_file() {
+            found.push((entry.metadata()?.modified()?, entry.path(), archive));
+        }
+    }
+    found.sort();
+    if let Some(newest) = found.iter().rposition(|(_, path, archive)| *archive && Reader::open(path).is_ok()) {
+        found.remove(newest);
+    }
+    let limit = now.plus_seconds(-86_400 * i64::from(prune.days)).millis();
+    let limit = UNIX_EPOCH + Duration::from_millis(u64::try_from(limit).unwrap_or_default());
+    found.retain(|(written, ..)| *written < limit);
+    let failed: Vec<String> = found
+        .iter()
+        .filter_map(|(_, path, _)| std::fs::remove_file(path).err().map(|error| format!("{}: {error}", path.display())))
+        .collect();
+    if !failed.is_empty() {
+        bail!("some old backups cannot be deleted: {}", failed.join("; "));
+    }
+    Ok(format!("Old backups deleted from {shown}: {}.\n", found.len()))
+}
