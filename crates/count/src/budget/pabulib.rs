@@ -344,12 +344,16 @@ pub fn write(file: &File) -> String {
     for (key, value) in &file.meta {
         out.push_str(&format!("{key};{value}\n"));
     }
-    out.push_str("PROJECTS\nproject_id;cost;name");
-    file.more.iter().for_each(|(name, _)| out.push_str(&format!(";{}", quoted(name))));
+    let names = ("name".to_owned(), election.projects.iter().map(|project| project.name.clone()).collect());
+    let mut columns: Vec<&(String, Vec<String>)> = file.more.iter().collect();
+    // Pabulib puts the counts before the name.
+    let counts = columns.iter().take_while(|(name, _)| matches!(name.as_str(), "votes" | "score")).count();
+    columns.insert(counts, &names);
+    out.push_str("PROJECTS\nproject_id;cost");
+    columns.iter().for_each(|(name, _)| out.push_str(&format!(";{}", quoted(name))));
     for (at, project) in election.projects.iter().enumerate() {
-        let (id, cost, name) = (quoted(&project.id), election.money(project.cost), quoted(&project.name));
-        out.push_str(&format!("\n{id};{cost};{name}"));
-        for (_, cells) in &file.more {
+        out.push_str(&format!("\n{};{}", quoted(&project.id), election.money(project.cost)));
+        for (_, cells) in &columns {
             out.push_str(&format!(";{}", quoted(cells.get(at).map_or("", String::as_str))));
         }
     }
