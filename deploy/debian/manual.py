@@ -1,26 +1,31 @@
 """Print a program's man page, made from the --help of all its commands: manual.py PROGRAM."""
 
+import io
 import os
 import re
 import subprocess
 import sys
 import time
+from collections.abc import Iterable
+
+Entry = tuple[str, str, list[str]]
 
 
-def run(*command):
+def run(*command: str) -> str:
     return subprocess.run(command, check=True, stdout=subprocess.PIPE, encoding="utf-8").stdout
 
 
-def roff(text):
+def roff(text: str) -> str:
     """Escape one line of text."""
     return r"\&" + text.replace("\\", r"\e").replace("-", r"\-").replace("`", '"')
 
 
-def read_help(command):
+def read_help(command: list[str]) -> tuple[list[str], str, list[Entry]]:
     """Return the description's lines, the usage, and the entries as (heading, term, lines of text)."""
-    about, rest = run(*command, "--help").split("Usage: ", 1)
+    head, rest = run(*command, "--help").split("Usage: ", 1)
     usage, _, rest = rest.partition("\n\n")
-    about, entries, heading = about.strip().splitlines(), [], ""
+    about, heading = head.strip().splitlines(), ""
+    entries: list[Entry] = []
     for line in filter(str.strip, rest.splitlines()):
         if re.fullmatch(r"\S.*:", line):
             heading = line[:-1]
@@ -34,14 +39,14 @@ def read_help(command):
     return about, " ".join(usage.split()), entries
 
 
-def print_options(entries):
+def print_options(entries: Iterable[Entry]) -> None:
     for heading, term, text in entries:
         if heading != "Commands":
             print(f".TP\n.B {roff(term)}")
             print("\n.br\n".join(map(roff, text)))
 
 
-def print_commands(parent, entries, shared):
+def print_commands(parent: list[str], entries: list[Entry], shared: list[Entry]) -> None:
     """Describe each command under `parent`, without the `shared` options that every command takes."""
     for heading, name, _ in entries:
         if heading == "Commands" and name != "help":
@@ -51,7 +56,7 @@ def print_commands(parent, entries, shared):
             print_commands([*parent, name], own, shared)
 
 
-def main(program):
+def main(program: str) -> None:
     name, version = run(program, "--version").split()
     about, usage, entries = read_help([program])
     day = time.strftime("%Y-%m-%d", time.gmtime(int(os.environ.get("SOURCE_DATE_EPOCH", time.time()))))
@@ -63,5 +68,6 @@ def main(program):
 
 
 if __name__ == "__main__":
-    sys.stdout.reconfigure(encoding="utf-8")
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(encoding="utf-8")
     main(sys.argv[1])

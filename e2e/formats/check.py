@@ -96,7 +96,8 @@ def feed(text: str) -> Iterator[str]:
 
 
 def features(text: str) -> Iterator[str]:
-    for feature in FeatureCollection.model_validate_json(text).features:
+    collection: FeatureCollection[Any] = FeatureCollection.model_validate_json(text)
+    for feature in collection.features:
         if feature.geometry:
             seen["points"] += 1
             longitude, latitude = feature.geometry.coordinates
