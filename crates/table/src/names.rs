@@ -18,7 +18,7 @@ pub fn visible(text: &str) -> String {
 
 /// Trimmed text without invisible characters, with ASCII for full-width characters (NFKC) and dashes.
 pub fn narrow(text: &str) -> String {
-    if text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+    if text.chars().all(|c| matches!(c, ' '..='~' | '\u{4e00}'..='\u{9fff}')) {
         return text.trim().to_owned();
     }
     let dash = |c| if matches!(c, '\u{2010}'..='\u{2015}' | '\u{2212}') { '-' } else { c };
@@ -27,6 +27,9 @@ pub fn narrow(text: &str) -> String {
 
 /// The form in which names and addresses are compared: [`narrow`], lower case, no spaces, one kind of middle dot. It is never shown.
 pub fn plain(text: &str) -> String {
+    if text.bytes().all(|byte| byte.is_ascii_graphic()) {
+        return text.to_ascii_lowercase();
+    }
     let dot = |c| if matches!(c, '•' | '‧' | '∙' | '⋅' | '・') { '·' } else { c };
     narrow(text).chars().filter(|c| !c.is_whitespace()).flat_map(char::to_lowercase).map(dot).collect()
 }
