@@ -37,7 +37,16 @@ fn main() -> ExitCode {
     if watched {
         wait_in_words(lang);
     }
-    let ended = asked.command.run(lang, &|path| std::fs::read(path).map_err(|e| e.to_string()));
+    let list = |folder: &str| {
+        std::fs::read_dir(folder)
+            .into_iter()
+            .flatten()
+            .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
+            .collect()
+    };
+    let ended = asked
+        .command
+        .run(lang, &|path| std::fs::read(count::opinion::polis::downloaded(path, list)).map_err(|e| e.to_string()));
     let Ended { out, mut err, files, mut code } = ended;
     for (path, text) in files {
         if let Err(why) = std::fs::write(&path, text) {

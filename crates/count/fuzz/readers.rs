@@ -32,11 +32,11 @@ pub fn pabulib(bytes: &[u8]) {
 
 /// Each table of an export of Polis, and pairs of participant and statement.
 pub fn polis(bytes: &[u8]) {
-    for read in [Export::read_comments, Export::read_votes, Export::read_matrix, Export::read_summary] {
-        let mut export = Export::default();
-        if read(&mut export, bytes).is_ok() {
-            let _ = (export.write_comments(), export.write_votes(), export.write_matrix(), export.write_summary());
-        }
+    let (mut export, mut matrix) = (Export::default(), Export::default());
+    let _ =
+        (export.read_votes(bytes), export.read_comments(bytes), export.read_summary(bytes), matrix.read_matrix(bytes));
+    for export in [export, matrix] {
+        let _ = (export.write_comments(), export.write_votes(), export.write_matrix(), export.write_summary());
     }
     let _ = pairs(bytes);
 }

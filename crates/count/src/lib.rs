@@ -15,15 +15,16 @@
 //!   affair, and nothing here can leak a name.
 //! - A result that decides something is computed in integers and exact fractions, so that two machines agree to the
 //!   last digit and a recount by hand gives the same.
-//! - `civic` may call it, because a count rule is law for us; it calls nothing.
+//! - `civic` may call it, because a count rule is law for us; it calls only `table`, to read files.
 //!
 //! `command` is what is typed on a terminal; the program around it reads and writes the files.
 
 pub mod budget;
 pub mod command;
+pub mod flaw;
+mod input;
 pub mod matching;
 pub mod opinion;
 mod parts;
-mod rows;
 pub mod said;
 pub mod sortition;

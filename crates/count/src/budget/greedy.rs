@@ -77,7 +77,9 @@ fn in_order(
         open.retain(|at| !skips || cost(*at) <= election.budget - out.cost);
         let Some(best) = open.iter().copied().max_by(|a, b| better(*a, *b)) else { return Ok(out) };
         let equal: Vec<usize> = open.iter().copied().filter(|at| better(*at, best) == Ordering::Equal).collect();
-        let tie = ties.decide(election, &equal)?;
+        let all_fit =
+            |tied: &[usize]| tied.iter().map(|at| cost(*at)).fold(out.cost, i64::saturating_add) <= election.budget;
+        let tie = ties.decide_unless(election, &equal, all_fit)?;
         let next = tie.as_ref().map_or(best, |tie| tie.winner);
         if cost(next) > election.budget - out.cost {
             return Ok(out);

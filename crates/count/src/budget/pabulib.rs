@@ -1,15 +1,17 @@
 //! Reader and writer of Pabulib files (`.pb`), the format in which participatory budgets are exchanged: three parts, META, PROJECTS and
 //! VOTES, each a table with semicolons (Faliszewski and others, 2023, arXiv 2305.11035).
 
-use super::election::{Ballots, Election, Project};
-use crate::parts::each;
-use crate::rows;
+pub(super) mod controls;
+mod votes;
+
+use super::election::{Election, Project};
+use crate::flaw::Flaw;
+use crate::input::{self, Stream};
 pub use crate::said::Fault;
 use crate::said::{Said, said};
-use rustc_hash::FxBuildHasher;
-use std::borrow::Cow;
-use std::collections::HashMap;
-use std::collections::hash_map::Entry;
+use rustc_hash::FxHashMap;
+use table::{Column, Header, Kind, NumberError, Records, Row};
+use votes::Votes;
 
 /// The longest file that is read, in bytes.
 pub const BYTES_MAX: usize = 1 << 30;
@@ -31,25 +33,22 @@ fn fault(line: usize, column: usize, what: Said) -> Fault {
     Fault { line, column, what }
 }
 
-/// The cells of a line. A cell may stand in quotes, with a quote in it doubled.
-fn cells(line: &str) -> Vec<Cow<'_, str>> {
-    if !line.contains('"') {
-        return line.split(';').map(|cell| Cow::Borrowed(cell.trim())).collect();
-    }
-    let (rows, _) = rows::rows(line, ';');
-    rows.into_iter().flat_map(|(_, cells)| cells).map(|cell| Cow::Owned(cell.trim().to_owned())).collect()
+/// An amount as its digits and its decimal places. `12,500` has a thousands mark. `12.500` has a decimal point, as the format says.
+pub(super) fn decimal(text: &str) -> Option<(i64, u32)> {
+    let text = text.trim_end_matches('元');
+    let number = table::foreign_number(text).or_else(|_| table::number(text)).ok()?;
+    (number.places <= 6).then_some((number.digits, number.places))
 }
 
-/// A decimal number as its digits and how many of them stand after the point, zeros at the end left out.
-pub(super) fn decimal(text: &str) -> Option<(i64, u32)> {
-    let (whole, rest) = text.split_once(['.', ',']).unwrap_or((text, ""));
-    let rest = rest.trim_end_matches('0');
-    let digits = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
-    let places = u32::try_from(rest.len()).ok().filter(|places| *places <= 6)?;
-    if !digits(whole.strip_prefix('-').unwrap_or(whole)) || !digits(rest) || whole.is_empty() {
-        return None;
-    }
-    format!("{whole}{rest}").parse().ok().map(|n| (n, places))
+/// The flaw of an amount whose point may be meant as a thousands mark.
+fn doubtful(text: &str, line: usize) -> Option<Flaw> {
+    (table::foreign_number(text.trim_end_matches('元')) == Err(NumberError::Ambiguous)).then(|| {
+        let what = said!(
+            "`{text}` 有两种读法：点可能是小数点，也可能是千位分隔",
+            "`{text}` can be read in two ways: its point may mark decimals or thousands"
+        );
+        Flaw::new("decimal-point", line, what)
+    })
 }
 
 /// A number in units of which `10^places` make one.
@@ -72,7 +71,7 @@ impl Part {
         if line.starts_with(|first: char| first.is_ascii_digit()) {
             return None;
         }
-        let name = line.trim_matches([';', ' ', '\t', '\r']);
+        let name = line.trim_matches([';', ',', '"', ' ', '\t', '\u{feff}']);
         let is = |word: &str| name.eq_ignore_ascii_case(word);
         match name.len() {
             4 if is("META") => Some(Self::Meta),
@@ -81,144 +80,6 @@ impl Part {
             _ => None,
         }
     }
-}
-
-/// Where the columns of a table stand.
-struct Columns(HashMap<String, usize>);
-
-impl Columns {
-    fn read(line: &str) -> Self {
-        Self(cells(line).iter().enumerate().map(|(at, name)| (name.to_lowercase(), at)).collect())
-    }
-    fn get(&self, name: &str) -> Option<usize> {
-        self.0.get(name).copied()
-    }
-    fn must(&self, name: &str, line: usize) -> Result<usize, Fault> {
-        let missing = || fault(line, 0, said!("表里没有 `{name}` 这一列", "the table has no column `{name}`"));
-        self.get(name).ok_or_else(missing)
-    }
-}
-
-/// So many bytes of ballots are worth a part that another thread may read.
-const PART: usize = 1 << 20;
-
-/// How the table of ballots is read.
-struct Votes<'a> {
-    /// Columns of what is named and of the points.
-    vote: usize,
-    points: Option<usize>,
-    ranked: bool,
-    known: &'a HashMap<String, usize, FxBuildHasher>,
-}
-
-/// Ballots that were read, and the most points that any of them gives.
-#[derive(Default)]
-struct Cast {
-    ballots: Ballots,
-    points: i64,
-    named: Vec<(usize, i64)>,
-}
-
-/// What ballots said in so many letters, and where each of them was put: most say what another said before.
-type Heard<'t> = HashMap<(&'t str, &'t str), Option<usize>, FxBuildHasher>;
-
-impl Votes<'_> {
-    /// Reads the table, which begins at a line and ends with the file.
-    fn read(&self, at: usize, text: &str) -> Result<Cast, Fault> {
-        let parts = parts(text);
-        let mut all = Cast { ballots: Ballots::new(self.ranked), ..Cast::default() };
-        let read = each(parts.len(), |part| self.part(parts.get(part).copied().unwrap_or_default()));
-        for (part, cast) in read.into_iter().enumerate() {
-            let before = || parts.iter().take(part).map(|part| part.lines().count()).sum::<usize>();
-            let cast = cast.map_err(|fault| Fault { line: at + before() + fault.line, ..fault })?;
-            all = Cast { ballots: all.ballots.and(cast.ballots), points: all.points.max(cast.points), ..all };
-        }
-        Ok(all)
-    }
-
-    /// Reads some lines, of which the first is 0.
-    fn part(&self, text: &str) -> Result<Cast, Fault> {
-        let mut cast = Cast { ballots: Ballots::new(self.ranked), ..Cast::default() };
-        let mut heard = Heard::default();
-        // Asked once for all of them, it is asked quickly.
-        let quotes = text.contains('"');
-        for (at, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
-            if Part::begun(line).is_some() {
-                return Err(fault(at, 0, said!("VOTES 这张表必须在最后", "the table VOTES has to stand last")));
-            }
-            if quotes && line.contains('"') {
-                let cells = cells(line);
-                let cell = |column: usize| cells.get(column).map_or("", |cell| cell);
-                self.ballot(at, cell(self.vote), self.points.map_or("", cell), &mut cast)?;
-            } else {
-                self.line(at, line, &mut cast, &mut heard)?;
-            }
-        }
-        Ok(cast)
-    }
-
-    /// Reads one line without quotes, as most are: nothing of it is copied.
-    fn line<'t>(&self, at: usize, line: &'t str, cast: &mut Cast, heard: &mut Heard<'t>) -> Result<(), Fault> {
-        let (mut named, mut given) = ("", "");
-        for (column, cell) in line.split(';').enumerate().take(self.vote.max(self.points.unwrap_or(0)) + 1) {
-            if column == self.vote {
-                named = cell;
-            } else if Some(column) == self.points {
-                given = cell;
-            }
-        }
-        match heard.entry((named, given)) {
-            Entry::Occupied(same) => cast.ballots.again(*same.get()),
-            Entry::Vacant(new) => drop(new.insert(self.ballot(at, named.trim(), given.trim(), cast)?)),
-        }
-        Ok(())
-    }
-
-    /// The points that a project was given.
-    fn given(text: &str) -> Result<i64, Said> {
-        let whole = || decimal(text).filter(|(_, places)| *places == 0).map(|(n, _)| n);
-        match text.parse().ok().or_else(whole) {
-            Some(points) => Ok(points),
-            None if text.is_empty() => Err(said!("项目比分数多", "there are more projects than points")),
-            None => Err(said!("`{text}` 不是整数的分数", "`{text}` is no whole number of points")),
-        }
-    }
-
-    /// Reads one ballot, and answers where it was put.
-    fn ballot(&self, at: usize, vote: &str, points: &str, cast: &mut Cast) -> Result<Option<usize>, Fault> {
-        cast.named.clear();
-        let wrong = |what| fault(at, self.vote + 1, what);
-        let mut given = points.split(',').map(str::trim);
-        let pointed = !points.is_empty();
-        for id in vote.split(',').map(str::trim).filter(|id| !id.is_empty()) {
-            let Some(project) = self.known.get(id).copied() else {
-                return Err(wrong(said!("没有 `{id}` 这个项目", "there is no project `{id}`")));
-            };
-            let points = if pointed { Self::given(given.next().unwrap_or_default()).map_err(wrong)? } else { 1 };
-            // A project that was given less than nothing is not named.
-            if points >= 0 {
-                cast.named.push((project, points));
-                cast.points = cast.points.max(points);
-            }
-        }
-        if pointed && given.next().is_some() {
-            return Err(wrong(said!("分数比项目多", "there are more points than projects")));
-        }
-        Ok(cast.ballots.add(cast.named.iter().copied()))
-    }
-}
-
-/// A text in parts of whole lines.
-fn parts(text: &str) -> Vec<&str> {
-    let mut parts = Vec::new();
-    let mut rest = text;
-    while let Some(end) = rest.as_bytes().iter().skip(PART).position(|byte| *byte == b'\n') {
-        let (part, more) = rest.split_at(PART + end + 1);
-        parts.push(part);
-        rest = more;
-    }
-    parts.push(rest);
-    parts
 }
 
 impl File {
@@ -237,89 +98,174 @@ fn of<'m>(meta: &'m [(String, String)], name: &str) -> Option<&'m str> {
     meta.iter().find(|(key, _)| key.eq_ignore_ascii_case(name)).map(|(_, value)| value.as_str())
 }
 
-/// The text of a file, or where it stops being one.
-fn text(bytes: &[u8]) -> Result<&str, Fault> {
-    if bytes.len() > BYTES_MAX {
-        return Err(fault(1, 0, said!("文件太大了", "the file is too large")));
-    }
-    rows::text(bytes).map_err(|line| fault(line, 0, said!("这不是 UTF-8 文字", "this is no UTF-8")))
+/// The first line of a text, and the rest.
+fn first_line(text: &str) -> (&str, &str) {
+    let (line, rest) = text.split_at(text.find(['\r', '\n']).unwrap_or(text.len()));
+    (line, rest.strip_prefix("\r\n").or(rest.get(1..)).unwrap_or_default())
 }
 
-/// Reads a file.
+/// The text of one table, and the line of its name.
+#[derive(Clone, Copy)]
+struct Section<'t> {
+    line: usize,
+    text: &'t str,
+}
+
+/// Cuts a file into META, PROJECTS and VOTES. A title above the first of them is skipped. VOTES runs to the end.
+fn sections(text: &str) -> Result<[Option<Section<'_>>; 3], Fault> {
+    let mut found: Vec<(Part, Section<'_>)> = Vec::new();
+    let (mut line, mut rest) = (0, text);
+    while !rest.is_empty() && !matches!(found.last(), Some((Part::Votes, _))) {
+        let (own, below) = first_line(rest);
+        line += 1;
+        if let Some(part) = Part::begun(own) {
+            if found.iter().any(|(other, _)| *other == part) {
+                return Err(fault(line, 0, said!("这张表写了两次", "this table stands here twice")));
+            }
+            if let Some((_, above)) = found.last_mut() {
+                above.text = above.text.get(..above.text.len() - rest.len()).unwrap_or_default();
+            }
+            found.push((part, Section { line, text: below }));
+        }
+        rest = below;
+    }
+    Ok([Part::Meta, Part::Projects, Part::Votes]
+        .map(|part| found.iter().find(|(own, _)| *own == part).map(|(_, section)| *section)))
+}
+
+impl<'t> Section<'t> {
+    fn placed(&self, fault: Fault) -> Fault {
+        Fault { line: self.line + fault.line, ..fault }
+    }
+
+    /// The header alone decides the separator, because ballots are full of commas.
+    fn separator(&self) -> char {
+        let (header, _) = first_line(self.text.trim_start_matches(|c: char| c.is_whitespace() || c == ';' || c == ','));
+        [';'].into_iter().chain(table::SEPARATORS).find(|sign| header.contains(*sign)).unwrap_or(';')
+    }
+
+    /// The header with its line in the file, and the rows below it. `None` for a table without any row.
+    fn open(&self, columns: &[Column<'_>]) -> Result<Option<(Header, Stream<'t>)>, Fault> {
+        let mut rows = Stream::new(self.text, self.separator());
+        if !rows.advance().map_err(|fault| self.placed(fault))? {
+            return Ok(None);
+        }
+        let line = self.line + rows.records.line();
+        Ok(Some((Header::find(&[Row::new(line, line, &rows.cells)], columns)?, rows)))
+    }
+
+    /// The lines and entries of META. A value is the rest of its line: real files have bare semicolons and lone quotes there.
+    fn meta(&self) -> (Vec<usize>, Vec<(String, String)>) {
+        let separator = self.separator();
+        let cell = |raw: &str| {
+            let raw = raw.trim_end_matches(|c: char| c == separator || c.is_whitespace()).trim();
+            let row = Records::new(raw, separator).row().ok().flatten();
+            row.filter(|row| row.cells.len() == 1 && raw.ends_with('"'))
+                .map_or_else(|| raw.to_owned(), |row| row.text())
+        };
+        let (mut all, mut line, mut rest) = (Vec::new(), self.line, self.text);
+        while !rest.is_empty() {
+            let (own, below) = first_line(rest);
+            (line, rest) = (line + 1, below);
+            let (key, value) = own.split_once(separator).unwrap_or((own, ""));
+            all.push((line, (cell(key), cell(value))));
+        }
+        all.into_iter().filter(|(_, (key, _))| !key.is_empty() && !key.eq_ignore_ascii_case("key")).unzip()
+    }
+
+    fn projects(&self, flaws: &mut Vec<Flaw>) -> Result<Projects, Fault> {
+        const COLUMNS: &[Column] =
+            &[Column::needed(&["project_id"]), Column::needed(&["cost"]), Column::optional(&["name"])];
+        let mut all = Projects::default();
+        let Some((header, mut rows)) = self.open(COLUMNS)? else { return Ok(all) };
+        let [id, cost, name] = [0, 1, 2].map(|wanted| header.index(wanted).unwrap_or(usize::MAX));
+        let others: Vec<usize> = (0..header.row.cells.len()).filter(|at| ![id, cost, name].contains(at)).collect();
+        all.more = others.iter().map(|at| (header.row.get(*at).to_owned(), Vec::new())).collect();
+        while rows.advance().map_err(|fault| self.placed(fault))? {
+            let line = self.line + rows.records.line();
+            let (named, amount) = (rows.get(id).trim(), rows.get(cost).trim());
+            if !named.starts_with(|c: char| c.is_ascii_digit())
+                && header.kind(&Row::new(line, line, &rows.cells))? != Kind::Data
+            {
+                continue;
+            }
+            let wrong = || {
+                fault(line, cost + 1, input::no_number(amount, said!("`{amount}` 不是费用", "`{amount}` is no cost")))
+            };
+            all.costs.push(decimal(amount).filter(|(n, _)| *n >= 0).ok_or_else(wrong)?);
+            if all.known.insert(named.to_owned(), all.list.len()).is_some() {
+                return Err(fault(
+                    line,
+                    id + 1,
+                    said!("项目 `{named}` 写了两次", "the project `{named}` stands here twice"),
+                ));
+            }
+            flaws.extend(doubtful(amount, line));
+            if !rows.get(header.row.cells.len()).trim().is_empty() && self.separator() == ',' {
+                flaws.push(controls::extra_cells(line));
+            }
+            all.more.iter_mut().zip(&others).for_each(|((_, cells), at)| cells.push(rows.get(*at).trim().to_owned()));
+            all.list.push(Project { id: named.to_owned(), name: rows.get(name).trim().to_owned(), cost: 0 });
+            all.lines.push(line);
+        }
+        Ok(all)
+    }
+}
+
+/// The table PROJECTS, before the unit of money is known.
+#[derive(Default)]
+struct Projects {
+    list: Vec<Project>,
+    costs: Vec<(i64, u32)>,
+    lines: Vec<usize>,
+    known: FxHashMap<String, usize>,
+    more: Vec<(String, Vec<String>)>,
+}
+
+/// Reads a file and ignores its flaws. Use [`read_checked`] before anything is decided.
 ///
 /// # Errors
 /// The first thing that is wrong, with its line and column.
 pub fn read(bytes: &[u8]) -> Result<File, Fault> {
-    let text = text(bytes)?;
-    let mut part = None;
-    let mut head: Option<Columns> = None;
-    let mut meta: Vec<(String, String)> = Vec::new();
-    let mut costs: Vec<(i64, u32)> = Vec::new();
-    let mut projects: Vec<Project> = Vec::new();
-    let mut known: HashMap<String, usize, FxBuildHasher> = HashMap::default();
-    let mut cast = Cast::default();
-    let mut budget_line = 1;
-    let mut more: Vec<(usize, String, Vec<String>)> = Vec::new();
-    let (mut at, mut rest) = (0, text);
-    while !rest.is_empty() {
-        let (line, below) = rest.split_at(rest.find('\n').map_or(rest.len(), |end| end + 1));
-        (at, rest) = (at + 1, below);
-        let line = line.trim_end_matches(['\r', '\n']);
-        if line.trim().is_empty() {
-            continue;
-        }
-        if let Some(next) = Part::begun(line) {
-            (part, head) = (Some(next), None);
-            continue;
-        }
-        let Some(columns) = &head else {
-            let columns = Columns::read(line);
-            if part == Some(Part::Votes) {
-                // META stands above.
-                let ranked = of(&meta, "vote_type").is_some_and(|value| value.eq_ignore_ascii_case("ordinal"));
-                let (vote, points) = (columns.must("vote", at)?, columns.get("points"));
-                cast = Votes { vote, points, ranked, known: &known }.read(at + 1, rest)?;
-                break;
-            }
-            if part == Some(Part::Projects) {
-                let ours = ["project_id", "cost", "name"];
-                let others = cells(line)
-                    .into_iter()
-                    .enumerate()
-                    .filter(|(_, name)| !ours.contains(&name.to_lowercase().as_str()));
-                more.extend(others.map(|(column, name)| (column, name.into_owned(), Vec::new())));
-            }
-            head = Some(columns);
-            continue;
-        };
-        match part {
-            Some(Part::Meta) => {
-                let (key, value) = line.split_once(';').unwrap_or((line, ""));
-                if key.trim().eq_ignore_ascii_case("budget") {
-                    budget_line = at;
-                }
-                meta.push((key.trim().to_owned(), value.trim().to_owned()));
-            }
-            Some(Part::Projects) => {
-                let (id, cost) = (columns.must("project_id", at)?, columns.must("cost", at)?);
-                let cells = cells(line);
-                let cell = |column: usize| cells.get(column).map_or("", |cell| cell);
-                let (named, amount) = (cell(id), cell(cost));
-                let wrong = || fault(at, cost + 1, said!("`{amount}` 不是费用", "`{amount}` is no cost"));
-                costs.push(decimal(amount).filter(|(n, _)| *n >= 0).ok_or_else(wrong)?);
-                if known.insert(named.to_owned(), projects.len()).is_some() {
-                    let what = said!("项目 `{named}` 写了两次", "the project `{named}` stands here twice");
-                    return Err(fault(at, id + 1, what));
-                }
-                let name = columns.get("name").map_or("", cell);
-                more.iter_mut().for_each(|(column, _, all)| all.push(cell(*column).to_owned()));
-                projects.push(Project { id: named.to_owned(), name: name.to_owned(), cost: 0 });
-            }
-            _ => return Err(fault(at, 0, said!("文件不是从 META 开始的", "the file does not begin with META"))),
-        }
+    read_checked(bytes).map(|(file, _)| file)
+}
+
+/// Reads a file, and lists where it contradicts itself.
+///
+/// # Errors
+/// The first thing that cannot be read, with its line and column.
+pub fn read_checked(bytes: &[u8]) -> Result<(File, Vec<Flaw>), Fault> {
+    if bytes.len() > BYTES_MAX {
+        return Err(table::Error::TooLarge.into());
     }
-    let missing = || fault(budget_line, 2, said!("META 里没有写预算", "META names no budget"));
-    let budget = of(&meta, "budget").and_then(decimal).ok_or_else(missing)?;
+    let mut text = input::text(bytes, &[])?;
+    // A spreadsheet that expects commas keeps the semicolons and pads each line with commas.
+    if text.starts_with("META,") {
+        text = text.lines().flat_map(|line| [line.trim_end_matches(','), "\n"]).collect();
+    }
+    let [meta, projects, votes] = sections(&text)?;
+    let (meta_lines, meta) =
+        meta.ok_or_else(|| fault(1, 0, said!("文件不是从 META 开始的", "the file does not begin with META")))?.meta();
+    let mut flaws = Vec::new();
+    let Projects { list: mut projects, costs, lines, known, more } =
+        projects.map(|table| table.projects(&mut flaws)).transpose()?.unwrap_or_default();
+    let ranked = of(&meta, "vote_type").is_some_and(|value| value.eq_ignore_ascii_case("ordinal"));
+    let opened = votes.map(|table| table.open(votes::COLUMNS)).transpose()?.flatten();
+    if opened.is_none() {
+        let what = said!("文件里没有 VOTES 这张表，可能不完整", "the file has no table VOTES and may be cut off");
+        flaws.push(Flaw::new("votes-missing", lines.last().copied().unwrap_or(1), what));
+    }
+    let (header, text) = opened.map(|(header, rows)| (header, rows.records.rest())).unwrap_or_default();
+    let votes = Votes { text, separator: votes.map_or(';', |table| table.separator()), header, ranked, known: &known };
+    let cast = votes.read(&mut flaws)?;
+
+    let budget = meta.iter().zip(&meta_lines).find(|((key, _), _)| key.eq_ignore_ascii_case("budget"));
+    let ((_, amount), &budget_line) =
+        budget.ok_or_else(|| fault(1, 2, said!("META 里没有写预算", "META names no budget")))?;
+    let wrong =
+        || fault(budget_line, 2, input::no_number(amount, said!("`{amount}` 不是预算", "`{amount}` is no budget")));
+    let budget = decimal(amount).filter(|(n, _)| *n >= 0).ok_or_else(wrong)?;
+    flaws.extend(doubtful(amount, budget_line));
     let places = costs.iter().map(|(_, places)| *places).chain([budget.1]).max().unwrap_or(0);
     let large = || fault(budget_line, 2, said!("有一个数太大了", "an amount is too large"));
     for (project, cost) in projects.iter_mut().zip(costs) {
@@ -329,17 +275,16 @@ pub fn read(bytes: &[u8]) -> Result<File, Fault> {
     let budget = units(budget, places).filter(|budget| (0..=AMOUNT_MAX).contains(budget)).ok_or_else(large)?;
     let dearest = projects.iter().map(|project| project.cost).chain([budget, 1]).max().unwrap_or(1);
     cast.points.checked_mul(dearest).filter(|most| *most <= AMOUNT_MAX).ok_or_else(large)?;
-    let more = more.into_iter().map(|(_, name, cells)| (name, cells)).collect();
-    Ok(File { election: cast.ballots.election(projects, budget, scale), more, meta })
+    let file = File { election: cast.ballots.election(projects, budget, scale), more, meta };
+    flaws.extend(controls::of_meta(&file, &meta_lines));
+    flaws.extend(controls::of_projects(&file, &lines, &votes));
+    Ok((file, Flaw::grouped(flaws)))
 }
 
 /// Writes a file. Equal ballots become as many lines as there were; who cast them is not known here, so they are numbered.
 pub fn write(file: &File) -> String {
     let election = &file.election;
-    let quoted = |text: &str| match text.contains([';', '"']) {
-        true => format!("\"{}\"", text.replace('"', "\"\"")),
-        false => text.to_owned(),
-    };
+    let quoted = |text: &str| table::quoted(text, ';').into_owned();
     let mut out = String::from("META\nkey;value\n");
     for (key, value) in &file.meta {
         out.push_str(&format!("{key};{value}\n"));

@@ -2,7 +2,7 @@
 //! and its budget is shared among these. So every rule, certificate and recount is the same for a part as for a whole.
 
 use super::election::{Ballots, Election, Mark, Project};
-use super::pabulib::{AMOUNT_MAX, File, decimal, units};
+use super::pabulib::{AMOUNT_MAX, File, controls, decimal, units};
 use crate::said::{Said, said};
 
 /// What divides an election. META of a Pabulib file names the parts and the budget of each, and PROJECTS has a column for it.
@@ -95,8 +95,15 @@ impl File {
                 ("budget", budget.to_owned()),
             ];
             meta.extend(own_meta.map(|(key, value)| (key.to_owned(), value)));
-            let pick = |cells: &Vec<String>| own.iter().filter_map(|at| cells.get(*at)).cloned().collect();
-            let more = self.more.iter().map(|(name, cells)| (name.clone(), pick(cells))).collect();
+            // The part's file has no repeated mentions and no negative points, so its controls are counted anew.
+            let tallies = controls::tallies(&election);
+            let pointed = tallies.iter().any(|[named, score, _]| named != score);
+            let pick = |name: &str, cells: &Vec<String>| match name.to_lowercase().as_str() {
+                "votes" => tallies.iter().map(|[named, ..]| named.to_string()).collect(),
+                "score" if pointed => tallies.iter().map(|[_, score, _]| score.to_string()).collect(),
+                _ => own.iter().filter_map(|at| cells.get(*at)).cloned().collect(),
+            };
+            let more = self.more.iter().map(|(name, cells)| (name.clone(), pick(name, cells))).collect();
             Ok((part.to_owned(), Self { meta, more, election }))
         };
         parts.into_iter().zip(budgets_of).map(one).collect()

@@ -155,7 +155,11 @@ impl EqualShares<'_> {
             }
             let mut equal: Vec<usize> = prices.iter().map(|(at, _)| *at).collect();
             equal.sort_unstable();
-            let tie = self.ties.decide(self.election, &equal)?;
+            let disjoint = |tied: &[usize]| {
+                let mut payers = std::collections::BTreeSet::new();
+                tied.iter().flat_map(|at| self.support.of(*at)).all(|one| payers.insert(one.ballot))
+            };
+            let tie = self.ties.decide_unless(self.election, &equal, disjoint)?;
             let winner = tie.as_ref().map(|tie| tie.winner).or(equal.first().copied());
             let Some((project, price)) = prices.into_iter().find(|(at, _)| Some(*at) == winner) else { break };
             let (payers, spent) = purses.pay(project, &price);

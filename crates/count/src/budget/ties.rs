@@ -2,8 +2,10 @@
 
 use super::election::Election;
 use sha2::{Digest, Sha256};
+use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
+use std::sync::Arc;
 
 /// One way to decide.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,6 +83,29 @@ pub struct Ties {
     votes: Vec<i64>,
     /// How one tie ends whatever the keys say.
     instead: Option<Tie>,
+    search: Option<Search>,
+}
+
+/// The outcome of a lot as far as a search over all lots has assumed it.
+#[derive(Clone, Debug)]
+struct Search {
+    /// Pairs of an earlier and a later twin that are neighbours in their group.
+    twins: Arc<[(usize, usize)]>,
+    /// Each assumed winner, with the projects that it beat.
+    wins: Vec<Arc<(usize, Vec<usize>)>>,
+}
+
+impl Search {
+    /// The projects that one of these beats, directly or through others.
+    fn beaten(&self, by: &[usize]) -> BTreeSet<usize> {
+        let (mut beaten, mut open) = (BTreeSet::new(), by.to_vec());
+        while let Some(at) = open.pop() {
+            let twins = self.twins.iter().filter(|(earlier, _)| *earlier == at).map(|(_, later)| later);
+            let losers = self.wins.iter().filter(|win| win.0 == at).flat_map(|win| &win.1);
+            open.extend(twins.chain(losers).filter(|loser| beaten.insert(**loser)));
+        }
+        beaten
+    }
 }
 
 impl Ties {
@@ -94,12 +119,32 @@ impl Ties {
                 }
             }
         }
-        Self { keys, votes, instead: None }
+        Self { keys, votes, instead: None, search: None }
+    }
+
+    /// The start of a search over all lots. Each group of twins keeps its order.
+    pub(super) fn searching(&self, twins: &[Vec<usize>]) -> Self {
+        let twins = twins.iter().flat_map(|group| group.iter().copied().zip(group.iter().copied().skip(1))).collect();
+        Self { search: Some(Search { twins, wins: Vec::new() }), ..self.clone() }
+    }
+
+    /// One branch of that search.
+    pub(super) fn assuming(&self, winner: usize, between: &[usize]) -> Self {
+        let mut branch = self.clone();
+        if let Some(search) = &mut branch.search {
+            search.wins.push(Arc::new((winner, between.iter().copied().filter(|at| *at != winner).collect())));
+        }
+        branch
     }
 
     /// The same, but where exactly the projects of this tie stand equal, another one of them wins.
     pub fn instead(&self, tie: &Tie, winner: usize) -> Self {
         Self { instead: Some(Tie { winner, ..tie.clone() }), ..self.clone() }
+    }
+
+    /// The keys in their order.
+    pub fn keys(&self) -> &[Key] {
+        &self.keys
     }
 
     /// How many ballots name a project.
@@ -109,6 +154,16 @@ impl Ties {
 
     /// Decides between projects that stand equal.
     pub fn decide(&self, election: &Election, between: &[usize]) -> Result<Option<Tie>, Undecided> {
+        self.decide_unless(election, between, |_| false)
+    }
+
+    /// Like [`Self::decide`]. A search does not branch where `commute` says that the rule buys all of these projects, with the same effect in any order.
+    pub(super) fn decide_unless(
+        &self,
+        election: &Election,
+        between: &[usize],
+        commute: impl Fn(&[usize]) -> bool,
+    ) -> Result<Option<Tie>, Undecided> {
         let [first, _, ..] = between else { return Ok(None) };
         if let Some(tie) = self.instead.as_ref().filter(|tie| tie.between == between) {
             return Ok(Some(tie.clone()));
@@ -130,6 +185,13 @@ impl Ties {
             if left.len() == 1 {
                 break;
             }
+        }
+        if let Some(search) = self.search.as_ref().filter(|_| left.len() > 1) {
+            if commute(&left) {
+                left.truncate(1);
+            }
+            let beaten = search.beaten(&left);
+            left.retain(|at| !beaten.contains(at));
         }
         match left.as_slice() {
             [winner] => Ok(Some(Tie { between: between.to_vec(), winner: *winner, by: by.clone() })),

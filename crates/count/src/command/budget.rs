@@ -3,12 +3,12 @@
 mod answer;
 mod picture;
 
-use super::{Ended, Read, bytes};
+use super::{Accept, Ended, Read, bytes};
 use crate::budget::certificate::{Certificate, Filled, Terms};
 use crate::budget::{
     Add1, Arithmetic, Comparison, Completed, Election, EqualShares, Explanation, Greedy, Key, Paid, Payment, Pool,
     Round, Start, Stop, Support, Tie, Ties, Undecided, Utility, ZeroPoints, compare, endowment, greedy, greedy_among,
-    greedy_no_skip, maximin_support, pabulib, passed_over, phragmen, reaching,
+    greedy_no_skip, lot_is_needless, maximin_support, pabulib, passed_over, phragmen, reaching,
 };
 use crate::said::{Lang, said};
 use num_rational::BigRational;
@@ -57,12 +57,14 @@ pub struct Budget {
     /// Fractions, or floating point numbers as most programs use them
     #[arg(long, default_value = "exact", value_parser = ["exact", "float"])]
     pub arithmetic: String,
-    /// What decides between equal projects, in this order: min-cost, max-cost, max-votes, id, lot:SEED, refuse
+    /// What decides between equal projects, in this order: min-cost, max-cost, max-votes, id, lot:SEED, refuse (only where a lot could change the result)
     #[arg(long, value_delimiter = ',', default_value = "min-cost,max-votes,refuse")]
     pub ties: Vec<Key>,
     /// What a project named with 0 points is
     #[arg(long, default_value = "ignore", value_parser = ["support", "ignore"])]
     pub zero_points: String,
+    #[command(flatten)]
+    pub accept: Accept,
     /// Print JSON (wugong.budget/1) instead of tables
     #[arg(long)]
     pub json: bool,
@@ -86,6 +88,8 @@ struct Counted {
     rounds: Vec<Round>,
     endowment: Option<BigRational>,
     runs: u32,
+    /// The runs of equal shares that could not be skipped.
+    counted: u32,
     ties: Vec<Tie>,
     explained: Vec<Explanation>,
     paid: Vec<Vec<Paid>>,
@@ -145,6 +149,7 @@ impl Budget {
             ("zero-points", &self.zero_points),
         ];
         words.extend(flags.iter().map(|(name, value)| format!("--{name}={value}")));
+        words.extend(self.accept.word());
         words
     }
     fn complete(&self) -> &str {
@@ -171,8 +176,9 @@ impl Budget {
             return Err(Ended::unreadable(no.text(lang)));
         }
         let input = bytes(&self.file, lang, read)?;
-        let file =
-            pabulib::read(&input).map_err(|fault| Ended::unreadable(format!("{}:{}", self.file, fault.text(lang))))?;
+        let (file, flaws) = pabulib::read_checked(&input)
+            .map_err(|fault| Ended::unreadable(format!("{}:{}", self.file, fault.text(lang))))?;
+        let err = self.accept.check(&self.file, &flaws, lang)?;
         let election = &file.election;
         let least = file.threshold();
         if self.rule == "greedy-threshold" && least.is_none() {
@@ -184,13 +190,21 @@ impl Budget {
             return Err(Ended::unreadable(no.text(lang)));
         }
         let support = Support::new(election, self.utility(), self.zero());
-        let ties = Ties::new(election, self.ties.clone());
+        let mut ties = Ties::new(election, self.ties.clone());
         let count = |ties: &Ties| match self.payment() {
             Some(payment) => self.shares(&input, election, (&support, ties), payment),
             None if self.rule == "greedy" => self.greedy(&input, election, (&support, ties)),
             None => self.others(election, (&support, ties), least.unwrap_or(0)),
         };
-        let counted = count(&ties).map_err(|undecided| self.undecided(election, &undecided, lang))?;
+        let mut counted = count(&ties);
+        let chosen = |ties: &Ties| count(ties).map(|counted| (counted.chosen, counted.counted));
+        if counted.is_err() && (self.buys_everything(election) || lot_is_needless(election, &ties, chosen)) {
+            // The id decides only the order. The certificate names it as its last key.
+            let keys = self.ties.iter().take_while(|key| **key != Key::Refuse).cloned();
+            ties = Ties::new(election, keys.chain([Key::Id]).collect());
+            counted = count(&ties);
+        }
+        let counted = counted.map_err(|undecided| self.undecided(election, &undecided, lang))?;
         let mattered = mattered(election, &counted, |tie, winner| count(&ties.instead(tie, winner)));
         let over = passed_over(election, &support, &counted.chosen);
         let beside = self.beside(election, &ties, &counted.chosen);
@@ -202,7 +216,14 @@ impl Budget {
         } else {
             answer::words(&answer, election, lang)
         };
-        Ok(Ended { out, files, ..Ended::default() })
+        Ok(Ended { out, err, files, code: 0 })
+    }
+
+    /// Whether the count ends by adding whatever fits, and all affordable projects fit together.
+    fn buys_everything(&self, election: &Election) -> bool {
+        let affordable = election.projects.iter().map(|project| project.cost).filter(|cost| *cost <= election.budget);
+        matches!(self.complete(), "add1u" | "addu" | "add1-greedy")
+            && affordable.fold(0, i64::saturating_add) <= election.budget
     }
 
     /// The result beside that of the usual rule, most votes first, where this is another one and no tie stops it.
@@ -212,8 +233,8 @@ impl Budget {
         Some(compare(&votes, chosen, &usual.chosen))
     }
 
-    fn terms<'a>(&'a self, input: &'a [u8]) -> Terms<'a> {
-        Terms { input, utility: self.utility(), zero: self.zero(), keys: &self.ties }
+    fn terms<'a>(&'a self, input: &'a [u8], ties: &'a Ties) -> Terms<'a> {
+        Terms { input, utility: self.utility(), zero: self.zero(), keys: ties.keys() }
     }
 
     fn shares(
@@ -250,7 +271,8 @@ impl Budget {
         // What was rounded or paid in another way cannot be followed with whole numbers; a floor without steps is no part of the budget.
         let exact = arithmetic == Arithmetic::Exact && payment == Payment::InProportion;
         let certified = exact && (how.is_some() || start == Start::Exact);
-        let certificate = certified.then(|| Certificate::of_shares(&method, self.terms(input), (&done, how), filled));
+        let certificate =
+            certified.then(|| Certificate::of_shares(&method, self.terms(input, ties), (&done, how), filled));
         let explained = method.explain(&done.shares, self.utility());
         let paid = self.picture.iter().flat_map(|_| method.paid(&done.shares)).collect();
         let ties = done.shares.rounds.iter().filter_map(|round| round.tie.clone());
@@ -260,6 +282,7 @@ impl Budget {
             endowment: Some(done.shares.endowment),
             rounds: done.shares.rounds,
             runs: done.runs,
+            counted: done.counted,
             explained,
             paid,
             certificate,
@@ -274,7 +297,7 @@ impl Budget {
         (support, ties): (&Support, &Ties),
     ) -> Result<Counted, Undecided> {
         let done = greedy(election, support, &[], ties)?;
-        let certificate = Some(Certificate::of_greedy(election, self.terms(input), &done));
+        let certificate = Some(Certificate::of_greedy(election, self.terms(input, ties), &done));
         Ok(Counted { chosen: done.chosen, ties: done.ties, runs: 1, certificate, ..Counted::default() })
     }
 

@@ -129,7 +129,7 @@ impl Draw {
         let (Some(categories), Some(respondents)) = (&self.categories, &self.respondents) else {
             return Ok(After::default());
         };
-        let pool = pool((categories, respondents), &book.input, (lang, read))?;
+        let (pool, _) = pool((categories, respondents), &book.input, (lang, read))?;
         self.changes(&pool, &book.panels, at).ok_or_else(|| {
             let what = said!(
                 "名单上没有这个人，或者两张表不是做这些名单的那两张",

@@ -17,9 +17,10 @@ fn unreadable(file: &str, fault: &Fault, lang: Lang) -> Ended {
     Ended::unreadable(format!("{file}:{}", fault.text(lang)))
 }
 
-/// The first character that says something tells numbers and JSON from a table with names.
-fn begins(input: &[u8], with: impl Fn(u8) -> bool) -> bool {
-    input.iter().copied().find(|byte| !byte.is_ascii_whitespace()).is_some_and(with)
+/// The first filled line of a file. It tells numbers and JSON from a table with names.
+fn first_line(input: &[u8]) -> String {
+    let text = table::decode(input).unwrap_or_default();
+    text.trim_start().chars().take_while(|c| !matches!(c, '\r' | '\n')).take(200).collect()
 }
 
 /// The place of a name that was typed, or a sentence that there is none.

@@ -2,6 +2,7 @@
 //!
 //! It reads and writes nothing itself: whoever calls it hands in how a file is read, and prints what comes back.
 
+mod accept;
 mod budget;
 mod draw;
 mod matching;
@@ -13,6 +14,7 @@ mod split;
 mod table;
 
 use crate::said::{Lang, Said, said};
+pub use accept::Accept;
 pub use budget::Budget;
 pub use draw::Draw;
 pub use matching::{Match, Roster};
@@ -128,16 +130,24 @@ fn bytes(path: &str, lang: Lang, read: Read<'_>) -> Result<Vec<u8>, Ended> {
         .map_err(|why| Ended::unreadable(said!("读不了 {path}：{why}", "{path} cannot be read: {why}").text(lang)))
 }
 
+/// A JSON file as UTF-8. Windows saves redirected output as UTF-16 or with a byte order mark.
+fn json_bytes(path: &str, lang: Lang, read: Read<'_>) -> Result<Vec<u8>, Ended> {
+    let raw = bytes(path, lang, read)?;
+    Ok(::table::decode(&raw).map(|text| text.as_bytes().to_vec()).unwrap_or(raw))
+}
+
 impl Verify {
     fn run(&self, lang: Lang, read: Read<'_>) -> Ended {
         if let Some(respondents) = &self.respondents {
             return panel::verify(&self.certificate, &self.input, respondents, (lang, read));
         }
-        let checked = || -> Result<Result<Vec<String>, Said>, Ended> {
-            let text = bytes(&self.certificate, lang, read)?;
+        let mut err = String::new();
+        let mut checked = || -> Result<Result<Vec<String>, Said>, Ended> {
+            let text = json_bytes(&self.certificate, lang, read)?;
             let input = bytes(&self.input, lang, read)?;
-            let file = crate::budget::pabulib::read(&input)
+            let (file, flaws) = crate::budget::pabulib::read_checked(&input)
                 .map_err(|fault| Ended::unreadable(format!("{}:{}", self.input, fault.text(lang))))?;
+            err = accept::warnings(&self.input, &flaws, lang);
             let text = String::from_utf8_lossy(&text);
             // A result carries its certificate along, and may say something else beside it.
             let whole = serde_json::from_str::<budget::Carries>(&text).ok();
@@ -155,9 +165,9 @@ impl Verify {
             Ok(Ok(chosen)) => {
                 let (n, all) = (chosen.len(), chosen.join(", "));
                 let good = said!("凭证对得上，选了 {n} 个：{all}", "the certificate holds; chosen are {n}: {all}");
-                Ended { out: format!("{}\n", good.text(lang)), ..Ended::default() }
+                Ended { out: format!("{}\n", good.text(lang)), err, ..Ended::default() }
             }
-            Ok(Err(what)) => Ended { out: format!("{}\n", what.text(lang)), code: 1, ..Ended::default() },
+            Ok(Err(what)) => Ended { out: format!("{}\n", what.text(lang)), err, code: 1, ..Ended::default() },
         }
     }
 }

@@ -3,11 +3,12 @@
 mod picture;
 
 use super::table::table;
-use super::{Ended, Read, bare, bytes};
+use super::{Accept, Ended, Read, bare, bytes, json_bytes};
 use crate::budget::certificate::hex;
+use crate::flaw::Flaw;
 use crate::said::{Lang, said};
 use crate::sortition::certificate::{Certificate, Limit};
-use crate::sortition::{Lottery, Pool, Refused, Rule, lottery, remaining};
+use crate::sortition::{Lottery, Pool, Refused, Rule, lottery_with, remaining};
 use num_rational::BigRational;
 use num_traits::{ToPrimitive, Zero};
 use serde::{Deserialize, Serialize};
@@ -47,6 +48,11 @@ pub struct Panel {
     /// Also draw who has which chance, into this file (SVG)
     #[arg(long, value_name = "FILE")]
     pub picture: Option<String>,
+    #[command(flatten)]
+    pub accept: Accept,
+    /// Repeats the rounded chances of a result from before the field `exact`. Only a recount sets it.
+    #[arg(skip)]
+    pub(super) rounded: bool,
     /// Print JSON (wugong.panel/1) instead of tables
     #[arg(long)]
     pub json: bool,
@@ -74,6 +80,8 @@ struct Answer<'a> {
     input: Input<'a>,
     size: i64,
     rule: &'a str,
+    /// The chances meet every quota and household exactly.
+    exact: bool,
     minimum: String,
     probabilities: BTreeMap<&'a str, String>,
     /// Who can be in no panel at all.
@@ -96,14 +104,14 @@ pub(super) fn pool(
     (categories, respondents): (&str, &str),
     asked: &Asked,
     (lang, read): (Lang, Read<'_>),
-) -> Result<Pool, Ended> {
+) -> Result<(Pool, Vec<Flaw>), Ended> {
     let (first, second) = (bytes(categories, lang, read)?, bytes(respondents, lang, read)?);
-    let pool = Pool::read(&first, &second, asked.households.as_deref()).map_err(|misread| {
+    let (pool, flaws) = Pool::read_checked(&first, &second, asked.households.as_deref()).map_err(|misread| {
         let file = if misread.people { respondents } else { categories };
         Ended::unreadable(format!("{file}:{}", misread.fault.text(lang)))
     })?;
     if asked.kept.is_empty() && asked.without.is_empty() {
-        return Ok(pool);
+        return Ok((pool, flaws));
     }
     let odd = || {
         said!(
@@ -111,15 +119,19 @@ pub(super) fn pool(
             "those who stay exceed a quota already, or an id is not among the volunteers"
         )
     };
-    remaining(&pool, &asked.kept, &asked.without).ok_or_else(|| Ended::unreadable(odd().text(lang)))
+    remaining(&pool, &asked.kept, &asked.without)
+        .map(|pool| (pool, flaws))
+        .ok_or_else(|| Ended::unreadable(odd().text(lang)))
 }
 
 impl Panel {
     pub(super) fn run(&self, lang: Lang, read: Read<'_>) -> Ended {
         let files = (self.categories.as_str(), self.respondents.as_str());
         let (households, kept, without) = (self.households.clone(), self.kept.clone(), self.without.clone());
-        let pool = match pool(files, &Asked { households, kept, without }, (lang, read)) {
-            Ok(pool) => pool,
+        let checked =
+            |(pool, flaws): (Pool, Vec<Flaw>)| Ok((pool, self.accept.check(&self.respondents, &flaws, lang)?));
+        let (pool, err) = match pool(files, &Asked { households, kept, without }, (lang, read)).and_then(checked) {
+            Ok(read) => read,
             Err(ended) => return ended,
         };
         if !self.kept.is_empty() && self.seats() < 1 {
@@ -132,11 +144,11 @@ impl Panel {
         }
         let rule = Rule::of(&self.rule).unwrap_or(Rule::Leximin);
         let panels = usize::try_from(self.panels).unwrap_or(1000);
-        match lottery(&pool, self.seats(), rule, panels) {
+        match lottery_with(&pool, self.seats(), rule, panels, self.rounded) {
             Ok(found) => {
                 let out = if self.json { self.json(&pool, &found) } else { self.words(&pool, &found, lang) };
                 let draw = |path: &String| (path.clone(), picture::picture(&pool, &found, self.seats(), lang));
-                Ended { out, files: self.picture.iter().map(draw).collect(), ..Ended::default() }
+                Ended { out, err, files: self.picture.iter().map(draw).collect(), code: 0 }
             }
             Err(Refused::Infeasible(change)) => self.infeasible(&pool, change.as_deref(), lang),
             Err(Refused::Few) => {
@@ -181,7 +193,7 @@ impl Panel {
             ("panels", Some(self.panels.to_string())),
         ];
         let flags = flags.into_iter().filter_map(|(name, value)| Some(format!("--{name}={}", value?)));
-        ["panel", "--json"].map(str::to_owned).into_iter().chain(flags).collect()
+        ["panel", "--json"].map(str::to_owned).into_iter().chain(flags).chain(self.accept.word()).collect()
     }
 
     fn json(&self, pool: &Pool, found: &Lottery) -> String {
@@ -200,6 +212,7 @@ impl Panel {
             },
             size: self.seats(),
             rule: &self.rule,
+            exact: !self.rounded,
             minimum: found.chances.iter().min().map_or_else(String::new, ToString::to_string),
             probabilities: chances().map(|(id, chance)| (id, chance.to_string())).collect(),
             impossible: chances().filter(|(_, chance)| chance.is_zero()).map(|(id, _)| id).collect(),
@@ -336,10 +349,10 @@ pub(super) struct Asked {
 /// Checks a published lottery.
 pub(super) fn verify(result: &str, categories: &str, respondents: &str, (lang, read): (Lang, Read<'_>)) -> Ended {
     let checked = || {
-        let text = String::from_utf8_lossy(&bytes(result, lang, read)?).into_owned();
+        let text = String::from_utf8_lossy(&json_bytes(result, lang, read)?).into_owned();
         let made: Made = serde_json::from_str(&text)
             .map_err(|error| Ended::unreadable(format!("{result}:{}:{}: {error}", error.line(), error.column())))?;
-        let pool = pool((categories, respondents), &made.input, (lang, read))?;
+        let (pool, _) = pool((categories, respondents), &made.input, (lang, read))?;
         Ok(crate::sortition::verify(&text, &pool))
     };
     match checked() {

@@ -3,7 +3,7 @@
 //! It knows nothing of what was counted. Every result says in `command` with which words it was asked for, every default spelled out and
 //! files by their names alone: these words are followed again, and what comes out is laid beside what was published.
 
-use super::{Command, Ended, Read, bytes};
+use super::{Command, Ended, Read, json_bytes};
 use crate::said::{Lang, said};
 use serde_json::Value;
 
@@ -57,7 +57,7 @@ impl Recount {
 
     fn again(&self, lang: Lang, read: Read<'_>) -> Result<Ended, Ended> {
         let path = &self.result;
-        let published: Value = serde_json::from_slice(&bytes(path, lang, read)?).map_err(|error| {
+        let published: Value = serde_json::from_slice(&json_bytes(path, lang, read)?).map_err(|error| {
             let (line, column) = (error.line(), error.column());
             let what = said!("{path}:{line}:{column}: 这不是 JSON", "{path}:{line}:{column}: this is no JSON");
             Ended::unreadable(what.text(lang))
@@ -71,7 +71,7 @@ impl Recount {
             );
             return Err(Ended::unreadable(what.text(lang)));
         }
-        let command = Command::typed(words).map_err(|error| {
+        let mut command = Command::typed(words).map_err(|error| {
             let what = said!("{path}：`command` 看不懂：{error}", "{path}: `command` cannot be followed: {error}");
             Ended::unreadable(what.text(lang))
         })?;
@@ -79,6 +79,12 @@ impl Recount {
         if matches!(command, Command::Recount(_) | Command::Verify(_)) {
             let what = said!("{path}：`command` 不是计票", "{path}: `command` counts nothing");
             return Err(Ended::unreadable(what.text(lang)));
+        }
+        match &mut command {
+            Command::Budget(budget) => budget.accept.all = true,
+            Command::Opinion(opinion) => opinion.accept.all = true,
+            Command::Panel(panel) => (panel.accept.all, panel.rounded) = (true, published.get("exact").is_none()),
+            _ => {}
         }
         let folder = self.inputs.trim_end_matches('/');
         let inside = |name: &str| match plain(name) {
@@ -103,6 +109,6 @@ impl Recount {
             1 => said!("有 1 处不同。", "1 difference."),
             _ => said!("有 {n} 处不同。", "{n} differences."),
         };
-        Ok(Ended { out: format!("{out}{}\n", end.text(lang)), code: u8::from(n > 0), ..Ended::default() })
+        Ok(Ended { out: format!("{out}{}\n", end.text(lang)), err: own.err, code: u8::from(n > 0), ..Ended::default() })
     }
 }

@@ -1,7 +1,7 @@
 //! `split`: a file for each category or neighbourhood with a budget of its own, so that anybody can count each of them.
 
 use super::table::table;
-use super::{Ended, Read, bytes};
+use super::{Accept, Ended, Read, bytes};
 use crate::budget::{By, pabulib};
 use crate::said::Lang;
 
@@ -13,6 +13,8 @@ pub struct Split {
     /// What divides it
     #[arg(long, default_value = "category", value_parser = ["category", "neighborhood"])]
     pub by: String,
+    #[command(flatten)]
+    pub accept: Accept,
 }
 
 /// A part's name as part of a file's name.
@@ -30,7 +32,9 @@ impl Split {
     fn parts(&self, lang: Lang, read: Read<'_>) -> Result<Ended, Ended> {
         let path = &self.file;
         let input = bytes(path, lang, read)?;
-        let file = pabulib::read(&input).map_err(|fault| Ended::unreadable(format!("{path}:{}", fault.text(lang))))?;
+        let (file, flaws) =
+            pabulib::read_checked(&input).map_err(|fault| Ended::unreadable(format!("{path}:{}", fault.text(lang))))?;
+        let err = self.accept.check(path, &flaws, lang)?;
         let by = if self.by == "neighborhood" { By::Neighborhood } else { By::Category };
         let parts = file.parts(by).map_err(|what| Ended::unreadable(format!("{path}: {}", what.text(lang))))?;
         let stem = path.strip_suffix(".pb").unwrap_or(path);
@@ -46,6 +50,6 @@ impl Split {
             Lang::Zh => ["预算", "项目", "选票", "文件"],
             Lang::En => ["budget", "projects", "ballots", "file"],
         };
-        Ok(Ended { out: table(&head, &[true, true, true, false], &rows), files, ..Ended::default() })
+        Ok(Ended { out: table(&head, &[true, true, true, false], &rows), err, files, code: 0 })
     }
 }

@@ -105,7 +105,8 @@ impl Numbers<'_> {
 /// # Errors
 /// The first thing that is wrong, with its line and the place of the number in it.
 pub fn read(bytes: &[u8]) -> Result<Market, Fault> {
-    let mut numbers = Numbers { bytes, at: 0, line: 1, column: 0 };
+    let text = table::decode(bytes)?;
+    let mut numbers = Numbers { bytes: text.as_bytes(), at: 0, line: 1, column: 0 };
     if bytes.len() > BYTES_MAX {
         return Err(numbers.wrong(said!("文件太大了", "the file is too large")));
     }

@@ -7,10 +7,23 @@
 //! (an empty cell means any), and when neither stands under `不搭` of the other. One unit fits into each common time. The first place that an
 //! offer names suits it best: each further one adds 100 to the penalty, up to 1,000.
 
-use super::cells::{Name, Table};
+use super::cells::{Name, Row};
 use super::market::{Edge, Market, Need, Offer, lot};
 use super::plain::Fault;
+use crate::input;
 use crate::said::said;
+use table::{Column, plain};
+
+const COLUMNS: [Column; 8] = [
+    Column::needed(&["kind", "类别"]),
+    Column::needed(&["name", "名称", "姓名"]),
+    Column::needed(&["what", "什么"]),
+    Column::optional(&["units", "几份"]),
+    Column::optional(&["weight", "权重"]),
+    Column::optional(&["when", "时间"]),
+    Column::optional(&["where", "地点"]),
+    Column::optional(&["not with", "不搭"]),
+];
 
 /// What each further place of an offer adds to the penalty, and how much it can be.
 const FURTHER: i64 = 100;
@@ -36,19 +49,21 @@ impl From<Market> for Board {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Line<'t> {
     name: &'t str,
+    /// The name as it is compared.
+    key: String,
     units: i64,
     weight: i64,
-    what: Vec<&'t str>,
-    when: Vec<&'t str>,
-    place: Vec<&'t str>,
-    never: Vec<&'t str>,
+    what: Vec<String>,
+    when: Vec<String>,
+    place: Vec<String>,
+    never: Vec<String>,
 }
 
 impl Line<'_> {
     /// How many units an offer can give a need, and how little it suits.
     fn serves(&self, need: &Self) -> Option<(i64, i64)> {
-        let both = |a: &[&str], b: &[&str]| a.iter().filter(|word| b.contains(word)).count();
-        let never = self.never.contains(&need.name) || need.never.contains(&self.name);
+        let both = |a: &[String], b: &[String]| a.iter().filter(|word| b.contains(word)).count();
+        let never = self.never.contains(&need.key) || need.never.contains(&self.key);
         if never || both(&self.what, &need.what) == 0 {
             return None;
         }
@@ -72,38 +87,39 @@ impl Line<'_> {
 /// # Errors
 /// The first thing that is wrong, with its line and column.
 pub fn read(bytes: &[u8]) -> Result<Board, Fault> {
-    let table = Table::read(bytes)?;
-    let (kind, name, what) =
-        (table.must(["类别", "kind"])?, table.must(["名称", "name"])?, table.must(["什么", "what"])?);
-    let (units, weight) = (table.column(&["几份", "units"]), table.column(&["权重", "weight"]));
-    let (when, place) = (table.column(&["时间", "when"]), table.column(&["地点", "where"]));
-    let never = table.column(&["不搭", "not with"]);
+    let table = input::table(bytes, &COLUMNS)?;
+    let [kind, name, what, units, weight, when, place, never] =
+        std::array::from_fn(|wanted| table.header.index(wanted));
     let (mut offers, mut needs) = (Vec::new(), Vec::new());
-    for row in &table.rows {
-        let all = match row.cell(Some(kind)) {
+    for row in table.rows.iter().map(Row) {
+        let all = match plain(row.cell(kind)).as_str() {
             "出力" | "offer" => &mut offers,
             "需要" | "need" => &mut needs,
             other => {
                 let wrong = said!("`{other}` 不是 出力 或者 需要", "`{other}` is neither offer nor need");
-                return Err(row.wrong(Some(kind), wrong));
+                return Err(row.wrong(kind, wrong));
             }
         };
         let number = |column, empty| row.number(column, empty).map(|number| i64::try_from(number).unwrap_or(i64::MAX));
         all.push(Line {
-            name: row.cell(Some(name)),
+            name: row.cell(name),
+            key: plain(row.cell(name)),
             units: number(units, 1)?,
             weight: number(weight, 1)?,
-            what: row.words(Some(what)),
+            what: row.words(what),
             when: row.words(when),
             place: row.words(place),
             never: row.words(never),
         });
-        let named = row.cell(Some(name));
-        if named.is_empty() || all.iter().filter(|line| line.name == named).count() > 1 {
+        let (named, key) = (row.cell(name), plain(row.cell(name)));
+        if named.is_empty() || all.iter().filter(|line| line.key == key).count() > 1 {
             return Err(
-                row.wrong(Some(name), said!("`{named}` 写了两次或者是空的", "`{named}` stands here twice or is empty"))
+                row.wrong(name, said!("`{named}` 写了两次或者是空的", "`{named}` stands here twice or is empty"))
             );
         }
+    }
+    if let Some(mismatch) = table.check_sum(3, |cell| table::whole(cell).ok()) {
+        return Err(input::wrong_total(mismatch));
     }
     // The order in which they were written down decides nothing.
     offers.sort();

@@ -1,15 +1,29 @@
 //! Readers of rosters: a table that people fill in, and the numbers that programs exchange.
 //!
-//! The table has a row for each person and these columns, in Chinese or English: `姓名` name, `钥匙` key (anything but empty means yes),
+//! The table has a row for each person and these columns, in Chinese or English: `姓名` name, `钥匙` key (anything but empty or a no means yes),
 //! `每周最多` weekly (empty: every day), `值过` done (turns of earlier rosters), `免值` exempt; then one column for each shift, named by its
 //! day and, after a space, the shift: `5月1日 早`. Days stand in their order. A cell there says whether somebody would take that turn: empty
 //! is no, `可` or 0 is gladly, 1 to 3 less and less so. The row of `要几人` (wanted) says how many people each shift wants; without it, one.
 
-use super::cells::{Name, Row, Table};
+use super::cells::{Name, Row};
 use super::plain::Fault;
 use super::roster::{Person, Roster, Slot, WEEK};
+use crate::input;
 use crate::said::said;
 use serde::Deserialize;
+use std::collections::BTreeSet;
+use table::{Column, plain};
+
+const COLUMNS: [Column; 7] = [
+    Column::needed(&["name", "姓名"]),
+    Column::optional(&["key", "钥匙"]),
+    Column::optional(&["weekly", "每周最多"]),
+    Column::optional(&["done", "值过"]),
+    Column::optional(&["exempt", "免值"]),
+    // Every other column is a shift, so these two are named only to be left out.
+    Column::optional(&["序号", "no."]),
+    Column::optional(&["备注", "note", "notes", "remark", "remarks", "comment"]),
+];
 
 /// How many turns can be asked of all people together.
 const TURNS_MAX: usize = 200_000;
@@ -67,7 +81,7 @@ struct Plain {
 /// # Errors
 /// What is wrong, with its place where the text itself is.
 pub fn read_json(bytes: &[u8]) -> Result<Turns, Fault> {
-    let plain: Plain = serde_json::from_slice(bytes).map_err(|error| Fault {
+    let plain: Plain = serde_json::from_str(&table::decode(bytes)?).map_err(|error| Fault {
         line: error.line().max(1),
         column: error.column(),
         what: said!("{error}", "{error}"),
@@ -130,11 +144,15 @@ fn position(names: &mut Vec<Name>, name: &str) -> usize {
     })
 }
 
+fn is_ticked(cell: &str) -> bool {
+    !["", "否", "不", "无", "没有", "no", "false", "0", "-"].contains(&plain(cell).as_str())
+}
+
 /// How unwelcome a turn is, by what stands in its cell.
-fn welcome(row: &Row, column: usize) -> Result<Option<i64>, Fault> {
-    match row.cell(Some(column)) {
-        "" | "不" | "不可" | "否" | "-" | "no" | "No" | "x" | "X" | "×" => Ok(None),
-        "0" | "可" | "能" | "行" | "是" | "yes" | "Yes" | "y" | "√" | "✓" | "✔" => Ok(Some(0)),
+fn welcome(row: Row<'_>, column: usize) -> Result<Option<i64>, Fault> {
+    match plain(row.cell(Some(column))).trim_end_matches(".0") {
+        "" | "不" | "不可" | "否" | "-" | "no" | "x" | "×" => Ok(None),
+        "0" | "可" | "能" | "行" | "是" | "yes" | "y" | "√" | "✓" | "✔" => Ok(Some(0)),
         "1" => Ok(Some(1)),
         "2" => Ok(Some(2)),
         "3" => Ok(Some(3)),
@@ -150,15 +168,16 @@ fn welcome(row: &Row, column: usize) -> Result<Option<i64>, Fault> {
 /// # Errors
 /// The first thing that is wrong, with its line and column.
 pub fn read(bytes: &[u8], running: usize) -> Result<Turns, Fault> {
-    let table = Table::read(bytes)?;
-    let name = table.must(["姓名", "name"])?;
-    let (key, weekly) = (table.column(&["钥匙", "key"]), table.column(&["每周最多", "weekly"]));
-    let (done, exempt) = (table.column(&["值过", "done"]), table.column(&["免值", "exempt"]));
-    let own = [Some(name), key, weekly, done, exempt];
+    let table = input::table(bytes, &COLUMNS)?;
+    let [name, key, weekly, done, exempt] = std::array::from_fn(|wanted| table.header.index(wanted));
     let (mut days, mut shifts, mut columns) = (Vec::new(), Vec::new(), Vec::new());
-    for (column, text) in table.names().filter(|(column, text)| !own.contains(&Some(*column)) && !text.is_empty()) {
+    let (mut headers, mut names) = (BTreeSet::new(), BTreeSet::new());
+    for table::Cell { row, column, text } in table.unread() {
+        if !headers.insert(named(text)) {
+            return Err(table::Error::Doubled { row, column, name: text.to_owned() }.into());
+        }
         let (day, shift) = named(text);
-        columns.push((column, Slot { day: position(&mut days, day), shift: position(&mut shifts, shift) }));
+        columns.push((column - 1, Slot { day: position(&mut days, day), shift: position(&mut shifts, shift) }));
     }
     let size = days.len() * shifts.len();
     let mut roster =
@@ -169,13 +188,13 @@ pub fn read(bytes: &[u8], running: usize) -> Result<Turns, Fault> {
         roster.wanted.iter_mut().skip(place).take(1).for_each(|wanted| *wanted = 1);
     }
     let mut people: Vec<(String, Person)> = Vec::new();
-    for row in &table.rows {
-        let who = row.cell(Some(name));
-        let wanted = matches!(who, "要几人" | "wanted");
-        let exempt = !row.cell(exempt).is_empty();
+    for row in table.rows.iter().map(Row) {
+        let who = row.cell(name);
+        let wanted = matches!(plain(who).as_str(), "要几人" | "wanted");
+        let exempt = is_ticked(row.cell(exempt));
         let weekly = row.number(weekly, WEEK)?;
         let mut person =
-            Person { key: !row.cell(key).is_empty(), weekly, done: row.number(done, 0)?, free: vec![None; size] };
+            Person { key: is_ticked(row.cell(key)), weekly, done: row.number(done, 0)?, free: vec![None; size] };
         for (column, slot) in &columns {
             let place = roster.place(*slot);
             if wanted {
@@ -186,10 +205,8 @@ pub fn read(bytes: &[u8], running: usize) -> Result<Turns, Fault> {
                 person.free.iter_mut().skip(place).take(1).for_each(|own| *own = free);
             }
         }
-        if people.iter().any(|(other, _)| other == who) || who.is_empty() {
-            return Err(
-                row.wrong(Some(name), said!("`{who}` 写了两次或者是空的", "`{who}` stands here twice or is empty"))
-            );
+        if !names.insert(plain(who)) || who.is_empty() {
+            return Err(row.wrong(name, said!("`{who}` 写了两次或者是空的", "`{who}` stands here twice or is empty")));
         }
         if !wanted {
             people.push((who.to_owned(), person));

@@ -13,7 +13,6 @@
 //! assert_eq!(map.groups.iter().map(|group| group.members.len()).collect::<Vec<_>>(), [10, 10]);
 //! ```
 
-mod cells;
 mod chance;
 mod classic;
 mod clusters;
@@ -27,13 +26,14 @@ mod map;
 pub mod meetings;
 mod parts;
 pub mod polis;
+mod polis_read;
 pub mod public;
 mod routing;
 mod shares;
 mod structure;
 mod votes;
 
-pub use cells::BYTES_MAX;
+pub use crate::input::BYTES_MAX;
 pub use chance::quantile;
 pub(crate) use classic::letter;
 pub use classic::{Classic, Group, clustered, informed_consensus, priority};

@@ -1,9 +1,8 @@
-//! Reader and writer of the files that Polis exports of a conversation: `comments.csv`, `votes.csv`, `participants-votes.csv` and `summary.csv`
+//! Types and writers for the files that Polis exports of a conversation: `comments.csv`, `votes.csv`, `participants-votes.csv` and `summary.csv`
 //! (compdemocracy/openData). +1 is agree.
 
-use super::cells::{Cells, write};
-use super::votes::{STATEMENT_MAX, Vote, Votes};
-use crate::said::{Fault, said};
+pub use super::polis_read::{MATRIX_NAMES, downloaded, pairs};
+use super::votes::{Vote, Votes};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::fmt::Write;
 
@@ -44,144 +43,11 @@ pub struct Export {
     pub groups: FxHashMap<u32, u32>,
 }
 
-/// Where the columns of a table stand that must be there.
-fn columns<const N: usize>(cells: &mut Cells<'_>, names: [&str; N]) -> Result<[usize; N], Fault> {
-    let head = cells.head();
-    let mut found = [0; N];
-    for (at, name) in found.iter_mut().zip(names) {
-        let missing = || cells.wrong(said!("表里没有 `{name}` 这一列", "the table has no column `{name}`"));
-        *at = head.iter().position(|cell| cell.trim() == name).ok_or_else(missing)?;
-    }
-    Ok(found)
-}
-
-fn vote(cells: &Cells<'_>, cell: &str) -> Result<Vote, Fault> {
-    let wrong = || cells.wrong(said!("`{cell}` 不是 1、0 或 -1", "`{cell}` is neither 1, 0 nor -1"));
-    Vote::of(cells.number(cell)?).ok_or_else(wrong)
-}
-
-fn statement(cells: &Cells<'_>, cell: &str) -> Result<u32, Fault> {
-    let id = cells.number(cell)?;
-    let large = || cells.wrong(said!("编号 {id} 太大", "the id {id} is too large"));
-    (id <= STATEMENT_MAX).then_some(id).ok_or_else(large)
+fn write(out: &mut String, cell: &str) {
+    out.push_str(&table::quoted(cell, ','));
 }
 
 impl Export {
-    /// Reads `comments.csv`.
-    ///
-    /// # Errors
-    /// The first place that cannot be read.
-    pub fn read_comments(&mut self, input: &[u8]) -> Result<(), Fault> {
-        let cells = &mut Cells::new(input)?;
-        let [at, id, author, out, text] =
-            columns(cells, ["timestamp", "comment-id", "author-id", "moderated", "comment-body"])?;
-        while cells.row() {
-            let mut comment = Comment::default();
-            let mut column = 0;
-            while let Some(cell) = cells.cell() {
-                match column {
-                    here if here == at => comment.at = cells.number(&cell)?,
-                    here if here == id => comment.id = statement(cells, &cell)?,
-                    here if here == author => comment.author = cells.number(&cell)?,
-                    here if here == out => comment.moderated = cells.number(&cell)?,
-                    here if here == text => comment.text = cell.into_owned(),
-                    _ => {}
-                }
-                column += 1;
-            }
-            self.comments.push(comment);
-        }
-        Ok(())
-    }
-
-    /// Reads `votes.csv`.
-    ///
-    /// # Errors
-    /// The first place that cannot be read.
-    pub fn read_votes(&mut self, input: &[u8]) -> Result<(), Fault> {
-        let cells = &mut Cells::new(input)?;
-        let wanted = columns(cells, ["timestamp", "comment-id", "voter-id", "vote"])?;
-        self.cast.reserve(input.len() / 56);
-        while cells.row() {
-            let mut cast = Cast { at: 0, statement: 0, person: 0, vote: Vote::Pass };
-            let (mut column, mut found) = (0, 0);
-            while let Some(cell) = cells.cell() {
-                let which = wanted.iter().position(|at| *at == column);
-                match which {
-                    Some(0) => cast.at = cells.number(&cell)?,
-                    Some(1) => cast.statement = statement(cells, &cell)?,
-                    Some(2) => cast.person = cells.number(&cell)?,
-                    Some(_) => cast.vote = vote(cells, &cell)?,
-                    None => {}
-                }
-                found += usize::from(which.is_some());
-                column += 1;
-            }
-            if found < wanted.len() {
-                return Err(cells.wrong(said!("这一行少了几格", "cells are missing in this row")));
-            }
-            self.cast.push(cast);
-        }
-        Ok(())
-    }
-
-    /// Reads `participants-votes.csv`: a row for everybody, a column for each statement. Its votes are only taken where none are there yet.
-    ///
-    /// # Errors
-    /// The first place that cannot be read.
-    pub fn read_matrix(&mut self, input: &[u8]) -> Result<(), Fault> {
-        let cells = &mut Cells::new(input)?;
-        let head = cells.head();
-        let ids: Vec<Option<u32>> =
-            head.iter().map(|name| name.trim().parse().ok().filter(|id| *id <= STATEMENT_MAX)).collect();
-        let at = |name: &str| head.iter().position(|cell| cell.trim() == name);
-        let Some(who) = at("participant") else {
-            return Err(cells.wrong(said!("表里没有 `participant` 这一列", "the table has no column `participant`")));
-        };
-        let (group, alone) = (at("group-id"), self.cast.is_empty());
-        while cells.row() {
-            let mut person = 0;
-            let mut column = 0;
-            while let Some(cell) = cells.cell() {
-                if column == who {
-                    person = cells.number(&cell)?;
-                } else if cell.is_empty() {
-                    // Not seen, or in no group.
-                } else if Some(column) == group {
-                    self.groups.insert(person, cells.number(&cell)?);
-                } else if let Some(Some(statement)) = ids.get(column).filter(|_| alone) {
-                    let vote = match &*cell {
-                        "1" => Vote::Agree,
-                        "-1" => Vote::Disagree,
-                        "0" => Vote::Pass,
-                        other => vote(cells, other)?,
-                    };
-                    self.cast.push(Cast { at: 0, statement: *statement, person, vote });
-                }
-                column += 1;
-            }
-        }
-        Ok(())
-    }
-
-    /// Reads `summary.csv`.
-    ///
-    /// # Errors
-    /// The file is no text.
-    pub fn read_summary(&mut self, input: &[u8]) -> Result<(), Fault> {
-        let cells = &mut Cells::new(input)?;
-        loop {
-            let name = cells.cell().unwrap_or_default().into_owned();
-            let value = cells.cell().unwrap_or_default().into_owned();
-            if !name.is_empty() {
-                self.summary.push((name, value));
-            }
-            if !cells.row() {
-                return Ok(());
-            }
-        }
-    }
-
     /// One vote for each person and statement: the one with the largest time, and of equal times the one that stands later.
     pub fn votes(&self) -> Votes {
         let out: FxHashSet<u32> =
@@ -258,43 +124,6 @@ impl Export {
             out.push('\n');
         }
         out
-    }
-}
-
-/// Reads pairs of participant and statement: columns with these names, or with those that the exports give them; otherwise the first two.
-/// A head may be missing.
-///
-/// # Errors
-/// The first place that cannot be read.
-pub fn pairs(input: &[u8]) -> Result<Vec<(u32, u32)>, Fault> {
-    let mut cells = Cells::new(input)?;
-    let head = cells.head();
-    let find = |names: [&str; 5]| head.iter().position(|cell| names.contains(&cell.trim()));
-    let person = find(["participant", "voter-id", "participant_id", "participant-id", "pid"]).unwrap_or(0);
-    let statement = find(["statement", "comment-id", "statement_id", "statement-id", "tid"]).unwrap_or(1);
-    if head.iter().all(|cell| cell.trim().parse::<u32>().is_ok()) {
-        cells = Cells::new(input)?;
-    } else if !cells.row() {
-        return Ok(Vec::new());
-    }
-    let mut found = Vec::new();
-    loop {
-        let (mut pair, mut column) = ([None; 2], 0);
-        while let Some(cell) = cells.cell() {
-            for (id, at) in pair.iter_mut().zip([person, statement]) {
-                if at == column {
-                    *id = Some(cells.number(&cell)?);
-                }
-            }
-            column += 1;
-        }
-        let [Some(person), Some(statement)] = pair else {
-            return Err(cells.wrong(said!("这一行少了几格", "cells are missing in this row")));
-        };
-        found.push((person, statement));
-        if !cells.row() {
-            return Ok(found);
-        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! A lottery where all panels are known.
 //!
-//! What is published are the fairest chances, rounded down; what that leaves over goes to the largest. Few panels cannot always be numbered so that
+//! The published chances are those of the fairest mixture of panels, with its weights rounded. Few panels cannot always be numbered so that
 //! everybody has the tickets of these chances; then it is the chances that people have by their tickets. The proof says how large the smallest could be
 //! at most.
 
@@ -22,7 +22,9 @@ const TRIES: usize = 1_000_000;
 const FOR_ONE: usize = 200;
 /// What one seat too few counts, where one too many counts 1.
 const LACKING: i64 = 10;
-/// Chances are whole multiples of 1 over this.
+/// The largest denominator of a simple fraction, and how near a weight must be to it.
+const SIMPLE: (i32, f64) = (2000, 2e-6);
+/// Other weights are rounded to multiples of 1 over this.
 const SCALE: i32 = 10_000_000;
 /// Shares of the proof are rounded to this part of one.
 const PLACES: f64 = 1e6;
@@ -55,9 +57,23 @@ impl Sums<'_> {
     }
 }
 
-/// Expected seats of each kind as fractions that add up to the seats of a panel. What rounding leaves over, about a tenth of a ticket for 300 people, goes to
-/// those who have the largest chance but no certain seat.
-fn seats(mixture: &Mixture, people: &[i64], size: usize) -> Option<Vec<BigRational>> {
+/// Expected seats of each kind. Only the weights of whole panels are rounded, so the result is exactly a lottery that exists.
+fn seats(list: List<'_>, mixture: &Mixture) -> Option<Vec<BigRational>> {
+    let parts = || mixture.parts.iter().map(|(_, part)| part.max(0.0));
+    // Where the weights are simple fractions, equal chances stay equal.
+    let fits = |scale: &f64| parts().all(|part| (part - (part * scale).round() / scale).abs() < SIMPLE.1);
+    let scale = (1..=SIMPLE.0).map(f64::from).find(fits).unwrap_or(f64::from(SCALE));
+    let weights: Vec<i64> = parts().map(|part| (part * scale).round().to_i64()).collect::<Option<_>>()?;
+    let all = Some(weights.iter().sum::<i64>()).filter(|all| *all > 0)?;
+    let mut seats = vec![0; mixture.chances.len()];
+    for ((panel, _), weight) in mixture.parts.iter().zip(weights) {
+        list.kinds(*panel).for_each(|kind| seats[kind] += weight);
+    }
+    Some(seats.into_iter().map(|seats| BigRational::new(seats.into(), all.into())).collect())
+}
+
+/// The seats as the first release published them: each chance rounded down, and the rest given to the largest. They can miss a quota slightly.
+fn rounded_seats(mixture: &Mixture, people: &[i64], size: usize) -> Option<Vec<BigRational>> {
     let part = |(chance, people): (&f64, &i64)| {
         // Never more than the proof allows.
         let part = ((chance - 3e-7) * f64::from(SCALE)).floor().to_i64()?;
@@ -145,7 +161,13 @@ pub(super) struct Listed {
 }
 
 /// Makes one over a list of all panels. Where these reach the chances that quotas allow in the mean it has these, otherwise the fairest that they do reach.
-pub(super) fn listed(wanted: &Wanted, all: &[u16], fairest: &Fairest, panels: usize) -> Result<Listed, Refused> {
+pub(super) fn listed(
+    wanted: &Wanted,
+    all: &[u16],
+    fairest: &Fairest,
+    panels: usize,
+    rounded: bool,
+) -> Result<Listed, Refused> {
     let list = List { seats: all, size: wanted.size.to_usize().ok_or(TooLarge)? };
     let people: Vec<i64> = wanted.kinds.kinds.iter().map(Kind::size).collect();
     let best = mixture(list, &people).ok_or(TooLarge)?;
@@ -159,7 +181,8 @@ pub(super) fn listed(wanted: &Wanted, all: &[u16], fairest: &Fairest, panels: us
         let (wanted, fairest) = (wanted.clone(), fairest.clone());
         return Ok(Listed { wanted, proof: None, fairest, panels: kinds(found) });
     }
-    let mut seats = seats(&best, &people, list.size).ok_or(TooLarge)?;
+    let mut seats =
+        if rounded { rounded_seats(&best, &people, list.size) } else { seats(list, &best) }.ok_or(TooLarge)?;
     let (found, missed) = numbered(list, &best, totals(&seats, panels)?, panels).ok_or(TooLarge)?;
     if let Some(held) = missed {
         // With few numbers somebody may have no ticket, which must not look as if no panel had a seat for them.

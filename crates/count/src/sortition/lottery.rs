@@ -127,6 +127,17 @@ fn repeated(known: &[Vec<i64>], totals: &[(i64, i64)], panels: usize) -> Result<
 /// # Errors
 /// When no panel is as wanted, with the smallest change that helps; or when it could not be settled.
 pub fn lottery(pool: &Pool, size: i64, rule: Rule, panels: usize) -> Result<Lottery, Refused> {
+    lottery_with(pool, size, rule, panels, false)
+}
+
+/// Like [`lottery`]. With `rounded` it repeats the chances of the first release, so that its results can be recounted.
+pub(crate) fn lottery_with(
+    pool: &Pool,
+    size: i64,
+    rule: Rule,
+    panels: usize,
+    rounded: bool,
+) -> Result<Lottery, Refused> {
     let mut wanted = Wanted::new(pool, size);
     let mut proofs: Vec<(Cut, Tree)> = Vec::new();
     if size < 1 || panels < 1 {
@@ -160,7 +171,7 @@ pub fn lottery(pool: &Pool, size: i64, rule: Rule, panels: usize) -> Result<Lott
             if found.is_none()
                 && (new && *guess <= LISTED.1)
                 && let Some(all) = every.all(*guess)
-                && let Some(found) = of_few(pool, (&wanted, &proofs), (&all, &fairest), (rule, panels))?
+                && let Some(found) = of_few(pool, (&wanted, &proofs), (&all, &fairest), (rule, panels, rounded))?
             {
                 return Ok(found);
             }
@@ -186,12 +197,12 @@ fn of_few(
     pool: &Pool,
     (wanted, proofs): (&Wanted, &[(Cut, Tree)]),
     (all, fairest): (&[u16], &Fairest),
-    (rule, panels): (Rule, usize),
+    (rule, panels, rounded): (Rule, usize, bool),
 ) -> Result<Option<Lottery>, Refused> {
     if all.is_empty() {
         return Err(infeasible(wanted));
     }
-    let Listed { wanted, proof, fairest, panels } = listed(wanted, all, fairest, panels)?;
+    let Listed { wanted, proof, fairest, panels } = listed(wanted, all, fairest, panels, rounded)?;
     match (rule, proof) {
         (Rule::Leximin | Rule::Maximin, proof) => {
             let proofs = proof.map_or_else(|| proofs.to_vec(), |proof| vec![proof]);

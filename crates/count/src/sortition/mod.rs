@@ -41,6 +41,7 @@ mod verify;
 mod wanted;
 
 pub use draw::number_of;
+pub(crate) use lottery::lottery_with;
 pub use lottery::{Lottery, Refused, Rule, lottery};
 pub use pool::{Feature, Person, Pool};
 pub use reserve::{alternates, remaining, stand_ins};

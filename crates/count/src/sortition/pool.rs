@@ -1,10 +1,12 @@
 //! Who volunteered, and which mixture is wanted: the two tables that the field's tools exchange, `categories.csv` (one line a feature with the
 //! fewest and the most seats it may have) and `respondents.csv` (one line a person, one column a category).
 
-use crate::rows::{self, Row};
+use crate::flaw::Flaw;
+use crate::input;
 use crate::said::{Fault, Said, said};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
+use table::{Column, Row, plain};
 
 /// The most people, features and seats that are read: sums stay far from the end of the numbers.
 pub const PEOPLE_MAX: usize = 1_000_000;
@@ -54,130 +56,175 @@ pub struct Misread {
     pub fault: Fault,
 }
 
-/// One of the two tables.
-struct Table {
-    people: bool,
-    head: Vec<String>,
-    lines: Vec<Row>,
-}
-
-impl Table {
-    fn read(bytes: &[u8], people: bool) -> Result<Self, Misread> {
-        let wrong = |line, what| Misread { people, fault: Fault { line, column: 0, what } };
-        let text = rows::text(bytes).map_err(|line| wrong(line, said!("这不是 UTF-8 文字", "this is no UTF-8")))?;
-        let trimmed = |(line, cells): Row| (line, cells.iter().map(|cell| cell.trim().to_owned()).collect());
-        let mut lines: Vec<Row> = rows::rows(text, ',').0.into_iter().map(trimmed).collect();
-        lines.retain(|(_, cells)| cells.iter().any(|cell| !cell.is_empty()));
-        if lines.is_empty() {
-            return Err(wrong(1, said!("表是空的", "the table is empty")));
-        }
-        if lines.len() > PEOPLE_MAX {
-            return Err(wrong(PEOPLE_MAX, said!("表太长了", "the table is too long")));
-        }
-        let (_, head) = lines.remove(0);
-        Ok(Self { people, head, lines })
-    }
-
-    fn fault(&self, line: usize, column: usize, what: Said) -> Misread {
-        Misread { people: self.people, fault: Fault { line, column, what } }
-    }
-
-    fn find(&self, name: &str) -> Option<usize> {
-        self.head.iter().position(|head| head.eq_ignore_ascii_case(name))
-    }
-
-    fn must(&self, names: &[&str]) -> Result<usize, Misread> {
-        let name = names.first().copied().unwrap_or_default();
-        let missing = || self.fault(1, 0, said!("表里没有 `{name}` 这一列", "the table has no column `{name}`"));
-        names.iter().find_map(|name| self.find(name)).ok_or_else(missing)
-    }
-}
-
-fn cell(cells: &[String], column: usize) -> &str {
-    cells.get(column).map_or("", String::as_str)
+fn fault(row: &Row, index: usize, what: Said) -> Fault {
+    Fault { line: row.line, column: index + 1, what }
 }
 
 /// The quotas by category and feature.
 type Quotas = BTreeMap<String, BTreeMap<String, (i64, i64)>>;
 
-fn quotas(table: &Table) -> Result<Quotas, Misread> {
-    // Some tools write `feature,value,min,max` for what others call `category,name,min,max` or `category,feature,min,max`.
-    let old = table.find("category").is_some();
-    let category = table.must(if old { &["category"] } else { &["category", "feature"] })?;
-    let name = table.must(if old { &["feature", "name", "value"] } else { &["feature value", "value", "name"] })?;
-    let (min, max) = (table.must(&["min"])?, table.must(&["max"])?);
-    let mut all = Quotas::new();
-    for (line, cells) in &table.lines {
-        let number = |column: usize| {
-            let text = cell(cells, column);
-            let seats = text.parse::<i64>().ok().filter(|seats| (0..=1_000_000).contains(seats));
-            let what = || said!("`{text}` 不是座位数", "`{text}` is no number of seats");
-            seats.ok_or_else(|| table.fault(*line, column + 1, what()))
+fn quotas(bytes: &[u8]) -> Result<Quotas, Fault> {
+    const CATEGORY: Column = Column::needed(&["category", "类别", "feature"]);
+    const MIN: Column = Column::needed(&["min", "最少", "minimum", "下限"]);
+    const MAX: Column = Column::needed(&["max", "最多", "maximum", "上限"]);
+    let read = |names| input::table(bytes, &[CATEGORY, Column::needed(names), MIN, MAX]);
+    let mut table = read(&["feature", "特征", "name", "value"])?;
+    // Some tools write `feature,value,min,max` for what others call `category,feature,min,max`.
+    if table.header.index(0) == table.header.index(1) {
+        table = read(&["feature value", "value", "name"])?;
+    }
+    let [category, name, min, max] = std::array::from_fn(|wanted| table.header.index(wanted).unwrap_or(0));
+    let (mut all, mut spellings) = (Quotas::new(), BTreeMap::new());
+    for row in &table.rows {
+        let number = |index: usize| {
+            let text = row.get(index);
+            let seats = table::whole(text).ok().filter(|seats| (0..=1_000_000).contains(seats));
+            seats.ok_or_else(|| {
+                fault(
+                    row,
+                    index,
+                    input::no_number(text, said!("`{text}` 不是座位数", "`{text}` is no number of seats")),
+                )
+            })
         };
         let quota = (number(min)?, number(max)?);
         if quota.0 > quota.1 {
-            return Err(table.fault(*line, max + 1, said!("最多比最少还少", "the most is less than the fewest")));
+            return Err(fault(row, max, said!("最多比最少还少", "the most is less than the fewest")));
         }
-        let (category, feature) = (cell(cells, category), cell(cells, name));
+        let (category, feature) =
+            (*spellings.entry(plain(row.get(category))).or_insert(row.get(category)), row.get(name));
         if category.is_empty() || feature.is_empty() {
-            return Err(table.fault(*line, 0, said!("没有写类别或者特征", "a category or feature has no name")));
+            return Err(Fault {
+                line: row.line,
+                column: 0,
+                what: said!("没有写类别或者特征", "a category or feature has no name"),
+            });
         }
         if all.entry(category.to_owned()).or_default().insert(feature.to_owned(), quota).is_some() {
-            let what = said!("`{category}` 的 `{feature}` 写了两次", "`{feature}` of `{category}` stands here twice");
-            return Err(table.fault(*line, name + 1, what));
+            return Err(fault(
+                row,
+                name,
+                said!("`{category}` 的 `{feature}` 写了两次", "`{feature}` of `{category}` stands here twice"),
+            ));
         }
     }
     Ok(all)
 }
 
+/// A flaw for each cell that differs from an earlier one only in spaces, width or case.
+fn similar(name: &'static str, rows: &[Row], index: usize) -> Vec<Flaw> {
+    let mut seen = BTreeMap::new();
+    let flaws = rows.iter().filter_map(|row| {
+        let text = row.get(index);
+        let (line, other) = *seen.entry(plain(text)).or_insert((row.line, text));
+        (other != text).then(|| {
+            let what = said!(
+                "`{text}` 和第 {line} 行的 `{other}` 只差空格、全半角或大小写",
+                "`{text}` and `{other}` in line {line} differ only in spaces, width or case"
+            );
+            Flaw { name, fault: fault(row, index, what) }
+        })
+    });
+    flaws.collect()
+}
+
 impl Pool {
-    /// Reads the two tables. `homes` names the column of the homes, where at most one person of each is wanted.
+    /// Reads the two tables and ignores their flaws. `homes` names the column of the homes, where at most one person of each is wanted.
     ///
     /// # Errors
     /// The first thing that is wrong, with its table, line and column.
     pub fn read(categories: &[u8], respondents: &[u8], homes: Option<&str>) -> Result<Self, Misread> {
-        let quotas = quotas(&Table::read(categories, false)?)?;
-        let table = Table::read(respondents, true)?;
-        let id = table.find("id").unwrap_or(0);
-        let home = homes.map(|name| table.must(&[name])).transpose()?;
+        Self::read_checked(categories, respondents, homes).map(|(pool, _)| pool)
+    }
+
+    /// Like [`Self::read`], with the flaws of the list of people.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn read_checked(
+        categories: &[u8],
+        respondents: &[u8],
+        homes: Option<&str>,
+    ) -> Result<(Self, Vec<Flaw>), Misread> {
         let mut pool = Self::default();
-        let mut columns = Vec::new();
-        for (category, (name, features)) in quotas.iter().enumerate() {
-            columns.push(table.must(&[name])?);
-            let feature = |(name, (min, max)): (&String, &(i64, i64))| {
-                let (name, min, max) = (name.clone(), *min, *max);
-                Feature { category, name, min, max }
-            };
-            pool.features.extend(features.iter().map(feature));
-            pool.categories.push(name.clone());
+        for (category, (name, features)) in
+            quotas(categories).map_err(|fault| Misread { people: false, fault })?.into_iter().enumerate()
+        {
+            pool.features.extend(features.into_iter().map(|(name, (min, max))| Feature { category, name, min, max }));
+            pool.categories.push(name);
         }
-        let known: BTreeMap<(usize, &str), usize> =
-            pool.features.iter().enumerate().map(|(at, one)| ((one.category, one.name.as_str()), at)).collect();
+        let flaws = pool.read_people(respondents, homes).map_err(|fault| Misread { people: true, fault })?;
+        Ok((pool, flaws))
+    }
+
+    fn read_people(&mut self, bytes: &[u8], homes: Option<&str>) -> Result<Vec<Flaw>, Fault> {
+        let names: Vec<[&str; 1]> =
+            self.categories.iter().map(String::as_str).chain(homes).map(|name| [name]).collect();
+        let wanted: Vec<Column<'_>> =
+            names.iter().map(|name| Column::needed(name)).chain([Column::optional(&["id"])]).collect();
+        let table = input::table(bytes, &wanted)?;
+        if table.rows.len() > PEOPLE_MAX {
+            return Err(table::Error::TooManyRows { max: PEOPLE_MAX }.into());
+        }
+        // Without `id`, the first column names the people. If it has another use, the first unused column does.
+        let id = table.header.index(names.len()).or_else(|| {
+            let is_free =
+                !table.header.columns.contains(&Some(0)) && table.rows.iter().any(|row| !row.get(0).is_empty());
+            table.unread().next().filter(|_| !is_free).map(|cell| cell.column - 1)
+        });
+        let (id, home) = (id.unwrap_or(0), homes.and(table.header.index(self.categories.len())));
+        let mut known: BTreeMap<(usize, &str), usize> =
+            self.features.iter().enumerate().map(|(at, one)| ((one.category, one.name.as_str()), at)).collect();
         let mut people: BTreeMap<&str, Person> = BTreeMap::new();
-        for (line, cells) in &table.lines {
-            let mut features = Vec::with_capacity(columns.len());
-            for (category, column) in columns.iter().enumerate() {
-                let (text, name) = (cell(cells, *column), pool.categories.get(category).map_or("", String::as_str));
-                let what = || said!("`{name}` 没有 `{text}` 这个特征", "`{name}` has no feature `{text}`");
-                let found = known.get(&(category, text)).copied();
-                features.push(found.ok_or_else(|| table.fault(*line, column + 1, what()))?);
+        for row in &table.rows {
+            let mut features = Vec::with_capacity(self.categories.len());
+            for (category, (name, index)) in
+                self.categories.iter().zip(table.header.columns.iter().flatten()).enumerate()
+            {
+                let text = row.get(*index);
+                let found = known.get(&(category, text)).copied().or_else(|| {
+                    let at = self.feature_like(category, text)?;
+                    Some(*known.entry((category, text)).or_insert(at))
+                });
+                features.push(found.ok_or_else(|| {
+                    fault(row, *index, said!("`{name}` 没有 `{text}` 这个特征", "`{name}` has no feature `{text}`"))
+                })?);
             }
-            let own = cell(cells, id);
+            let own = row.get(id);
             if own.is_empty() {
-                return Err(table.fault(*line, id + 1, said!("这个人没有编号", "this person has no id")));
+                return Err(fault(row, id, said!("这个人没有编号", "this person has no id")));
             }
-            let home = home.map_or("", |column| cell(cells, column)).to_owned();
+            let home = home.map_or("", |index| row.get(index)).to_owned();
             if people.insert(own, Person { id: own.to_owned(), features, home }).is_some() {
-                let what = said!("编号 `{own}` 写了两次", "the id `{own}` stands here twice");
-                return Err(table.fault(*line, id + 1, what));
+                return Err(fault(row, id, said!("编号 `{own}` 写了两次", "the id `{own}` stands here twice")));
             }
         }
-        let used = |column: &usize| *column == id || home == Some(*column) || columns.contains(column);
-        let heads = table.head.iter().enumerate().filter(|(column, _)| !used(column));
-        pool.ignored = heads.map(|(_, name)| name.clone()).collect();
-        drop(known);
-        pool.people = people.into_values().collect();
-        Ok(pool)
+        self.ignored = table.unread().filter(|cell| cell.column != id + 1).map(|cell| cell.text.to_owned()).collect();
+        self.people = people.into_values().collect();
+        let mut flaws = similar("similar-ids", &table.rows, id);
+        flaws.extend(home.into_iter().flat_map(|index| similar("similar-homes", &table.rows, index)));
+        for row in &table.rows {
+            let rounded = |index: &usize| {
+                row.get(*index).contains("E+") && table::digits(row.get(*index)) == Err(table::NumberError::LostDigits)
+            };
+            let lost =
+                |index| Flaw { name: "lost-digits", fault: fault(row, index, input::lost_digits(row.get(index))) };
+            flaws.extend(home.into_iter().chain([id]).filter(rounded).map(lost));
+        }
+        flaws.extend(
+            table.check_count("人").map(|mismatch| Flaw { name: "total", fault: input::wrong_total(mismatch) }),
+        );
+        Ok(Flaw::grouped(flaws))
+    }
+
+    /// The only feature of a category that has the same plain form as a text.
+    fn feature_like(&self, category: usize, text: &str) -> Option<usize> {
+        let mut like = self
+            .features
+            .iter()
+            .enumerate()
+            .filter(|(_, one)| one.category == category && plain(&one.name) == plain(text));
+        like.next().filter(|_| like.next().is_none()).map(|(at, _)| at)
     }
 
     /// SHA-256 of everything that decides, in one fixed order and way of writing.

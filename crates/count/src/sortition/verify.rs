@@ -16,6 +16,8 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 struct Published {
     size: i64,
     rule: String,
+    /// Missing in results of the first release, which rounded some chances.
+    exact: Option<bool>,
     minimum: String,
     probabilities: BTreeMap<String, String>,
     panels: Vec<Vec<String>>,
@@ -188,6 +190,43 @@ impl Checker<'_> {
     }
 }
 
+/// Every lottery meets each quota and each household on average. `slack` is in seats.
+fn possible(pool: &Pool, chances: &[BigRational], slack: &BigRational) -> Result<(), Said> {
+    // Many people share a chance, and adding fractions is slow.
+    let mut features: Vec<BTreeMap<(&BigInt, &BigInt), i64>> = vec![BTreeMap::new(); pool.features.len()];
+    let mut homes: BTreeMap<&str, BigRational> = BTreeMap::new();
+    let certain = BigRational::one() + slack;
+    for (person, chance) in pool.people.iter().zip(chances) {
+        if *chance < BigRational::zero() || *chance > certain {
+            return Err(said!("{} 的机会不在 0 和 1 之间", "the chance of {} is not between 0 and 1", person.id));
+        }
+        for feature in &person.features {
+            *features.get_mut(*feature).ok_or_else(wrong)?.entry((chance.numer(), chance.denom())).or_default() += 1;
+        }
+        if !person.home.is_empty() {
+            *homes.entry(&person.home).or_insert_with(BigRational::zero) += chance;
+        }
+    }
+    if let Some((home, _)) = homes.iter().find(|(_, sum)| **sum > certain) {
+        return Err(said!(
+            "{home} 这一户的机会加起来超过了 1",
+            "the chances of the household {home} add up to more than 1"
+        ));
+    }
+    for (feature, chances) in pool.features.iter().zip(features) {
+        let seats: BigRational =
+            chances.into_iter().map(|((above, below), people)| BigRational::new(above * people, below.clone())).sum();
+        if seats < whole(feature.min) - slack || seats > whole(feature.max) + slack {
+            return Err(said!(
+                "`{}` 的机会加起来不合名额",
+                "the chances of `{}` add up to a number outside its quota",
+                feature.name
+            ));
+        }
+    }
+    Ok(())
+}
+
 /// Checks everything that a result says: its panels, everybody's tickets and chance, and that no lottery has a larger smallest chance.
 ///
 /// # Errors
@@ -203,6 +242,7 @@ pub fn verify(text: &str, pool: &Pool) -> Result<String, Said> {
     }
     let many = whole(i64::try_from(published.panels.len()).unwrap_or(i64::MAX));
     let (mut sum, mut least) = (BigRational::zero(), BigRational::one());
+    let mut chances = Vec::new();
     for (person, tickets) in pool.people.iter().zip(tickets) {
         let id = &person.id;
         let chance = published.probabilities.get(id).map_or("", String::as_str);
@@ -212,6 +252,7 @@ pub fn verify(text: &str, pool: &Pool) -> Result<String, Said> {
             return Err(said!("{id} 的签数和机会对不上", "the tickets of {id} do not match the chance"));
         }
         sum += &chance;
+        chances.push(chance.clone());
         least = least.min(chance);
     }
     if sum != whole(published.size) || published.probabilities.len() != pool.people.len() {
@@ -221,6 +262,9 @@ pub fn verify(text: &str, pool: &Pool) -> Result<String, Said> {
     let fairest = matches!(published.rule.as_str(), "leximin" | "maximin");
     // Over a list of few panels chances may be whole tickets: then they are less than two off.
     let listed = published.certificate.cuts.iter().any(|cut| matches!(cut.proof, Proof::Listed { .. }));
+    // The first release lost less than a millionth for each person when it rounded.
+    let rounded = listed && published.exact.is_none();
+    possible(pool, &chances, &BigRational::new(if rounded { pool.people.len() } else { 0 }.into(), 1_000_000.into()))?;
     let short = &bound - &least;
     let unfair = if listed { short * many >= whole(2) } else { !short.is_zero() };
     if least != fraction(&published.minimum)? || least > bound || (fairest && unfair) {

@@ -167,7 +167,7 @@ impl Budget {
                 cost: money(election, cost(at)),
                 held: held.map(|held| (held * 100.0).round() / 100.0),
                 wins_at: explained.map(|one| money(election, one.wins_at)),
-                more_votes: explained.map(|one| one.more),
+                more_votes: explained.map(|one| one.more).filter(|more| *more < i64::MAX),
             }
         });
         let losers = losers.collect();

@@ -1,6 +1,6 @@
 //! `count match`: which offer serves which need.
 
-use super::{SCHEMA, begins, digest, name, place, unreadable};
+use super::{SCHEMA, digest, first_line, name, place, unreadable};
 use crate::command::table::table;
 use crate::command::{Ended, Read, bare, bytes};
 use crate::matching::{Aim, Board, Change, Gain, Matching, Missing, Name, Reasons, Unused, read_board, read_plain};
@@ -148,7 +148,10 @@ impl Match {
 
     fn count(&self, lang: Lang, read: Read<'_>) -> Result<Ended, Ended> {
         let input = bytes(&self.file, lang, read)?;
-        let plain = begins(&input, |byte| byte.is_ascii_digit());
+        // The title of a table may begin with a year.
+        let first = first_line(&input);
+        let plain =
+            first.split_whitespace().take(2).filter(|word| word.bytes().all(|byte| byte.is_ascii_digit())).count() == 2;
         let board = if plain { read_plain(&input).map(Board::from) } else { read_board(&input) };
         let Board { market, offers, needs } = board.map_err(|fault| unreadable(&self.file, &fault, lang))?;
         let pairs = |typed: &[String]| -> Result<Vec<(usize, usize, Vec<usize>)>, Ended> {

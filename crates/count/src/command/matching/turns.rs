@@ -1,6 +1,6 @@
 //! `count roster`: who has which turn of duty, and who could take one over.
 
-use super::{SCHEMA, begins, digest, name, place, unreadable};
+use super::{SCHEMA, digest, first_line, name, place, unreadable};
 use crate::command::table::table;
 use crate::command::{Ended, Read, bare, bytes};
 use crate::matching::{Duty, Hindrance, Name, Slot, Turns, read_turns, read_turns_json, solve};
@@ -149,7 +149,7 @@ impl Roster {
 
     fn count(&self, lang: Lang, read: Read<'_>) -> Result<Ended, Ended> {
         let input = bytes(&self.file, lang, read)?;
-        let turns = if begins(&input, |byte| byte == b'{') {
+        let turns = if first_line(&input).starts_with('{') {
             read_turns_json(&input)
         } else {
             read_turns(&input, usize::from(self.running))
@@ -222,7 +222,7 @@ impl Roster {
 
 /// Reads a roster that stands, and what it costs. One that breaks a rule is a difference, and named.
 fn standing(turns: &Turns, from: &str, lang: Lang, read: Read<'_>) -> Result<(Vec<Duty>, i64), Ended> {
-    let text = bytes(from, lang, read)?;
+    let text = crate::command::json_bytes(from, lang, read)?;
     let Standing { assignments } = serde_json::from_slice(&text)
         .map_err(|error| Ended::unreadable(format!("{from}:{}:{}: {error}", error.line(), error.column())))?;
     let mut duties = Vec::new();

@@ -1,6 +1,6 @@
 //! Groups that are handed in instead of found.
 
-use super::super::{Ended, Read, bytes};
+use super::super::{Ended, Read, json_bytes};
 use crate::opinion::{Group, Votes};
 use crate::said::{Lang, said};
 use rustc_hash::FxHashMap;
@@ -41,7 +41,7 @@ enum Given {
 
 /// Reads groups; each has the place of its name in the second list.
 pub(super) fn groups(path: &str, votes: &Votes, lang: Lang, read: Read<'_>) -> Result<(Vec<Group>, Vec<Name>), Ended> {
-    let text = bytes(path, lang, read)?;
+    let text = json_bytes(path, lang, read)?;
     let given: Given = serde_json::from_slice(&text).map_err(|e| {
         let (line, column) = (e.line(), e.column());
         let what = said!("这里没有分组：{e}", "there are no groups in it: {e}");

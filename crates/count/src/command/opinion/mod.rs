@@ -6,9 +6,9 @@ mod map;
 mod picture;
 mod predict;
 
-use super::{Ended, Read, bytes};
+use super::{Accept, Ended, Read};
 use crate::budget::certificate::hex;
-use crate::opinion::polis::Export;
+use crate::opinion::polis::{Export, MATRIX_NAMES};
 use crate::opinion::{Votes, hash};
 use crate::said::{Fault, Lang, said};
 use rustc_hash::FxHashMap;
@@ -24,7 +24,7 @@ const FOLDS: u64 = 10;
 /// What `opinion` asks for.
 #[derive(clap::Args, Debug)]
 pub struct Opinion {
-    /// The folder with votes.csv or participants-votes.csv, and comments.csv
+    /// The folder with votes.csv or participant-votes.csv, and comments.csv; the names of downloads from Polis may stay
     pub folder: String,
     /// map asks first whether there are groups at all, and says how sure it is; classic is the map of Polis, to compare with it
     #[arg(long, default_value = "map", value_parser = ["map", "classic"])]
@@ -47,6 +47,8 @@ pub struct Opinion {
     /// Also draw how many people stand where on the map, into this file (SVG)
     #[arg(long, value_name = "FILE")]
     pub picture: Option<String>,
+    #[command(flatten)]
+    pub accept: Accept,
     /// Print JSON (wugong.opinion/1) instead of tables
     #[arg(long)]
     pub json: bool,
@@ -114,7 +116,7 @@ impl Opinion {
             ("k-anonymity", self.k_anonymity.map(|least| least.to_string())),
         ];
         let flags = flags.into_iter().filter_map(|(flag, value)| Some(format!("--{flag}={}", value?)));
-        ["opinion", ".", "--json"].into_iter().map(str::to_owned).chain(flags).collect()
+        ["opinion", ".", "--json"].into_iter().map(str::to_owned).chain(flags).chain(self.accept.word()).collect()
     }
 
     /// Reads the folder; the second value is what is worth saying about it.
@@ -122,23 +124,33 @@ impl Opinion {
         let mut export = Export::default();
         let mut hint = String::new();
         let place = |name: &str, fault: Fault| Ended::unreadable(format!("{}:{}", self.path(name), fault.text(lang)));
+        match read(&self.path("votes.csv")) {
+            Ok(votes) => export.read_votes(&votes).map_err(|fault| place("votes.csv", fault))?,
+            Err(why) => {
+                let path = self.path("votes.csv");
+                let none = said!(
+                    "读不了 {path}：{why}。也没有 participant-votes.csv 或 participants-votes.csv",
+                    "{path} cannot be read: {why}. There is no participant-votes.csv or participants-votes.csv either"
+                );
+                let found = MATRIX_NAMES.into_iter().find_map(|name| Some((name, read(&self.path(name)).ok()?)));
+                let (name, matrix) = found.ok_or_else(|| Ended::unreadable(none.text(lang)))?;
+                let flaws = export.read_matrix(&matrix).map_err(|fault| place(name, fault))?;
+                hint += &self.accept.check(&self.path(name), &flaws, lang)?;
+            }
+        }
         match read(&self.path("comments.csv")) {
-            Ok(comments) => export.read_comments(&comments).map_err(|fault| place("comments.csv", fault))?,
+            Ok(comments) => {
+                let flaws = export.read_comments(&comments).map_err(|fault| place("comments.csv", fault))?;
+                hint += &self.accept.check(&self.path("comments.csv"), &flaws, lang)?;
+            }
             Err(why) => {
                 let path = self.path("comments.csv");
                 let line = said!(
                     "读不了 {path}：{why}。所有说法都算数。",
                     "{path} cannot be read: {why}. Every statement counts."
                 );
-                hint = format!("{}\n", line.text(lang));
+                hint += &format!("{}\n", line.text(lang));
             }
-        }
-        if let Ok(votes) = read(&self.path("votes.csv")) {
-            export.read_votes(&votes).map_err(|fault| place("votes.csv", fault))?;
-        } else {
-            let name = "participants-votes.csv";
-            let matrix = bytes(&self.path(name), lang, read)?;
-            export.read_matrix(&matrix).map_err(|fault| place(name, fault))?;
         }
         Ok((export, hint))
     }

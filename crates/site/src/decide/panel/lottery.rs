@@ -220,7 +220,7 @@ impl Book {
 
 /// In which part of the place the people of a table live, by their numbers.
 pub(super) fn parts(respondents: &str) -> BTreeMap<i64, String> {
-    let mut rows = csv::Reader::from_reader(respondents.as_bytes());
-    let cells = rows.records().flatten();
-    cells.filter_map(|row| Some((row.get(0)?.parse().ok()?, row.get(1)?.to_owned()))).collect()
+    let mut records = table::Records::new(respondents, ',');
+    let rows = std::iter::from_fn(|| records.row().ok().flatten());
+    rows.filter_map(|row| Some((row.get(0).parse().ok()?, row.get(1).to_owned()))).collect()
 }

@@ -1,0 +1,62 @@
+//! Finds out whether a lot could change which projects are chosen.
+
+use super::election::Election;
+use super::ties::{Ties, Undecided};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The search gives up after this many runs times ballots, with a hundred ballots added to each run. That takes about a second.
+const WORK_MAX: usize = 1_000_000;
+/// It always tries this many counts, which settles a few ties in an election of any size.
+const COUNTS_MIN: usize = 16;
+
+/// Groups of projects with the same cost and the same marks on every ballot. No rule can tell them apart.
+fn twins(election: &Election) -> Vec<Vec<usize>> {
+    let mut marks = vec![Vec::new(); election.projects.len()];
+    for (at, ballot) in election.ballots.iter().enumerate() {
+        for mark in &ballot.marks {
+            if let Some(own) = marks.get_mut(mark.project) {
+                own.push((at, mark.points, mark.place));
+            }
+        }
+    }
+    let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (at, (project, marks)) in election.projects.iter().zip(marks).enumerate() {
+        groups.entry((project.cost, marks)).or_default().push(at);
+    }
+    groups.into_values().collect()
+}
+
+/// Whether every lot chooses the same projects. `false` also when the search gives up.
+///
+/// `count` answers the chosen projects and the runs that it took. Each undecided tie branches once for each possible winner.
+/// Twins need only one order, provided that all or none of them are chosen.
+pub(crate) fn lot_is_needless(
+    election: &Election,
+    ties: &Ties,
+    count: impl Fn(&Ties) -> Result<(Vec<usize>, u32), Undecided>,
+) -> bool {
+    let twins = twins(election);
+    let mut open = vec![ties.searching(&twins)];
+    let (mut first, mut counts, mut runs, mut work) = (None, 0, 1, 0_usize);
+    while let Some(ties) = open.pop() {
+        match count(&ties) {
+            Err(Undecided { between }) => open.extend(between.iter().map(|winner| ties.assuming(*winner, &between))),
+            Ok((chosen, took)) => {
+                let chosen: BTreeSet<usize> = chosen.into_iter().collect();
+                let is_split = |group: &Vec<usize>| {
+                    group.iter().any(|at| chosen.contains(at)) && !group.iter().all(|at| chosen.contains(at))
+                };
+                if twins.iter().any(is_split) || *first.get_or_insert_with(|| chosen.clone()) != chosen {
+                    return false;
+                }
+                runs = usize::try_from(took.max(1)).unwrap_or(usize::MAX);
+            }
+        }
+        counts += 1;
+        work = work.saturating_add(runs.saturating_mul(election.ballots.len() + 100));
+        if !open.is_empty() && counts >= COUNTS_MIN && work.saturating_add(100 * open.len()) > WORK_MAX {
+            return false;
+        }
+    }
+    true
+}

@@ -1,0 +1,97 @@
+//! Compares what a Pabulib file says about itself with what it holds.
+
+use super::File;
+use super::votes::Votes;
+use crate::budget::Election;
+use crate::flaw::Flaw;
+use crate::said::said;
+use std::cell::LazyCell;
+
+const VOTE_TYPES: [&str; 5] = ["approval", "ordinal", "cumulative", "scoring", "choose-1"];
+
+pub(super) fn extra_cells(line: usize) -> Flaw {
+    Flaw::new("extra-cells", line, said!("这一行的格子比表头多", "this row has more cells than the header"))
+}
+
+/// The flaws of META. `lines` has the line of each entry.
+pub(super) fn of_meta(file: &File, lines: &[usize]) -> Vec<Flaw> {
+    let Election { voters, projects, budget, .. } = &file.election;
+    let projects = i64::try_from(projects.len()).unwrap_or(i64::MAX);
+    let flaw = |((key, value), line): (&(String, String), &usize)| {
+        let (name, what) = match key.to_lowercase().as_str() {
+            _ if value.is_empty() => return None,
+            "budget" | "vote_type" | "min_project_score_threshold" if file.said(key) != Some(value) => (
+                "meta-twice",
+                said!("META 里 `{key}` 写了两次，而且不一样", "META gives two different values for `{key}`"),
+            ),
+            "num_votes" if table::whole(value) != Ok(*voters) => (
+                "num-votes",
+                said!(
+                    "META 说有 {value} 张选票，文件里有 {voters} 张",
+                    "META says {value} ballots, but the file has {voters}"
+                ),
+            ),
+            "num_projects" if table::whole(value) != Ok(projects) => (
+                "num-projects",
+                said!(
+                    "META 说有 {value} 个项目，文件里有 {projects} 个",
+                    "META says {value} projects, but the file has {projects}"
+                ),
+            ),
+            "vote_type" if !VOTE_TYPES.contains(&value.to_lowercase().as_str()) => (
+                "vote-type",
+                said!(
+                    "没有 `{value}` 这种投票方式，只有 {}",
+                    "`{value}` is no kind of vote; there are {}",
+                    VOTE_TYPES.join(", ")
+                ),
+            ),
+            "budget" if *budget == 0 => {
+                ("budget-zero", said!("预算是 0，没有钱可分", "the budget is 0, so there is nothing to spend"))
+            }
+            _ => return None,
+        };
+        Some(Flaw::new(name, *line, what))
+    };
+    file.meta.iter().zip(lines).filter_map(flaw).collect()
+}
+
+/// For each project: the ballots that name it, its points, and the ballots that give it more than 0.
+pub(in crate::budget) fn tallies(election: &Election) -> Vec<[i64; 3]> {
+    let mut sums = vec![[0_i64; 3]; election.projects.len()];
+    for ballot in &election.ballots {
+        for mark in &ballot.marks {
+            if let Some([named, score, supported]) = sums.get_mut(mark.project) {
+                *named += ballot.many;
+                *score = score.saturating_add(mark.points.saturating_mul(ballot.many));
+                *supported += if mark.points > 0 { ballot.many } else { 0 };
+            }
+        }
+    }
+    sums
+}
+
+/// Compares the columns `votes` and `score` with the ballots. Towns tally in different ways, so any of these ways may agree.
+pub(super) fn of_projects(file: &File, lines: &[usize], votes: &Votes<'_>) -> Vec<Flaw> {
+    let (tallies, written) = (LazyCell::new(|| tallies(&file.election)), LazyCell::new(|| votes.written()));
+    let mut flaws = Vec::new();
+    for (column, cells) in &file.more {
+        // Without points, a score follows from a rule that the file does not state.
+        let is_score = column.eq_ignore_ascii_case("score") && votes.header.index(1).is_some();
+        if !is_score && !column.eq_ignore_ascii_case("votes") {
+            continue;
+        }
+        for (at, ((cell, line), project)) in cells.iter().zip(lines).zip(&file.election.projects).enumerate() {
+            let (Ok(stated), Some(tally @ [named, score, _])) = (table::whole(cell), tallies.get(at)) else { continue };
+            if !tally.contains(&stated) && !written.get(at).is_some_and(|sums| sums.contains(&stated)) {
+                let (id, found) = (&project.id, if is_score { score } else { named });
+                let what = said!(
+                    "项目 {id} 的 `{column}` 写的是 {stated}，按选票数是 {found}",
+                    "project {id} has {stated} under `{column}`, but the ballots give {found}"
+                );
+                flaws.push(Flaw::new("project-votes", *line, what));
+            }
+        }
+    }
+    flaws
+}

@@ -1,0 +1,44 @@
+//! `--accept`: refuses a file that contradicts itself, unless the user names the contradiction.
+
+use super::Ended;
+use crate::flaw::Flaw;
+use crate::said::{Lang, said};
+
+/// The flaws that the user accepts.
+#[derive(clap::Args, Debug)]
+pub struct Accept {
+    /// Count although the input contradicts itself in this way. The refusal gives the name, and the result records it
+    #[arg(long, value_name = "NAME", value_delimiter = ',')]
+    accept: Vec<String>,
+    /// A recount names flaws but goes on: the published result may be older than the check.
+    #[arg(skip)]
+    pub(super) all: bool,
+}
+
+/// One line for each flaw.
+pub(super) fn warnings(path: &str, flaws: &[Flaw], lang: Lang) -> String {
+    flaws.iter().map(|flaw| format!("{path}:{} [{}]\n", flaw.fault.text(lang), flaw.name)).collect()
+}
+
+impl Accept {
+    /// The flag as a result records it.
+    pub(super) fn word(&self) -> Option<String> {
+        (!self.accept.is_empty()).then(|| format!("--accept={}", self.accept.join(",")))
+    }
+
+    /// The warnings for standard error if every flaw is accepted; otherwise the refusal.
+    pub(super) fn check(&self, path: &str, flaws: &[Flaw], lang: Lang) -> Result<String, Ended> {
+        let lines = warnings(path, flaws, lang);
+        let open: Vec<&str> =
+            flaws.iter().map(|flaw| flaw.name).filter(|name| !self.accept.iter().any(|one| one == name)).collect();
+        if self.all || open.is_empty() {
+            return Ok(lines);
+        }
+        let names = open.join(",");
+        let advice = said!(
+            "没有计票。请改正文件；如果本来就该这样，加上 --accept {names}",
+            "Nothing was counted. Correct the file, or add --accept {names} if it is meant to be so."
+        );
+        Err(Ended::unreadable(lines + advice.text(lang)))
+    }
+}

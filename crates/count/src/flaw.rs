@@ -1,0 +1,31 @@
+//! Contradictions in a file that can be read. `docs/formats/tables.md` lists them.
+
+use crate::said::{Fault, Said, said};
+
+/// One contradiction. A command refuses the file unless `--accept` names it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Flaw {
+    /// The name for `--accept`, such as `voter-twice`.
+    pub name: &'static str,
+    pub fault: Fault,
+}
+
+impl Flaw {
+    pub(crate) fn new(name: &'static str, line: usize, what: Said) -> Self {
+        Self { name, fault: Fault { line, column: 0, what } }
+    }
+
+    /// One flaw for each name: the first, with the number of further ones.
+    pub(crate) fn grouped(flaws: Vec<Self>) -> Vec<Self> {
+        let first = |group: Vec<Self>| {
+            let more = group.len().saturating_sub(1);
+            let mut flaw = group.into_iter().next()?;
+            if more > 0 {
+                let Said { zh, en } = &flaw.fault.what;
+                flaw.fault.what = said!("{zh}（同样的问题还有 {more} 处）", "{en} (and {more} more like it)");
+            }
+            Some(flaw)
+        };
+        table::group(flaws, |flaw| flaw.name).into_iter().filter_map(first).collect()
+    }
+}

@@ -1,0 +1,233 @@
+//! Reads the files of a Polis export and checks them against each other.
+
+use super::polis::{Cast, Comment, Export};
+use super::votes::{STATEMENT_MAX, Vote};
+use crate::flaw::Flaw;
+use crate::input::{self, Stream};
+use crate::said::{Fault, said};
+use rustc_hash::{FxHashMap, FxHashSet};
+use table::{Column, Header};
+
+const TIME: Column = Column::needed(&["timestamp"]);
+const STATEMENT: Column = Column::needed(&["comment-id"]);
+
+/// The names of the matrix: in the open data of 2020, and today.
+pub const MATRIX_NAMES: [&str; 2] = ["participants-votes.csv", "participant-votes.csv"];
+
+/// The real path of a file of an export. Polis puts time and conversation before a download's name: `2026-05-01-0930-7abc-votes.csv`.
+/// `list` gives the file names in a folder. The path stays as it is unless exactly one name fits.
+pub fn downloaded(path: &str, list: impl FnOnce(&str) -> Vec<String>) -> String {
+    let (folder, name) = path.rsplit_once('/').unwrap_or((".", path));
+    // The longer names come first, because they also end in `-votes.csv`.
+    let known = || MATRIX_NAMES.into_iter().chain(["votes.csv", "comments.csv"]);
+    let is_folder = folder.contains(|c| c != '/') && known().any(|known| known == name);
+    let names = if is_folder { list(folder) } else { Vec::new() };
+    let is_download = |file: &str, known: &str| {
+        file.starts_with(|c: char| c.is_ascii_digit()) && file.ends_with(&format!("-{known}"))
+    };
+    let kind = |file: &str| known().find(|known| file == *known || is_download(file, known));
+    match names.iter().filter(|file| kind(&file.to_lowercase()) == Some(name)).collect::<Vec<_>>().as_slice() {
+        [only] => format!("{folder}/{only}"),
+        _ => path.to_owned(),
+    }
+}
+
+/// The indexes of the wanted columns. A missing one lies beyond every row.
+fn indexes<const N: usize>(header: &Header) -> [usize; N] {
+    std::array::from_fn(|wanted| header.index(wanted).unwrap_or(usize::MAX))
+}
+
+#[inline]
+fn vote(rows: &Stream<'_>, index: usize) -> Result<Vote, Fault> {
+    let cell = rows.get(index);
+    Vote::of(rows.whole(index)?)
+        .ok_or_else(|| rows.fault(Some(index), said!("`{cell}` 不是 1、0 或 -1", "`{cell}` is neither 1, 0 nor -1")))
+}
+
+fn statement(rows: &Stream<'_>, index: usize) -> Result<u32, Fault> {
+    let id = rows.whole(index)?;
+    (id <= STATEMENT_MAX)
+        .then_some(id)
+        .ok_or_else(|| rows.fault(Some(index), said!("编号 {id} 太大", "the id {id} is too large")))
+}
+
+/// Older exports count milliseconds and today's count seconds. Ten digits are seconds of the years 2001 to 2286.
+fn millis(rows: &Stream<'_>, index: usize) -> Result<i64, Fault> {
+    let at: i64 = rows.whole(index)?;
+    Ok(if (1_000_000_000..10_000_000_000).contains(&at) { at * 1000 } else { at })
+}
+
+/// Goes to the next row of data. A first cell that is neither a number nor empty may be the label of a total.
+fn advance(rows: &mut Stream<'_>, header: &Header) -> Result<bool, Fault> {
+    rows.advance_to_data(header, |rows| rows.get(0) == "-1")
+}
+
+impl Export {
+    /// Reads `comments.csv` and answers its flaws. Its sums are compared with the votes that were read before.
+    ///
+    /// # Errors
+    /// The first place that cannot be read.
+    pub fn read_comments(&mut self, bytes: &[u8]) -> Result<Vec<Flaw>, Fault> {
+        const COLUMNS: &[Column] = &[
+            TIME,
+            STATEMENT,
+            Column::needed(&["author-id"]),
+            Column::needed(&["moderated"]),
+            Column::needed(&["comment-body"]),
+            Column::optional(&["agrees"]),
+            Column::optional(&["disagrees"]),
+        ];
+        let text = input::text(bytes, COLUMNS)?;
+        let (header, mut rows) = Stream::below(&text, COLUMNS)?;
+        let [at, id, author, moderated, body, agrees, disagrees] = indexes(&header);
+        let (mut flaws, mut stated) = (Vec::new(), FxHashMap::default());
+        while advance(&mut rows, &header)? {
+            let (at, id, author, moderated) =
+                (millis(&rows, at)?, statement(&rows, id)?, rows.whole(author)?, rows.whole(moderated)?);
+            // Some exports leave out the votes on rejected statements.
+            let sums =
+                [agrees, disagrees].map(|index| if moderated < 0 { 0 } else { rows.whole(index).unwrap_or(0_u32) });
+            if stated.insert(id, sums).is_some() {
+                flaws.push(Flaw::new(
+                    "statement-twice",
+                    rows.records.line(),
+                    said!("说法 {id} 写了两次", "statement {id} stands here twice"),
+                ));
+            }
+            self.comments.push(Comment { at, id, author, moderated, text: rows.get(body).to_owned() });
+        }
+        flaws.extend(self.compare_sums(&stated, header.row.line));
+        Ok(Flaw::grouped(flaws))
+    }
+
+    /// The sums of real exports differ from their votes by up to 4%, because people change their minds. Only large differences are flaws.
+    fn compare_sums(&self, stated: &FxHashMap<u32, [u32; 2]>, line: usize) -> Option<Flaw> {
+        let mut counted: FxHashMap<u32, [u64; 2]> = FxHashMap::default();
+        for cast in &self.cast {
+            let [agree, disagree] = counted.entry(cast.statement).or_default();
+            *agree += u64::from(cast.vote == Vote::Agree);
+            *disagree += u64::from(cast.vote == Vote::Disagree);
+        }
+        let (mut straight, mut opposite, mut said, mut found) = (0, 0, 0, 0);
+        for (id, sums) in stated.iter().filter(|(_, sums)| **sums != [0, 0] && !self.cast.is_empty()) {
+            let ([yes, no], [agree, disagree]) = (sums.map(u64::from), counted.get(id).copied().unwrap_or_default());
+            straight += yes.abs_diff(agree) + no.abs_diff(disagree);
+            opposite += yes.abs_diff(disagree) + no.abs_diff(agree);
+            (said, found) = (said + yes + no, found + agree + disagree);
+        }
+        if 2 * opposite < straight {
+            let what = said!(
+                "这里的赞成数、反对数和表态文件正好相反：那里应该用 1 表示赞成",
+                "the sums of agrees and disagrees are those of the opposite votes: in the file of votes, 1 must mean agree"
+            );
+            return Some(Flaw::new("opposite-votes", line, what));
+        }
+        let what = said!(
+            "这里一共有 {said} 次赞成和反对，表态文件里只有 {found} 次",
+            "agrees and disagrees add up to {said}, but the file of votes has only {found}"
+        );
+        (100 * found < 85 * said).then(|| Flaw::new("votes-missing", line, what))
+    }
+
+    /// Reads `votes.csv`. A repeated vote is no flaw, because only the last one counts.
+    ///
+    /// # Errors
+    /// The first place that cannot be read.
+    pub fn read_votes(&mut self, bytes: &[u8]) -> Result<(), Fault> {
+        const COLUMNS: &[Column] = &[TIME, STATEMENT, Column::needed(&["voter-id"]), Column::needed(&["vote"])];
+        let text = input::text(bytes, COLUMNS)?;
+        let (header, mut rows) = Stream::below(&text, COLUMNS)?;
+        let [at, id, person, said] = indexes(&header);
+        self.cast.reserve(text.len() / 48);
+        while advance(&mut rows, &header)? {
+            self.cast.push(Cast {
+                at: millis(&rows, at)?,
+                statement: statement(&rows, id)?,
+                person: rows.whole(person)?,
+                vote: vote(&rows, said)?,
+            });
+        }
+        Ok(())
+    }
+
+    /// Reads the matrix, with a row for each person and a column for each statement, and answers its flaws.
+    /// Its votes are taken only if none were read before.
+    ///
+    /// # Errors
+    /// The first place that cannot be read.
+    pub fn read_matrix(&mut self, bytes: &[u8]) -> Result<Vec<Flaw>, Fault> {
+        const COLUMNS: &[Column] = &[Column::needed(&["participant"]), Column::optional(&["group-id"])];
+        let text = input::text(bytes, COLUMNS)?;
+        let (header, mut rows) = Stream::below(&text, COLUMNS)?;
+        let [who, group] = indexes(&header);
+        let ids: Vec<Option<u32>> =
+            header.row.cells.iter().map(|name| name.parse().ok().filter(|id| *id <= STATEMENT_MAX)).collect();
+        let mut seen = FxHashSet::default();
+        if let Some((column, Some(id))) = (1..).zip(&ids).find(|(_, id)| id.is_some_and(|id| !seen.insert(id))) {
+            return Err(table::Error::Doubled { row: header.row.line, column, name: id.to_string() }.into());
+        }
+        let ids = if self.cast.is_empty() { ids } else { Vec::new() };
+        let (mut flaws, mut people) = (Vec::new(), FxHashSet::default());
+        while advance(&mut rows, &header)? {
+            let person = rows.whole(who)?;
+            if !people.insert(person) {
+                flaws.push(Flaw::new(
+                    "voter-twice",
+                    rows.records.line(),
+                    said!("参与者 {person} 写了两次", "participant {person} stands here twice"),
+                ));
+            }
+            if !rows.get(group).trim().is_empty() {
+                self.groups.insert(person, rows.whole(group)?);
+            }
+            for (index, (cell, id)) in rows.cells.iter().zip(&ids).enumerate() {
+                if !cell.is_empty()
+                    && let Some(statement) = *id
+                    && !cell.trim_ascii().is_empty()
+                {
+                    self.cast.push(Cast { at: 0, statement, person, vote: vote(&rows, index)? });
+                }
+            }
+        }
+        Ok(Flaw::grouped(flaws))
+    }
+
+    /// Reads `summary.csv`.
+    ///
+    /// # Errors
+    /// The file is no table.
+    pub fn read_summary(&mut self, bytes: &[u8]) -> Result<(), Fault> {
+        let text = input::text(bytes, &[])?;
+        let mut rows = Stream::new(&text, table::separator(&text));
+        while rows.advance()? {
+            if !rows.get(0).is_empty() {
+                self.summary.push((rows.get(0).to_owned(), rows.get(1).to_owned()));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Reads pairs of participant and statement: columns with these names, or with those that the exports give them; otherwise the first two.
+/// The header may be missing.
+///
+/// # Errors
+/// The first place that cannot be read.
+pub fn pairs(bytes: &[u8]) -> Result<Vec<(u32, u32)>, Fault> {
+    const COLUMNS: &[Column] = &[
+        Column::optional(&["participant", "voter-id", "participant-id", "pid"]),
+        Column::optional(&["statement", "comment-id", "statement-id", "tid"]),
+    ];
+    let text = input::text(bytes, COLUMNS)?;
+    let mut found = Vec::new();
+    if text.trim().is_empty() {
+        return Ok(found);
+    }
+    let (header, mut rows) = Stream::below(&text, COLUMNS)?;
+    let [person, statement] = [0, 1].map(|wanted| header.index(wanted).unwrap_or(wanted));
+    let mut is_data = header.row.filled().all(|cell| cell.parse::<u32>().is_ok());
+    while std::mem::take(&mut is_data) || advance(&mut rows, &header)? {
+        found.push((rows.whole(person)?, rows.whole(statement)?));
+    }
+    Ok(found)
+}
