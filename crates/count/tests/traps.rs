@@ -93,7 +93,7 @@ fn a_file_with_a_fault_names_its_place() {
     assert!(read("META\nkey;value\nunit;x\n").contains("no budget"));
     let again = format!("{head}a;5\r\nVOTES\r\nvoter_id;vote\r\n1;a\r\nMETA\r\n");
     assert_eq!(read(&again), "10: the table VOTES has to stand last");
-    assert!(pabulib::read(&[0xff, 0xfe]).unwrap_err().to_string().contains("UTF-8"));
+    assert!(pabulib::read(&[0xff, 0xff]).unwrap_err().to_string().contains("UTF-8"));
 }
 
 #[test]

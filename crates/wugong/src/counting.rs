@@ -20,8 +20,15 @@ pub fn run(command: &Command, lang: Option<&str>) -> Result<(), Failure> {
         site::frame::Lang::Zh => Lang::Zh,
         site::frame::Lang::En => Lang::En,
     };
-    let list = |folder: &str| std::fs::read_dir(folder).into_iter().flatten().filter_map(|entry| entry.ok()?.file_name().into_string().ok()).collect();
-    let read = |path: &str| std::fs::read(count::opinion::polis::downloaded(path, list)).map_err(|error| error.to_string());
+    let list = |folder: &str| {
+        std::fs::read_dir(folder)
+            .into_iter()
+            .flatten()
+            .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
+            .collect()
+    };
+    let read =
+        |path: &str| std::fs::read(count::opinion::polis::downloaded(path, list)).map_err(|error| error.to_string());
     let watched = std::io::stderr().is_terminal();
     if watched {
         // It ends with the program.

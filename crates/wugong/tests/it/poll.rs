@@ -205,6 +205,17 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
 }
 
 #[test]
+fn equals_that_all_win_need_no_lot() {
+    on_both(|town| {
+        let number = town.public_matter(town.hamlet, "今年的钱先办哪几件");
+        let poll = over(town, &committee(town), &number, "井盖，10000\n路灯，10000\n护栏，10000");
+        town.visitor().get(&poll).ok().says("办成3件").hides("分不出先后");
+        let (code, said) = recount(town, &poll);
+        assert_eq!(code, 0, "{said}");
+    });
+}
+
+#[test]
 fn equals_wait_for_a_number_that_everybody_saw() {
     on_both(|town| {
         let number = town.public_matter(town.hamlet, "今年的钱先办哪几件");

@@ -22,6 +22,7 @@ mod retention;
 mod rooms;
 mod sources;
 mod sql;
+mod tables;
 mod templates;
 mod text;
 mod tree;

@@ -33,13 +33,16 @@ const PURE: &[(&str, &str)] = &[
 ];
 
 /// What a file of a pure room may say all the same, with the reason.
-const ALLOWED: &[(&str, &str, &str)] =
-    &[("crates/count/src/parts.rs", "std::thread", "work in parts comes out the same with any number of threads")];
+const ALLOWED: &[(&str, &str, &str)] = &[
+    ("crates/count/src/parts.rs", "std::thread", "work in parts comes out the same with any number of threads"),
+    ("crates/table/src/layout.rs", "std::io", "it unpacks bytes in memory"),
+    ("crates/table/src/workbook.rs", "std::io", "calamine reads bytes in memory through a cursor"),
+];
 
 const ROOMS: &[Room] = &[
     Room {
         name: "civic",
-        below: &["count"],
+        below: &["count", "table"],
         crates: Some(&[
             "jiff",
             "regex",
@@ -58,7 +61,7 @@ const ROOMS: &[Room] = &[
     },
     Room {
         name: "count",
-        below: &[],
+        below: &["table"],
         crates: Some(&[
             "clap",
             "indexmap",
@@ -74,10 +77,16 @@ const ROOMS: &[Room] = &[
         ]),
         never: &[],
     },
+    Room {
+        name: "table",
+        below: &[],
+        crates: Some(&["calamine", "encoding_rs", "memchr", "quick-xml", "thiserror", "unicode-normalization", "zip"]),
+        never: &[],
+    },
     Room { name: "paper", below: &[], crates: None, never: &[] },
     Room { name: "store", below: &["civic"], crates: None, never: &[] },
-    Room { name: "site", below: &["civic", "count", "paper", "store"], crates: None, never: &[] },
-    Room { name: "wugong", below: &["civic", "count", "paper", "store", "site"], crates: None, never: &[] },
+    Room { name: "site", below: &["civic", "count", "paper", "table", "store"], crates: None, never: &[] },
+    Room { name: "wugong", below: &["civic", "count", "paper", "table", "store", "site"], crates: None, never: &[] },
 ];
 
 /// Names of files and folders that say nothing about what is in them.

@@ -3,7 +3,8 @@
 use crate::{finds, none, tree};
 
 /// Signs of a second reader.
-const READERS: &[&str] = &["calamine", "csv::Reader", "encoding_rs", "from_utf16", "split('\\t')", "split(['\\t'", "'\"' if quoted"];
+const READERS: &[&str] =
+    &["calamine", "csv::Reader", "encoding_rs", "from_utf16", "split('\\t')", "split(['\\t'", "'\"' if quoted"];
 /// Splitting is honest for a header of HTTP or a list in one cell, but not for a line or a row.
 const SPLITS: &[&str] = &["line.split(',')", "line.split(';')", "row.split(',')", "row.split(';')"];
 
