@@ -22,22 +22,10 @@ impl Fen {
     pub fn plus(self, other: Self) -> Option<Self> {
         self.0.checked_add(other.0).map(Self)
     }
-    /// Reads yuan as people type them: `150000`, `150,000`, `1500.5`, full-width digits. `None` when it is no amount or over
-    /// [`Fen::MAX`].
+    /// Reads yuan as people type them: `150,000`, `1500.5`, `4.4万元`, `五百`. `None` when it is no amount, ambiguous (`12,50`),
+    /// negative or over [`Fen::MAX`].
     pub fn parse_yuan(text: &str) -> Option<Self> {
-        let text: String = crate::text::plain_digits(text.trim()).replace([',', '，', '元', ' '], "");
-        let (yuan, fen) = text.split_once('.').unwrap_or((&text, ""));
-        if yuan.is_empty()
-            || yuan.len() > 12
-            || fen.len() > 2
-            || !yuan.bytes().chain(fen.bytes()).all(|b| b.is_ascii_digit())
-        {
-            return None;
-        }
-        let yuan: i64 = yuan.parse().ok()?;
-        let fen: i64 = format!("{fen:0<2}").parse().ok()?;
-        let sum = Self(yuan.checked_mul(100)?.checked_add(fen)?);
-        (sum <= Self::MAX).then_some(sum)
+        table::money(text, "").ok().map(Self).filter(|sum| (Self(0)..=Self::MAX).contains(sum))
     }
 }
 
@@ -67,12 +55,17 @@ mod tests {
 
     #[test]
     fn yuan_are_read_as_people_type_them() {
-        for (text, fen) in
-            [("150000", 15_000_000), ("１５０，０００", 15_000_000), ("9,300.5元", 930_050), ("0.07", 7), ("0", 0)]
-        {
+        for (text, fen) in [
+            ("150000", 15_000_000),
+            ("１５０，０００", 15_000_000),
+            ("9,300.5元", 930_050),
+            ("0.07", 7),
+            ("0", 0),
+            ("4.4万元", 4_400_000),
+        ] {
             assert_eq!(Fen::parse_yuan(text), Some(Fen::new(fen)), "{text}");
         }
-        for text in ["", "-1", "1.234", "abc", "1e5", "99999999999999", ".5", "1.2.3", "10000000001"] {
+        for text in ["", "-1", "1.234", "abc", "12,50", "99999999999999", "1,2,3", "1.2.3", "10000000001"] {
             assert_eq!(Fen::parse_yuan(text), None, "{text}");
         }
     }

@@ -140,14 +140,11 @@ pub fn unpadded(name: &str) -> String {
     kept
 }
 
-/// A whole number from `0` to `max`, typed with plain or full-width digits.
+/// A whole number from `0` to `max`, as people type it: `1,200`, `４８`, `十二`, `两天`, `46户`.
 pub fn count(raw: &str, max: u32) -> Option<u32> {
-    let digits = plain_digits(raw);
-    let digits = digits.trim();
-    if digits.is_empty() || digits.len() > 9 || !digits.bytes().all(|b| b.is_ascii_digit()) {
-        return None;
-    }
-    digits.parse().ok().filter(|n| *n <= max)
+    let seen = table::narrow(raw);
+    let bare = seen.trim_end_matches(['个', '人', '户', '票', '天', '次', '份', '位', '名']);
+    u32::try_from(table::whole(bare).ok()?).ok().filter(|n| *n <= max)
 }
 
 /// A mainland mobile number: 11 digits that begin with 1, spaces and dashes dropped. Nothing else is kept of it.

@@ -29,24 +29,11 @@ impl Workdays {
     pub const fn times(self, people: i64) -> Self {
         Self(self.0.saturating_mul(people))
     }
-    /// Reads days as people type them: `14`, `2.5`, `0.25`. `None` when it is no number of quarters or over
+    /// Reads days as people type them: `14`, `2.5`, `两天`. `None` when it is no number of quarters or over
     /// [`Workdays::MAX`].
     pub fn parse(text: &str) -> Option<Self> {
-        let text = crate::text::plain_digits(text.trim()).replace([',', '天', ' '], "");
-        let (days, part) = text.split_once('.').unwrap_or((&text, "0"));
-        if days.is_empty() || days.len() > 6 || !days.bytes().all(|b| b.is_ascii_digit()) {
-            return None;
-        }
-        let quarters = match part {
-            "0" | "00" => 0,
-            "25" => 1,
-            "5" | "50" => 2,
-            "75" => 3,
-            _ => return None,
-        };
-        let days: i64 = days.parse().ok()?;
-        let sum = Self(days.checked_mul(4)?.checked_add(quarters)?);
-        (sum <= Self::MAX).then_some(sum)
+        let hundredths = table::days(text).ok()?.scaled(2).ok().filter(|n| n % 25 == 0)?;
+        Some(Self(hundredths / 25)).filter(|days| (Self(0)..=Self::MAX).contains(days))
     }
 }
 
@@ -69,11 +56,19 @@ mod tests {
 
     #[test]
     fn days_are_read_in_quarters_and_nothing_finer() {
-        for (text, quarters) in [("14", 56), ("１４", 56), ("2.5", 10), ("0.25", 1), ("1.75天", 7), ("10000", 40_000)]
-        {
+        for (text, quarters) in [
+            ("14", 56),
+            ("１４", 56),
+            ("2.5", 10),
+            ("0.25", 1),
+            ("两天", 8),
+            ("半天", 2),
+            ("1.75天", 7),
+            ("10000", 40_000),
+        ] {
             assert_eq!(Workdays::parse(text), Some(Workdays::quarters(quarters)), "{text}");
         }
-        for text in ["", "-1", "1.3", "1.", ".5", "一天", "1e3", "10000.25", "999999999"] {
+        for text in ["", "-1", "1.3", "1,5", "两三天", "3小时", "10000.25", "999999999"] {
             assert_eq!(Workdays::parse(text), None, "{text}");
         }
     }

@@ -5,7 +5,6 @@ use crate::id::{HouseholdId, MatterId, MembershipId, PlaceId, ResidentId};
 use crate::persons::{Erasure, Holding, Mention, Persons, Until};
 use crate::record::{Noun, Recorded, Sheet};
 use crate::refusals;
-use crate::text;
 use crate::time::Day;
 use crate::tokens;
 use crate::wait::never_waits;
@@ -120,15 +119,9 @@ pub fn read_area_sum(typed: &str) -> Option<i64> {
 }
 
 fn area(typed: &str) -> Option<i64> {
-    let plain = text::plain_digits(typed.trim()).replace('．', ".");
-    let plain = ["平方米", "平米", "㎡", "m2", "m²"].iter().find_map(|unit| plain.strip_suffix(unit)).unwrap_or(&plain);
-    let (metres, rest) = plain.trim().split_once('.').unwrap_or((plain.trim(), ""));
-    let digits = |text: &str| text.bytes().all(|b| b.is_ascii_digit());
-    if metres.is_empty() || metres.len() > 9 || rest.len() > 4 || !digits(metres) || !digits(rest) {
-        return None;
-    }
-    let parts: i64 = format!("{rest:0<4}").parse().ok()?;
-    metres.parse::<i64>().ok()?.checked_mul(10_000)?.checked_add(parts)
+    let (metres, unit) = table::quantity(typed).ok()?;
+    let known = ["", "平方米", "平米", "m2"].contains(&unit.as_str());
+    metres.scaled(4).ok().filter(|cm2| known && (0..10_i64.pow(13)).contains(cm2))
 }
 
 /// An area of square centimetres in square metres, exactly: `89.5`.
@@ -296,7 +289,7 @@ mod tests {
             assert_eq!(area_words(area), words);
         }
         assert_eq!((read_area_sum("0"), read_area_sum("100000.0001")), (Some(0), Some(AREA_CM2_MAX + 1)));
-        for wrong in ["", "0", ".5", "-1", "1.23456", "100000.0001", "1e3", "很大", "999999999999999999999"] {
+        for wrong in ["", "0", "89,5", "-1", "1.23456", "100000.0001", "3亩", "很大", "999999999999999999999"] {
             assert_eq!(read_area(wrong), None, "{wrong}");
         }
     }
