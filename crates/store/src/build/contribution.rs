@@ -245,6 +245,20 @@ pub fn waiting(tx: &mut Tx<'_>, project: ProjectId, rows_max: u32) -> Result<Vec
     )
 }
 
+/// The entries of a project in every state, by ledger and day.
+pub fn of_project(tx: &mut Tx<'_>, project: ProjectId, rows_max: u32) -> Result<Vec<Shown>> {
+    tx.all(
+        sql!(
+            Contribution,
+            "SELECT {c}, r.name, h.label FROM contribution c
+             LEFT JOIN resident r ON r.county_id = c.county_id AND r.id = c.resident_id
+             LEFT JOIN household h ON h.county_id = c.county_id AND h.id = c.household_id
+             WHERE c.county_id = $1 AND c.project_id = $2 ORDER BY c.kind, c.given_on, c.id LIMIT $3"
+        ),
+        args![project, rows_max],
+    )
+}
+
 /// The contributions of a resident by name with the title of their project, newest first, after that one: for what the person sees and exports of
 /// their own data.
 pub fn of_resident(

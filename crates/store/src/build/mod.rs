@@ -5,5 +5,6 @@ pub mod change_order;
 pub mod claim;
 pub mod contribution;
 pub mod final_account;
+pub mod givers;
 pub mod project;
 pub mod works;

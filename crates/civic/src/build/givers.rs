@@ -1,0 +1,69 @@
+//! Finds a giver by name. Names are compared as people see them.
+
+use super::contribution::{ContributionRefusal, Giver, GiverKind, LINE_MAX};
+use crate::refusal::TextFault;
+use crate::text;
+use crate::time::Day;
+use std::collections::BTreeMap;
+
+/// A person or household, with one period on the roll.
+#[derive(Clone, Debug)]
+pub struct OnRoll {
+    pub giver: Giver,
+    pub name: String,
+    pub from: Day,
+    /// The last day.
+    pub until: Option<Day>,
+}
+
+/// The present and former people and households of a village.
+#[derive(Clone, Debug, Default)]
+pub struct Givers(BTreeMap<String, Vec<OnRoll>>);
+
+impl FromIterator<OnRoll> for Givers {
+    fn from_iter<I: IntoIterator<Item = OnRoll>>(all: I) -> Self {
+        let mut givers = Self::default();
+        for one in all {
+            givers.0.entry(table::plain(&one.name)).or_default().push(one);
+        }
+        givers
+    }
+}
+
+impl Givers {
+    /// The giver, and the name as the roll spells it. Without a kind, a person goes before a household.
+    /// It asks the roll of each of the `days` in turn: the giver may have left since, or the roll may have been typed later.
+    ///
+    /// # Errors
+    /// The name is no line of text, or it fits nobody or several.
+    pub fn find(
+        &self,
+        kind: Option<GiverKind>,
+        typed: &str,
+        days: [Day; 2],
+    ) -> Result<(Giver, String), ContributionRefusal> {
+        if kind == Some(GiverKind::Unnamed) {
+            return Ok((Giver::Unnamed, String::new()));
+        }
+        let name = text::line(typed, LINE_MAX).map_err(TextFault::at("giver"))?;
+        if kind == Some(GiverKind::Organisation) {
+            return Ok((Giver::Organisation(name.clone()), name));
+        }
+        let alike = self.0.get(&table::plain(&name)).map(Vec::as_slice).unwrap_or_default();
+        let kinds =
+            [GiverKind::Resident, GiverKind::Household].into_iter().filter(|one| kind.is_none_or(|kind| kind == *one));
+        for (kind, day) in kinds.flat_map(|kind| days.map(|day| (kind, day))) {
+            let there = alike.iter().filter(|one| {
+                one.giver.kind() == kind && one.from <= day && one.until.is_none_or(|until| day <= until)
+            });
+            // Where the roll has two spellings, the exact one decides.
+            let exact = there.clone().any(|one| one.name == name);
+            let mut found = there.filter(|one| !exact || one.name == name);
+            if let Some(first) = found.next() {
+                let alone = found.all(|other| other.giver == first.giver);
+                return alone.then(|| (first.giver.clone(), first.name.clone())).ok_or(ContributionRefusal::Several);
+            }
+        }
+        Err(ContributionRefusal::NoGiver)
+    }
+}

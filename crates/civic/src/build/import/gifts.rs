@@ -1,0 +1,234 @@
+//! The rows of a list of gifts or of a labour log. [`super::gift_plan`] compares them with the book.
+
+use super::{Reading, Words};
+use crate::build::contribution::{ContributionForm, ContributionKind, ContributionState, GiverKind, Tenure, ThingKind};
+use crate::people::table::RowError;
+use crate::time::Day;
+use table::{Column, Row, Table, plain};
+
+/// The columns of all three ledgers.
+pub const COLUMNS: &[Column<'_>] = &[
+    Column::needed(&[
+        "日期",
+        "日子",
+        "捐款日期",
+        "捐赠日期",
+        "出工日期",
+        "收款日期",
+        "捐款时间",
+        "时间",
+        "day",
+        "date",
+    ]),
+    Column::needed(&[
+        "姓名",
+        "谁",
+        "捐款人",
+        "捐赠人",
+        "出工人",
+        "交款人",
+        "户名",
+        "户主姓名",
+        "户主",
+        "who",
+        "name",
+        "giver",
+    ]),
+    Column::optional(&["金额", "元", "捐款金额", "捐赠金额", "捐款", "yuan", "amount"]).once(),
+    Column::optional(&["工日", "天数", "出工天数", "工日数", "投工", "days"]).once(),
+    Column::optional(&["东西", "物品", "物品名称", "物资名称", "thing", "item"]),
+    Column::optional(&["做什么", "工作内容", "出工内容", "劳动内容", "内容", "what", "task"]),
+    Column::optional(&["数量", "多少", "how much", "quantity"]).once(),
+    Column::optional(&["人数", "几个人", "出工人数", "how many people", "people"]).once(),
+    Column::optional(&[
+        "收据号",
+        "收据编号",
+        "收据号码",
+        "票据号",
+        "number of the receipt",
+        "receipt",
+        "receipt number",
+    ]),
+    Column::optional(&["哪本账", "ledger"]),
+    Column::optional(&["现在怎么样", "状态", "state"]),
+    Column::optional(&["个人还是组织", "kind of giver"]),
+    Column::optional(&["同意公开名字", "是否公开", "agrees to be named"]),
+    Column::optional(&["哪一类", "what sort"]),
+    Column::optional(&["捐还是借", "given or lent"]),
+    Column::optional(&["字据", "paper"]),
+    Column::optional(&["议定一件值多少元", "agreed worth of one, in yuan"]),
+    Column::optional(&["有什么条件", "条件", "conditions"]),
+    Column::optional(&["计量单位", "单位", "unit"]),
+];
+const DAY: usize = 0;
+const WHO: usize = 1;
+const YUAN: usize = 2;
+const DAYS: usize = 3;
+const ITEM: usize = 4;
+const TASK: usize = 5;
+const QUANTITY: usize = 6;
+const PEOPLE: usize = 7;
+const RECEIPT: usize = 8;
+const LEDGER: usize = 9;
+const STATE: usize = 10;
+const GIVER_KIND: usize = 11;
+const NAMED: usize = 12;
+const SORT: usize = 13;
+const TENURE: usize = 14;
+const PAPER: usize = 15;
+const WORTH: usize = 16;
+const CONDITIONS: usize = 17;
+const UNIT: usize = 18;
+
+/// One row, with the texts that the form of a single gift would hold.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct GiftRow {
+    /// Its number in the table.
+    pub row: usize,
+    pub day: Day,
+    pub kind: ContributionKind,
+    /// Empty where the table has only a word such as "a resident".
+    pub giver: String,
+    pub giver_kind: Option<GiverKind>,
+    /// The task or the thing.
+    pub what: String,
+    /// Yuan, days, or the quantity of a thing.
+    pub measure: String,
+    pub(super) named: bool,
+    pub(super) state: Option<ContributionState>,
+    pub(super) receipt: String,
+    people: String,
+    sort: Option<ThingKind>,
+    tenure: Option<Tenure>,
+    paper: String,
+    worth: String,
+    conditions: String,
+}
+
+impl GiftRow {
+    pub(super) fn form(&self) -> ContributionForm<'_> {
+        ContributionForm {
+            kind: self.kind,
+            amount: &self.measure,
+            task: &self.what,
+            people: &self.people,
+            days: &self.measure,
+            item: &self.what,
+            quantity: &self.measure,
+            sort: self.sort,
+            tenure: self.tenure,
+            worth: &self.worth,
+            paper: &self.paper,
+            line: None,
+            conditions: &self.conditions,
+        }
+    }
+
+    /// Its free texts that become public, each with the field of the single form that holds such a text.
+    pub fn public_texts(&mut self) -> Vec<(&'static str, &mut String)> {
+        let mut texts = match self.kind {
+            ContributionKind::Cash => Vec::new(),
+            ContributionKind::Labour => vec![("task", &mut self.what)],
+            ContributionKind::Thing => vec![("item", &mut self.what), ("quantity", &mut self.measure)],
+        };
+        texts.extend((self.giver_kind == Some(GiverKind::Organisation)).then_some(("giver", &mut self.giver)));
+        texts
+    }
+}
+
+/// Reads the rows. With `only`, it leaves out the rows and columns of the other two ledgers.
+///
+/// # Errors
+/// Unreadable cells, a row whose ledger is unclear, or a wrong total.
+pub fn read(table: &Table, only: Option<ContributionKind>, words: Words<'_>) -> Result<Vec<GiftRow>, Vec<RowError>> {
+    let mut r = Reading::new(table, words)?;
+    let rows = table
+        .rows
+        .iter()
+        .filter_map(|row| ledger(&mut r, row, only).and_then(|kind| gift(&mut r, row, kind)))
+        .collect();
+    r.check_money(YUAN, &[]);
+    r.check_days(DAYS);
+    r.finish(rows)
+}
+
+/// Money beside days or a thing may be a gift or only their price, so the person has to choose the ledger.
+fn ledger(r: &mut Reading<'_>, row: &Row, only: Option<ContributionKind>) -> Option<ContributionKind> {
+    let all = [(YUAN, ContributionKind::Cash), (DAYS, ContributionKind::Labour), (ITEM, ContributionKind::Thing)];
+    let kinds: Vec<ContributionKind> = match r.choice(row, LEDGER, &[]) {
+        Some(kind) => vec![kind],
+        None => all.into_iter().filter(|(column, _)| r.counts(row, *column)).map(|(_, kind)| kind).collect(),
+    };
+    let key = match (kinds.as_slice(), only) {
+        ([], _) => "ledger-row-nothing",
+        (_, Some(only)) => return kinds.contains(&only).then_some(only),
+        ([one], None) => return Some(*one),
+        _ => "ledger-row-mixed",
+    };
+    r.faults.push(RowError::new(row.number, 0, key, ""));
+    None
+}
+
+fn giver(r: &mut Reading<'_>, row: &Row) -> (String, Option<GiverKind>) {
+    let name = r.text(row, WHO);
+    let unnamed =
+        ["匿名", "不留名", "无名氏", "anonymous"].contains(&plain(&name).as_str()).then_some(GiverKind::Unnamed);
+    if let Some(kind) = unnamed.or_else(|| r.token(&name)) {
+        return (String::new(), Some(kind));
+    }
+    let also = [
+        ("个人 村民 person", GiverKind::Resident),
+        ("户 农户", GiverKind::Household),
+        ("组织 单位 企业", GiverKind::Organisation),
+    ];
+    // The keepers' list adds a remark to a name that is not public.
+    let bare = name
+        .rsplit_once([',', '，'])
+        .filter(|(_, remark)| r.says(remark, "gift-not-named"))
+        .map_or(name.as_str(), |(name, _)| name);
+    (bare.to_owned(), r.choice(row, GIVER_KIND, &also))
+}
+
+fn gift(r: &mut Reading<'_>, row: &Row, kind: ContributionKind) -> Option<GiftRow> {
+    let [yuan, days, item] = [(YUAN, QUANTITY), (DAYS, QUANTITY), (ITEM, TASK)]
+        .map(|(own, other)| if r.filled(row, own) { own } else { other });
+    let (what, measure) = match kind {
+        ContributionKind::Cash => (String::new(), r.money(row, yuan).map(|n| n.to_string())),
+        ContributionKind::Labour => (r.text(row, TASK), r.days(row, days).map(|n| n.to_string())),
+        ContributionKind::Thing => {
+            (r.text(row, item), r.filled(row, QUANTITY).then(|| r.text(row, QUANTITY) + &r.text(row, UNIT)))
+        }
+    };
+    let named = r.value(row, NAMED, |text, _| match plain(text).as_str() {
+        "是" | "同意" | "公开" | "√" | "yes" | "true" | "1" => Ok(true),
+        "否" | "不" | "不同意" | "不公开" | "×" | "no" | "false" | "0" => Ok(false),
+        _ => Err("ledger-row-word"),
+    });
+    let receipt = r.value(row, RECEIPT, |text, _| match table::digits(text) {
+        Err(table::NumberError::LostDigits) => Err("ledger-row-ambiguous"),
+        _ => Ok(table::visible(text.trim_start_matches('\''))),
+    });
+    let (giver, giver_kind) = giver(r, row);
+    Some(GiftRow {
+        row: row.number,
+        kind,
+        giver,
+        giver_kind,
+        what,
+        measure: measure.unwrap_or_default(),
+        named: named.unwrap_or(false),
+        state: r.choice(
+            row,
+            STATE,
+            &[("已交 已收 已到账", ContributionState::Entered), ("认捐", ContributionState::Pledged)],
+        ),
+        receipt: receipt.filter(|_| kind == ContributionKind::Cash).unwrap_or_default(),
+        people: r.text(row, PEOPLE),
+        sort: r.choice(row, SORT, &[]),
+        tenure: r.choice(row, TENURE, &[("捐", Tenure::Given), ("借", Tenure::Lent)]),
+        paper: r.text(row, PAPER),
+        worth: r.text(row, WORTH),
+        conditions: r.text(row, CONDITIONS),
+        day: r.day(row, DAY)?,
+    })
+}

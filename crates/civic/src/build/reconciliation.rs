@@ -1,0 +1,87 @@
+//! Compares a bank statement with the money in a project's book, by amount and day. The result is advice: it confirms no entry.
+
+use super::claim::{Payment, PaymentKind, PaymentState};
+use super::contribution::{Contributed, Contribution, ContributionState};
+use super::import::statement::{Movement, Statement};
+use crate::id::ContributionId;
+use crate::money::Fen;
+use crate::time::Day;
+use std::collections::{BTreeMap, VecDeque};
+
+/// The days by which the book and the bank may differ. Cash reaches the bank some days after its receipt.
+pub const DAYS_APART: i32 = 7;
+
+/// Money that moved according to the book.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Booked {
+    pub day: Day,
+    /// Below zero for money that went back.
+    pub amount: Fen,
+    /// The number of the receipt or voucher.
+    pub paper: String,
+    /// `None` for a payment of an award.
+    pub gift: Option<ContributionId>,
+}
+
+/// Gifts of money, their refunds, and payments of awards, by day. Struck and refused entries are left out.
+pub fn booked(gifts: &[Contribution], payments: &[Payment]) -> Vec<Booked> {
+    let mut all = Vec::new();
+    for one in gifts.iter().filter(|one| one.state != ContributionState::Withdrawn) {
+        let Contributed::Cash(amount) = one.contributed else { continue };
+        for (day, amount) in [(one.given_on, amount), (one.ended_on, Fen::new(-amount.fen()))] {
+            all.extend(day.map(|day| Booked {
+                day,
+                amount,
+                paper: one.receipt.clone().unwrap_or_default(),
+                gift: Some(one.id),
+            }));
+        }
+    }
+    for one in payments.iter().filter(|one| one.state != PaymentState::Refused) {
+        let amount = if one.kind == PaymentKind::Back { Fen::new(-one.amount.fen()) } else { one.amount };
+        all.push(Booked { day: one.paid_on, amount, paper: one.voucher.clone(), gift: None });
+    }
+    all.sort_by_key(|one| one.day);
+    all
+}
+
+/// Each entry and each movement stands in one of these lists.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reconciliation {
+    /// Entries with their movement. The gifts of one day may share one deposit.
+    pub matched: Vec<(Booked, Movement)>,
+    /// Entries within the statement's period that it lacks.
+    pub only_book: Vec<Booked>,
+    pub only_bank: Vec<Movement>,
+    /// Entries without a movement from before or after that period.
+    pub outside: Vec<Booked>,
+}
+
+/// Pairs equal amounts, the nearest days first. At each distance it also tries the open gifts of a day as one deposit.
+/// `open` must be ordered by day.
+pub fn reconcile(statement: &Statement, mut open: Vec<Booked>) -> Reconciliation {
+    let mut free: BTreeMap<(Day, Fen), VecDeque<Movement>> = BTreeMap::new();
+    for one in &statement.movements {
+        free.entry((one.day, one.amount)).or_default().push_back(*one);
+    }
+    let mut matched = Vec::new();
+    let is_gift = |one: &Booked| one.gift.is_some() && one.amount > Fen::default();
+    for apart in (0..=DAYS_APART).flat_map(|days| [days, -days]) {
+        for together in [false, true] {
+            let mut left = Vec::new();
+            for group in open.chunk_by(|a, b| together && a.day == b.day && is_gift(a) && is_gift(b)) {
+                let sum = Fen::new(group.iter().map(|one| one.amount.fen()).sum());
+                match group.first().and_then(|first| free.get_mut(&(first.day.plus(apart), sum))?.pop_front()) {
+                    Some(movement) => matched.extend(group.iter().map(|one| (one.clone(), movement))),
+                    None => left.extend_from_slice(group),
+                }
+            }
+            open = left;
+        }
+    }
+    matched.sort_by_key(|(_, movement)| movement.row);
+    let period = statement.period();
+    let (only_book, outside) =
+        open.into_iter().partition(|one| period.is_some_and(|(from, until)| (from..=until).contains(&one.day)));
+    Reconciliation { matched, only_book, only_bank: free.into_values().flatten().collect(), outside }
+}
