@@ -30,6 +30,7 @@ const UNSEEN = {
   "/m/{number}/facility": "in the third stage",
   "/projects/{id}/edit": "a draft; the story of the road writes one",
   "/projects/{id}/account/new": "after an acceptance; the story of the road fills it in",
+  "/projects/{id}/account/import": "linked from the form above; the other imports of a project show the same page",
   "/conventions/{id}/edit": "a draft; the story of the road writes one",
   "/meetings/{id}/call": "after a meeting was put off; the story of meetings does that",
   "/postings/{id}/take-down": "after fifteen days; the story of the matter waits for them",

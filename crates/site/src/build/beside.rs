@@ -1,11 +1,13 @@
 //! What was planned beside what it was: a table each for money, work and things, which are never added. The caption names the unit, so that
 //! two numbers stand beside each other on a narrow screen.
 
-use crate::frame::W;
+use crate::frame::{IntoCell, W};
+use civic::build::import::final_account::ledger_key;
 use civic::build::project::{self, Cover};
 use civic::build::workday::Workdays;
 use civic::money::Fen;
 use paper::pdf::{Column, Part};
+use paper::sheet::Cell;
 
 /// How much there is of something: in words, and as money or as days.
 #[derive(Clone, Copy)]
@@ -33,6 +35,16 @@ impl Measure<'_> {
     fn cell(self) -> Vec<String> {
         let number = self.amount.map(|amount| amount.to_string()).or(self.days.map(|days| days.to_string()));
         self.quantity.cloned().into_iter().chain(number).collect()
+    }
+}
+
+impl IntoCell for Measure<'_> {
+    /// Its number, or its words where it has none.
+    fn into_cell(self) -> Cell {
+        self.amount
+            .map(Fen::into_cell)
+            .or(self.days.map(Workdays::into_cell))
+            .unwrap_or_else(|| self.quantity.cloned().into_cell())
     }
 }
 
@@ -78,11 +90,7 @@ pub fn beside(w: &W, cover: Cover, title: Option<&str>, lines: &[Compared]) -> O
         }
         Cover::Things => None,
     };
-    let unit = w.t(match cover {
-        Cover::Money => "beside-money",
-        Cover::Labour => "beside-labour",
-        Cover::Things => "project-things",
-    });
+    let unit = w.t(ledger_key(cover));
     let row = |line: &Compared| RowView {
         name: [Some(line.name.clone()), line.under.clone()].into_iter().flatten().collect(),
         planned: line.planned.cell(),

@@ -7,6 +7,7 @@ pub mod chain;
 pub mod contribution;
 pub mod final_account;
 pub mod project;
+mod upload;
 pub mod works;
 
 use crate::frame::Route;

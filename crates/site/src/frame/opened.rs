@@ -33,6 +33,7 @@ const NOBODY: &[&str] = &[
 /// Routes whose action is about things and whose page names somebody all the same.
 const SOMEBODY: &[(&str, Opened)] = &[
     ("/projects/{id}/gifts", Opened::Contribution),
+    ("/projects/{id}/gifts/import", Opened::Contribution),
     ("/complaints/{id}", Opened::Complaint),
     ("/complaints/{id}/voice", Opened::Complaint),
     ("/complaints/{id}/note", Opened::Complaint),

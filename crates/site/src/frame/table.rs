@@ -151,8 +151,8 @@ impl Step {
             notes.push_str(&self.w.t1("table-unread", "names", masked(&list(&self.w, &unread))));
         }
         let mut less = whole.clone();
-        drop_unused(&mut less);
         (self.scrub)(&mut less, self.today);
+        drop_unused(&mut less);
         Ok(Reduced { text: if less == whole { source.to_owned() } else { to_text(&less) }, notes })
     }
 }

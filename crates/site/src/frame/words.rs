@@ -163,6 +163,12 @@ impl W {
         Self { words, lang }
     }
 
+    /// The words of the other language.
+    #[must_use]
+    pub fn other(&self) -> Self {
+        Self::new(self.words.clone(), self.lang.other())
+    }
+
     /// The words of a key.
     pub fn t(&self, key: &str) -> String {
         self.with(key, &[])

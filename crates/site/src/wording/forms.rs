@@ -171,6 +171,14 @@ pub const PUBLIC: &[Form] = &[
         private: "days paper conditions receipt account_name reason",
         ..FORM
     },
+    Form {
+        routes: "/projects/{id}/gifts/import",
+        pages: "build/import/",
+        public: "task-# item-# quantity-#",
+        signed: "giver-#",
+        private: "table account_name",
+        ..FORM
+    },
     Form { routes: "/gifts/{id}/confirm", signed: "giver_name", stored: Stored::Draft(Noun::Contribution), ..FORM },
     Form {
         routes: "/projects/{id}/works/new",
@@ -262,6 +270,7 @@ pub const PRIVATE_ROUTES: &str = "
     /panels/{id}/join /panels/{id}/leave /panels/{id}/lists /panels/{id}/put-off /panels/{id}/volunteer
     /password /places/import /places/{place}/end /polls/{id}/ballot /polls/{id}/close /polls/{id}/lot /polls/{id}/paper
     /polls/{id}/sheets /postings/{id}/object /postings/{id}/object-for /postings/{id}/take-down
+    /m/{number}/project/import /projects/{id}/account/import /projects/{id}/budget/import /projects/{id}/statement
     /projects/{id}/begin /projects/{id}/built /projects/{id}/pledge /q/{code}/withdraw
     /promises/{id}/remind /promises/{id}/verdict /s/{code}/promises/{id}
     /questions/{id}/told /r/{id}/certify /removal /removals/{id} /roll/household

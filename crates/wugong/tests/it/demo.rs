@@ -444,7 +444,7 @@ fn every_list_of_the_demo_goes_out_as_files_with_the_lines_of_its_page() {
             }
             let page = visitor.get(&path).ok();
             let file = page.click("下载 Excel").ok();
-            let rows = paper::sheet::read(&file.bytes).unwrap();
+            let rows = crate::workbook::rows(&file.bytes);
             let csv = page.click("下载 CSV").ok().html();
             assert!(rows.len() > 1 && csv.lines().count() >= rows.len(), "{path} in {}", town.engine);
             // The first lines of the file are those of the page.

@@ -109,15 +109,15 @@ fn a_list_is_a_file_for_spreadsheets_with_the_same_lines_in_both_kinds() {
                 let text = file.html();
                 assert!(text.starts_with("\u{feff}编号,标题") && text.contains(&passed.number), "{text}");
             } else {
-                let rows = paper::sheet::read(&file.bytes).unwrap();
+                let rows = crate::workbook::rows(&file.bytes);
                 assert!(rows.len() == 2 && rows[1][0] == passed.number, "{rows:?}");
             }
         }
         for path in ["/facilities?at=429990101201", "/organisations?at=429990101201"] {
-            let rows = paper::sheet::read(&anybody.get(&format!("{path}&as=xlsx")).ok().bytes).unwrap();
+            let rows = crate::workbook::rows(&anybody.get(&format!("{path}&as=xlsx")).ok().bytes);
             assert_eq!(rows.len(), 1, "{path}: a head alone");
         }
-        let rules = paper::sheet::read(&anybody.get("/rules").ok().click("下载 Excel").ok().bytes).unwrap();
+        let rules = crate::workbook::rows(&anybody.get("/rules").ok().click("下载 Excel").ok().bytes);
         assert!(rules.iter().flatten().any(|cell| cell.contains("村民委员会组织法")), "{rules:?}");
     });
 }

@@ -1,9 +1,9 @@
 //! The book of a project: three ledgers side by side, each with its own sum, which are never added. Who gave stands there only by name of
 //! who wants it; the order is that of the days.
 
-use super::words::{amount, giver, note, what};
+use super::words::{amount, checked, giver, note, what};
 use crate::build::project::{LedgerRow, Loaded, id_of, load, size};
-use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, as_pdf, cut, pdf, whole_file};
+use crate::frame::{Error, Fields, ListFile, Page, Result, View, Visit, W, as_pdf, cut, pdf};
 use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
@@ -251,16 +251,12 @@ fn table(kind: ContributionKind, rows: &[Shown], w: &W, today: Day) -> (Vec<Stri
     columns.extend([Column::Number, Column::Text, Column::Text]);
     let rows = rows.iter().map(|shown| {
         let one = &shown.contribution;
-        let checked = match (&one.confirmed_by, one.confirmed_on) {
-            (Some((_, post)), Some(day)) => w.list(&[&w.token(*post), &day.to_string()]),
-            _ => String::new(),
-        };
         let entry = entry(shown, w, today);
         let mut row = vec![entry.day, giver(shown, w)];
         if kind != ContributionKind::Cash {
             row.push(what(&one.contributed, w));
         }
-        row.extend([entry.n, note(one, w), checked]);
+        row.extend([entry.n, note(one, w), checked(one, w)]);
         row
     });
     (head, columns, rows.collect())
@@ -346,9 +342,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
             return Err(Error::Paper(paper::pdf::PdfError::TooLong));
         }
         if let Some(file) = file {
-            let (head, _, rows) = table(kind, &rows, &w, today);
-            let rows = rows.into_iter().map(|row| row.into_iter().map(Into::into).collect()).collect();
-            return whole_file(file, kind.as_str(), head, rows).await;
+            return super::file::ledger(&w, file, kind, &rows, visit.could(Action::KeepBook, &path)).await;
         }
         return pdf(&visit, kind.as_str(), sheet(kind, &rows, &read.sums, &loaded, &w, today)).await;
     }

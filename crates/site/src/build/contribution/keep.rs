@@ -3,9 +3,7 @@
 use super::form::{Choices, typed};
 use super::words::{amount, giver_for_keepers, note, what};
 use crate::build::project::{Loaded, entered, load};
-use crate::frame::{
-    Error, Fields, ListFile, OrRefuse, Page, Result, View, Visit, W, cut, list_file, once, rows_to_read,
-};
+use crate::frame::{Error, Fields, ListFile, OrRefuse, Page, Result, View, Visit, W, cut, once, rows_to_read};
 use crate::people::notification::tell;
 use askama::Template;
 use axum::extract::Path;
@@ -75,19 +73,7 @@ pub(super) async fn list(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     visit.opened(rows.iter().filter_map(|one| one.contribution.giver.on_roll()));
     let w = visit.w();
     if let Some(file) = file {
-        let head = ["list-day", "list-what", "list-amount", "ledger-who", "list-state"];
-        let rows = rows.iter().map(|shown| {
-            let one = &shown.contribution;
-            let day = one.day().map(|day| day.to_string()).unwrap_or_default();
-            [
-                day,
-                what(&one.contributed, &w),
-                amount(&one.contributed, &w),
-                giver_for_keepers(shown, &w),
-                w.token(one.state),
-            ]
-        });
-        return list_file(&w, file, "gifts", head, rows).await;
+        return super::file::waiting(&w, file, &rows).await;
     }
     let full = cut(&mut rows, ROWS_MAX);
     let page = ListPage {
@@ -122,7 +108,7 @@ struct EnterPage {
     stages: Vec<(String, String)>,
 }
 
-fn accounts(w: &W) -> Vec<(String, String)> {
+pub(super) fn accounts(w: &W) -> Vec<(String, String)> {
     FundAccount::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect()
 }
 
@@ -150,7 +136,7 @@ fn enter_page(visit: &Visit, loaded: &Loaded, kind: ContributionKind, f: Fields)
 }
 
 /// A form with today and with the account that the project's money went to last time (limit AF2).
-async fn known(visit: &Visit, project: civic::id::ProjectId) -> Result<Fields> {
+pub(super) async fn known(visit: &Visit, project: civic::id::ProjectId) -> Result<Fields> {
     let last = visit.read(move |tx| Ok(contribution::last_account(tx, project)?)).await?;
     let (kind, name) = last.unwrap_or_else(|| (FundAccount::Collective.as_str().to_owned(), String::new()));
     Ok(Fields::empty(&visit.app).with("day", visit.today.to_string()).with("account", kind).with("account_name", name))

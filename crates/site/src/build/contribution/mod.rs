@@ -2,10 +2,13 @@
 //! by everybody in three ledgers.
 
 mod book;
+mod file;
 mod form;
+mod import;
 mod keep;
 mod mine;
 mod pledge;
+mod statement;
 mod words;
 
 pub use mine::own_lines;
@@ -24,6 +27,10 @@ pub fn routes() -> Vec<Route> {
         Route::get("/projects/{id}/gifts", Action::KeepBook, keep::list),
         Route::get("/projects/{id}/gifts/new", Action::KeepBook, keep::enter_form),
         Route::post("/projects/{id}/gifts/new", Action::KeepBook, keep::enter),
+        Route::get("/projects/{id}/gifts/import", Action::KeepBook, import::form),
+        Route::post("/projects/{id}/gifts/import", Action::KeepBook, import::send).with_table(),
+        Route::get("/projects/{id}/statement", Action::KeepBook, statement::form),
+        Route::post("/projects/{id}/statement", Action::KeepBook, statement::compare).with_table(),
         Route::get("/gifts/{id}", Action::KeepBook, keep::show),
         Route::post("/gifts/{id}/receive", Action::KeepBook, keep::receive),
         Route::post("/gifts/{id}/confirm", Action::ConfirmContribution, keep::confirm),

@@ -73,3 +73,11 @@ pub(super) fn note(one: &Contribution, w: &W) -> String {
     let parts: Vec<&str> = parts.iter().map(String::as_str).collect();
     w.list(&parts)
 }
+
+/// The post that confirmed it, and the day.
+pub(super) fn checked(one: &Contribution, w: &W) -> String {
+    match (&one.confirmed_by, one.confirmed_on) {
+        (Some((_, post)), Some(day)) => w.list(&[&w.token(*post), &day.to_string()]),
+        _ => String::new(),
+    }
+}

@@ -42,7 +42,7 @@ struct IncomeRow {
 
 #[derive(Template)]
 #[template(path = "build/final_account/new.html")]
-struct NewPage {
+pub(super) struct NewPage {
     v: View,
     f: Fields,
     about: String,
@@ -56,15 +56,15 @@ struct NewPage {
 }
 
 /// What the form shows.
-struct Known {
-    loaded: Loaded,
-    books: Books,
+pub(super) struct Known {
+    pub(super) loaded: Loaded,
+    pub(super) books: Books,
     unconfirmed: i64,
     passed: Option<Acceptance>,
     resolutions: Vec<Resolution>,
 }
 
-async fn known(visit: &Visit, id: &str) -> Result<(Known, Option<Post>)> {
+pub(super) async fn known(visit: &Visit, id: &str) -> Result<(Known, Option<Post>)> {
     let id = id_of(id)?;
     let known = visit
         .read(move |tx| {
@@ -85,7 +85,7 @@ async fn known(visit: &Visit, id: &str) -> Result<(Known, Option<Post>)> {
     Ok((known, post))
 }
 
-fn new_page(visit: &Visit, known: &Known, f: Fields) -> Page<NewPage> {
+pub(super) fn new_page(visit: &Visit, known: &Known, f: Fields) -> Page<NewPage> {
     let w = visit.w();
     let loaded = &known.loaded;
     let budget = &loaded.project.budget;

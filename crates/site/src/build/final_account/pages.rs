@@ -80,18 +80,6 @@ fn tables(one: &FinalAccount, w: &W) -> Vec<BesideView> {
         .collect()
 }
 
-/// The same as rows of one list.
-fn cells(one: &FinalAccount, w: &W) -> Vec<[String; 5]> {
-    let mut all = Vec::new();
-    for table in tables(one, w) {
-        for row in &table.rows {
-            let [name, planned, actual] = [&row.name, &row.planned, &row.actual].map(|cell| cell.join(" "));
-            all.push([w.token(one.state), table.caption.clone(), name, planned, actual]);
-        }
-    }
-    all
-}
-
 /// What is left over or missing, in a sentence.
 pub fn rest_words(one: &FinalAccount, w: &W) -> String {
     let rest = one.rest().fen();
@@ -154,10 +142,9 @@ pub(super) async fn show_page(visit: &Visit, id: ProjectId, f: Fields, asked: &F
         .await?;
     let (w, today, path) = (visit.w(), visit.today, loaded.path());
     if let Some(file) = ListFile::asked(asked) {
-        let head = ["list-state", "list-kind", "list-name", "acceptance-planned", "acceptance-actual"];
-        let rows =
-            list.iter().filter(|one| shown(visit, one, &loaded)).flat_map(|one| cells(one, &w)).collect::<Vec<_>>();
-        return list_file(&w, file, "final-account", head, rows).await;
+        let editions = (1_i64..).zip(&list).filter(|(_, one)| shown(visit, one, &loaded));
+        let rows: Vec<_> = editions.flat_map(|(n, one)| super::file::rows(one, n, &w)).collect();
+        return list_file(&w, file, "final-account", super::file::HEAD, rows).await;
     }
     let checks = visit.could(Action::CheckAccount, &path);
     let (records, handles) = (visit.could(Action::RecordObjection, &path), visit.could(Action::AnswerObjection, &path));

@@ -24,13 +24,14 @@ use store::people::place;
 
 #[derive(Template)]
 #[template(path = "build/project/form.html")]
-struct FormPage {
+pub(super) struct FormPage {
     v: View,
     f: Fields,
     rows: Rows,
     number: String,
     title: String,
     action: String,
+    import: String,
     /// What it may grow out of; empty when there is nothing and nobody waived it.
     causes: Vec<(String, String)>,
     natures: Vec<(String, String)>,
@@ -46,9 +47,9 @@ struct DraftView {
 }
 
 /// The matter of a new project, with what it may grow out of.
-struct About {
-    matter: Matter,
-    line: Vec<Place>,
+pub(super) struct About {
+    pub(super) matter: Matter,
+    pub(super) line: Vec<Place>,
     resolutions: Vec<Resolution>,
     waivers: Vec<Waiver>,
 }
@@ -57,7 +58,7 @@ impl About {
     fn path(&self) -> Vec<PlaceId> {
         self.line.iter().map(|place| place.id).collect()
     }
-    fn number(&self) -> String {
+    pub(super) fn number(&self) -> String {
         self.matter.number.as_ref().map(ToString::to_string).unwrap_or_default()
     }
     fn waived(&self) -> bool {
@@ -65,7 +66,7 @@ impl About {
     }
 }
 
-async fn about(visit: &Visit, number: &str) -> Result<(About, Option<Post>)> {
+pub(super) async fn about(visit: &Visit, number: &str) -> Result<(About, Option<Post>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::Hidden)?;
     let about = visit
         .read(move |tx| {
@@ -84,7 +85,7 @@ fn options<T: Token>(w: &W) -> Vec<(String, String)> {
     T::ALL.iter().map(|one| (one.as_str().to_owned(), w.token(*one))).collect()
 }
 
-fn form_page(visit: &Visit, about: &About, f: Fields, draft: Option<&law::Project>) -> Page<FormPage> {
+pub(super) fn form_page(visit: &Visit, about: &About, f: Fields, draft: Option<&law::Project>) -> Page<FormPage> {
     let w = visit.w();
     let number = about.number();
     let mut causes: Vec<(String, String)> = about
@@ -102,10 +103,13 @@ fn form_page(visit: &Visit, about: &About, f: Fields, draft: Option<&law::Projec
         rows: Rows::of(&f, &w),
         title: about.matter.title.clone().unwrap_or_default(),
         action: draft.map_or_else(|| format!("/m/{number}/project"), |one| format!("/projects/{}/edit", one.id)),
+        import: draft
+            .map_or_else(|| format!("/m/{number}/project/import"), |one| format!("/projects/{}/budget/import", one.id)),
         causes,
         natures: options::<Nature>(&w),
         purposes: options::<Purpose>(&w),
-        draft: draft.map(|one| DraftView {
+        // While a table is previewed, the button would publish the old budget.
+        draft: draft.filter(|_| f.value("table_note").is_empty()).map(|one| DraftView {
             publish: format!("/projects/{}/publish", one.id),
             covered: one.budget.funding().is_whole(),
             funding: super::pages::funding_words(&one.budget.funding(), &w),
@@ -156,13 +160,16 @@ fn plan(f: &mut Fields, w: &W, today: &Day) -> Option<Plan> {
 /// The form for a new project.
 pub(super) async fn new_form(visit: Visit, Path(number): Path<String>) -> Result<Response> {
     let (about, _) = about(&visit, &number).await?;
+    form_page(&visit, &about, new_fields(&visit, &about), None).ok()
+}
+
+pub(super) fn new_fields(visit: &Visit, about: &About) -> Fields {
     let last = about.resolutions.last();
     let mut f = Fields::empty(&visit.app).with("purpose", Purpose::Public.as_str());
     if let Some(last) = last {
         f = f.with("resolution", last.id.to_string()).with("what", &last.text).with("lead", &last.who_acts);
     }
-    f = f.with("title", about.matter.title.clone().unwrap_or_default());
-    form_page(&visit, &about, f, None).ok()
+    f.with("title", about.matter.title.clone().unwrap_or_default())
 }
 
 /// Writes the draft.
@@ -202,9 +209,15 @@ pub(super) async fn edit_form(visit: Visit, Path(id): Path<String>) -> Result<Re
     if loaded.project.state != ProjectState::Draft {
         return Ok(see_other(&format!("/projects/{}", loaded.project.id)));
     }
+    let f = filled(edit_fields(&visit, &loaded), &loaded.project.budget);
+    edit_page(&visit, &loaded, f).await?.ok()
+}
+
+/// The fields of a draft, without its budget.
+pub(super) fn edit_fields(visit: &Visit, loaded: &Loaded) -> Fields {
     let plan = &loaded.project.plan;
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
-    let f = Fields::empty(&visit.app)
+    Fields::empty(&visit.app)
         .with("resolution", loaded.project.resolution.map_or("none".to_owned(), |id| id.to_string()))
         .with("title", &plan.title)
         .with("what", &plan.what)
@@ -218,12 +231,10 @@ pub(super) async fn edit_form(visit: Visit, Path(id): Path<String>) -> Result<Re
         .with("until", plan.until.to_string())
         .with("upkeep", text(&plan.upkeep))
         .with("safety", text(&plan.safety))
-        .with("result", text(&plan.result));
-    let f = filled(f, &loaded.project.budget);
-    edit_page(&visit, &loaded, f).await?.ok()
+        .with("result", text(&plan.result))
 }
 
-async fn edit_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Result<Page<FormPage>> {
+pub(super) async fn edit_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Result<Page<FormPage>> {
     let matter = loaded.matter.id;
     let (resolutions, waivers) =
         visit.read(move |tx| Ok((standing(tx, matter)?, store::stage::of_matter(tx, matter)?))).await?;
@@ -263,7 +274,7 @@ pub(super) async fn edit(visit: Visit, Path(id): Path<String>, mut f: Fields) ->
 
 #[derive(Template)]
 #[template(path = "build/project/order.html")]
-struct OrderPage {
+pub(super) struct OrderPage {
     v: View,
     f: Fields,
     rows: Rows,
@@ -271,15 +282,17 @@ struct OrderPage {
     title: String,
     back: String,
     action: String,
+    import: String,
 }
 
-fn order_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<OrderPage> {
+pub(super) fn order_page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<OrderPage> {
     Page(OrderPage {
         rows: Rows::of(&f, &visit.w()),
         about: loaded.about(&visit.w()),
         title: loaded.project.plan.title.clone(),
         back: format!("/projects/{}", loaded.project.id),
         action: format!("/projects/{}/change", loaded.project.id),
+        import: format!("/projects/{}/budget/import", loaded.project.id),
         f,
         v: View::of(visit, &loaded.line),
     })
@@ -291,11 +304,12 @@ pub(super) async fn order_form(visit: Visit, Path(id): Path<String>) -> Result<R
     if !loaded.project.is_at_work() {
         return Ok(see_other(&format!("/projects/{id}")));
     }
-    let f = Fields::empty(&visit.app)
-        .with("day", visit.today.to_string())
-        .with("until", loaded.project.plan.until.to_string());
-    let f = filled(f, &loaded.project.budget);
-    order_page(&visit, &loaded, f).ok()
+    order_page(&visit, &loaded, filled(order_fields(&visit, &loaded), &loaded.project.budget)).ok()
+}
+
+/// The fields of a change order, without its budget.
+pub(super) fn order_fields(visit: &Visit, loaded: &Loaded) -> Fields {
+    Fields::empty(&visit.app).with("day", visit.today.to_string()).with("until", loaded.project.plan.until.to_string())
 }
 
 /// Changes the budget of a published plan.

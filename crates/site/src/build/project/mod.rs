@@ -1,6 +1,7 @@
 //! Projects: written by the committee, published with budget and sources, changed by orders that everybody reads.
 
 mod forms;
+mod import;
 mod list;
 mod load;
 mod moves;
@@ -25,6 +26,10 @@ pub fn routes() -> Vec<Route> {
         Route::post("/projects/{id}/publish", Action::PlanProject, moves::publish),
         Route::get("/projects/{id}/change", Action::PlanProject, forms::order_form),
         Route::post("/projects/{id}/change", Action::PlanProject, forms::order),
+        Route::get("/m/{number}/project/import", Action::PlanProject, import::new_form),
+        Route::post("/m/{number}/project/import", Action::PlanProject, import::new_preview).with_table(),
+        Route::get("/projects/{id}/budget/import", Action::PlanProject, import::form),
+        Route::post("/projects/{id}/budget/import", Action::PlanProject, import::preview).with_table(),
         Route::get("/projects/{id}/state", Action::PlanProject, moves::state_form),
         Route::post("/projects/{id}/begin", Action::PlanProject, moves::begin),
         Route::post("/projects/{id}/built", Action::PlanProject, moves::built),

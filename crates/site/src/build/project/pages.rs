@@ -1,12 +1,14 @@
 //! The page of a project: what is built, where and by whom, what it costs and who pays, in three ledgers that are never added.
 
 use super::load::{Loaded, id_of, load};
-use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, list_file, see_other};
+use crate::build::beside::Measure;
+use crate::frame::{Fields, ListFile, Page, Result, View, Visit, W, cells, list_file, see_other};
 use crate::revision::{self, HistoryLink};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::claim::paid;
+use civic::build::import::budget::captions;
 use civic::build::project::{Budget, ChangeOrder, Cover, Funding, ProjectState, Source};
 use civic::build::workday::Workdays;
 use civic::money::Fen;
@@ -14,6 +16,7 @@ use civic::people::standing::{Action, Visibility};
 use civic::revision::PageKind;
 use civic::time::Day;
 use paper::chart::{self, Bars, Fill, Row};
+use paper::sheet::Cell;
 use store::build::{change_order, claim};
 
 /// What a budget has and what it lacks, each ledger in its own sentence.
@@ -76,6 +79,14 @@ pub fn source_name(source: &Source, w: &W) -> String {
     }
 }
 
+fn source_note(one: &Source, w: &W) -> String {
+    match (&one.document, one.only_sought()) {
+        (Some(document), _) => w.t1("project-promised", "document", document),
+        (None, true) => w.t("project-sought"),
+        (None, false) => String::new(),
+    }
+}
+
 /// The three ledgers of a plan. One that has nothing in it is left out.
 pub fn ledgers(budget: &Budget, w: &W) -> Vec<LedgerView> {
     let funding = budget.funding();
@@ -86,11 +97,7 @@ pub fn ledgers(budget: &Budget, w: &W) -> Vec<LedgerView> {
             .filter(|one| one.kind.gives() == cover)
             .map(|one| LedgerRow {
                 name: source_name(one, w),
-                note: match (&one.document, one.only_sought()) {
-                    (Some(document), _) => w.t1("project-promised", "document", document),
-                    (None, true) => w.t("project-sought"),
-                    (None, false) => String::new(),
-                },
+                note: source_note(one, w),
                 n: one.amount.map(|n| n.to_string()).or(one.days.map(|n| n.to_string())).unwrap_or_default(),
             })
             .collect();
@@ -119,11 +126,7 @@ pub fn ledgers(budget: &Budget, w: &W) -> Vec<LedgerView> {
             }
             Cover::Things => (w.t("project-things"), w.t("project-things-title"), String::new(), String::new()),
         };
-        let captions = match cover {
-            Cover::Money => (w.t("project-from-money"), w.t("project-to-money")),
-            Cover::Labour => (w.t("project-from-days"), w.t("project-to-days")),
-            Cover::Things => (w.t("project-from-things"), w.t("project-to-things")),
-        };
+        let captions = captions(cover).map(|key| w.t(key)).into();
         Some(LedgerView { stamp, title, sources, from, lines, to, captions })
     };
     [Cover::Money, Cover::Labour, Cover::Things].into_iter().filter_map(each).collect()
@@ -290,12 +293,16 @@ fn facts(loaded: &Loaded, w: &W, today: Day) -> Vec<(String, String)> {
 }
 
 /// The budget as rows of one list: where things come from, and what they are for.
-fn cells(budget: &Budget, w: &W) -> Vec<[String; 4]> {
+fn file_rows(budget: &Budget, w: &W) -> Vec<[Cell; 4]> {
     let mut all = Vec::new();
-    for ledger in ledgers(budget, w) {
-        let (from, to) = &ledger.captions;
-        for (caption, rows) in [(from, &ledger.sources), (to, &ledger.lines)] {
-            all.extend(rows.iter().map(|row| [caption, &row.name, &row.n, &row.note].map(String::clone)));
+    let number = |amount, days| Measure { quantity: None, amount, days };
+    for cover in [Cover::Money, Cover::Labour, Cover::Things] {
+        let [from, to] = captions(cover);
+        for one in budget.sources.iter().filter(|one| one.kind.gives() == cover) {
+            all.push(cells![w.t(from), source_name(one, w), number(one.amount, one.days), source_note(one, w)]);
+        }
+        for one in budget.lines.iter().filter(|one| one.cover == cover) {
+            all.push(cells![w.t(to), one.name.clone(), number(one.amount, one.days), one.quantity.clone()]);
         }
     }
     all
@@ -327,7 +334,7 @@ pub(super) async fn show(visit: Visit, Path(id): Path<String>, asked: Fields) ->
     let one = &loaded.project;
     if let Some(file) = ListFile::asked(&asked) {
         let head = ["list-kind", "list-name", "list-amount", "ledger-note"];
-        return list_file(&w, file, "budget", head, cells(&one.budget, &w)).await;
+        return list_file(&w, file, "budget", head, file_rows(&one.budget, &w)).await;
     }
     let funding = one.budget.funding().with_award(&one.budget, paid);
     let page = ProjectPage {
