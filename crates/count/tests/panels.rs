@@ -12,7 +12,7 @@
 mod invented;
 mod table;
 
-use count::command::{Command, Draw, Ended, Panel, Verify};
+use count::command::{Accept, Command, Draw, Ended, Panel, Verify};
 use count::said::Lang;
 use count::sortition::{
     Feature, Lottery, Person, Pool, Refused, Rule, alternates, lottery, number_of, remaining, stand_ins, verify,
@@ -179,6 +179,28 @@ fn who_fits_in_no_panel_has_no_chance_and_everybody_else_has_one() {
 }
 
 #[test]
+fn rounded_chances_pass_only_in_results_of_the_first_release() {
+    let (pool, size) = promising();
+    let quota = |one: &Feature| format!("{},{},{},{}\n", pool.categories[one.category], one.name, one.min, one.max);
+    let categories = format!("category,feature,min,max\n{}", pool.features.iter().map(quota).collect::<String>());
+    let features =
+        |one: &Person| one.features.iter().map(|at| pool.features[*at].name.as_str()).collect::<Vec<_>>().join(",");
+    let people: String = pool.people.iter().map(|one| format!("{},{}\n", one.id, features(one))).collect();
+    let people = format!("id,{}\n{people}", pool.categories.join(","));
+    let files = [("c.csv", categories.as_str()), ("r.csv", &people), ("./c.csv", &categories), ("./r.csv", &people)];
+    let made = |rounded| run(&Command::Panel(Panel { households: None, rounded, ..panel(size) }), &files).out;
+    let codes = |result: &str| {
+        let files = [&files[..], &[("r.json", result)]].concat();
+        ["verify r.json c.csv r.csv", "recount r.json --inputs ."]
+            .map(|words| run(&Command::typed(words.split(' ')).unwrap(), &files).code)
+    };
+    let rounded = made(true);
+    assert_eq!(codes(&made(false)), [0, 0]);
+    assert_eq!(codes(&rounded.replace("\"exact\":false,", "")), [0, 0]);
+    assert_eq!(codes(&rounded.replace("\"exact\":false", "\"exact\":true")), [1, 1]);
+}
+
+#[test]
 fn every_forged_certificate_is_rejected() {
     let invented = |people, size: u8| (invented::invented(people, size.into()).unwrap(), i64::from(size));
     forge(vec![("promising", promising()), ("40 people", invented(40, 8)), ("60 people", invented(60, 12))]);
@@ -341,6 +363,8 @@ fn panel(size: i64) -> Panel {
         rule: "leximin".to_owned(),
         panels: 1000,
         picture: None,
+        accept: Accept::default(),
+        rounded: false,
         json: true,
     }
 }
@@ -609,7 +633,7 @@ fn published(pool: &Pool, size: i64, found: &Lottery) -> Value {
         "size": size, "rule": "leximin", "minimum": found.chances.iter().min().unwrap().to_string(),
         "probabilities": chances.collect::<serde_json::Map<_, _>>(),
         "panels": found.panels.iter().map(|panel| panel.iter().map(id).collect()).collect::<Vec<Vec<_>>>(),
-        "certificate": found.certificate,
+        "certificate": found.certificate, "exact": true,
     })
 }
 

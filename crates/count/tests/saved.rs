@@ -150,8 +150,13 @@ fn polis_downloads_keep_their_names_and_count_seconds() {
     assert_eq!(found("in/votes.csv"), format!("in/{}", names[1]));
     assert_eq!(found("in/comments.csv"), "in/comments.csv", "two downloads are not guessed between");
     let mut export = Export::default();
-    export.read_votes(VOTES.as_bytes()).unwrap();
-    assert_eq!(export.cast[0].at, 1_770_000_001_000);
+    export.read_votes(VOTES.replace("002;", "002.25;").as_bytes()).unwrap();
+    assert_eq!((export.cast[0].at, export.cast[1].at), (1_770_000_001_000, 1_770_000_002_250));
+    let matrix = MATRIX.replace("id;0;1", "id;0.0;１");
+    assert_eq!(
+        typed("opinion m --json", &[("m/participant-votes.csv", matrix.as_bytes())]),
+        typed("opinion m --json", &[])
+    );
 }
 
 /// An election in which project `at` has the id `ids[at]`. Each ballot is a set of bits.

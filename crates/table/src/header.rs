@@ -221,7 +221,7 @@ impl Header {
     /// Whether this is a row of units such as `(元)` directly below the header.
     pub(crate) fn is_units(&self, row: &Row) -> bool {
         let bracketed = |cell: &str| cell.starts_with(['(', '（', '[']) && cell.ends_with([')', '）', ']']);
-        let is_unit = |cell: &str| bracketed(cell) || ["元", "万元", "天", "人", "户", "岁"].contains(&cell);
+        let is_unit = |cell: &str| bracketed(cell) || ["-", "元", "万元", "天", "人", "户", "岁"].contains(&cell);
         row.number == self.row.number + 1 && row.filled().all(is_unit)
     }
 }

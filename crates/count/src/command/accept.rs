@@ -5,7 +5,7 @@ use crate::flaw::Flaw;
 use crate::said::{Lang, said};
 
 /// The flaws that the user accepts.
-#[derive(clap::Args, Debug)]
+#[derive(clap::Args, Debug, Default)]
 pub struct Accept {
     /// Count although the input contradicts itself in this way. The refusal gives the name, and the result records it
     #[arg(long, value_name = "NAME", value_delimiter = ',')]

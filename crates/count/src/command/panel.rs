@@ -52,7 +52,7 @@ pub struct Panel {
     pub accept: Accept,
     /// Repeats the rounded chances of a result from before the field `exact`. Only a recount sets it.
     #[arg(skip)]
-    pub(super) rounded: bool,
+    pub rounded: bool,
     /// Print JSON (wugong.panel/1) instead of tables
     #[arg(long)]
     pub json: bool,

@@ -150,13 +150,14 @@ fn is_ticked(cell: &str) -> bool {
 
 /// How unwelcome a turn is, by what stands in its cell.
 fn welcome(row: Row<'_>, column: usize) -> Result<Option<i64>, Fault> {
-    match plain(row.cell(Some(column))).trim_end_matches(".0") {
+    let cell = row.cell(Some(column));
+    match table::whole(cell).map_or_else(|_| plain(cell), |number| number.to_string()).as_str() {
         "" | "不" | "不可" | "否" | "-" | "no" | "x" | "×" => Ok(None),
         "0" | "可" | "能" | "行" | "是" | "yes" | "y" | "√" | "✓" | "✔" => Ok(Some(0)),
         "1" => Ok(Some(1)),
         "2" => Ok(Some(2)),
         "3" => Ok(Some(3)),
-        cell => {
+        _ => {
             Err(row
                 .wrong(Some(column), said!("`{cell}` 不是 可、0 到 3 或者空", "`{cell}` is not yes, 0 to 3 or empty")))
         }

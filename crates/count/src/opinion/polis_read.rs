@@ -53,8 +53,12 @@ fn statement(rows: &Stream<'_>, index: usize) -> Result<u32, Fault> {
 
 /// Older exports count milliseconds and today's count seconds. Ten digits are seconds of the years 2001 to 2286.
 fn millis(rows: &Stream<'_>, index: usize) -> Result<i64, Fault> {
-    let at: i64 = rows.whole(index)?;
-    Ok(if (1_000_000_000..10_000_000_000).contains(&at) { at * 1000 } else { at })
+    match rows.whole(index) {
+        Ok(seconds @ 1_000_000_000..10_000_000_000) => Ok(seconds * 1000),
+        Ok(millis) => Ok(millis),
+        // Only seconds have a fraction.
+        Err(fault) => table::number(rows.get(index)).and_then(|seconds| seconds.scaled(3)).map_err(|_| fault),
+    }
 }
 
 /// Goes to the next row of data. A first cell that is neither a number nor empty may be the label of a total.
@@ -160,8 +164,14 @@ impl Export {
         let text = input::text(bytes, COLUMNS)?;
         let (header, mut rows) = Stream::below(&text, COLUMNS)?;
         let [who, group] = indexes(&header);
-        let ids: Vec<Option<u32>> =
-            header.row.cells.iter().map(|name| name.parse().ok().filter(|id| *id <= STATEMENT_MAX)).collect();
+        let ids: Vec<Option<u32>> = header
+            .row
+            .cells
+            .iter()
+            .map(|name| {
+                name.parse().ok().or_else(|| table::whole(name).ok()?.try_into().ok()).filter(|id| *id <= STATEMENT_MAX)
+            })
+            .collect();
         let mut seen = FxHashSet::default();
         if let Some((column, Some(id))) = (1..).zip(&ids).find(|(_, id)| id.is_some_and(|id| !seen.insert(id))) {
             return Err(table::Error::Doubled { row: header.row.line, column, name: id.to_string() }.into());
