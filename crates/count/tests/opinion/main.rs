@@ -29,7 +29,7 @@ fn open(folder: &Path, name: &str) -> Export {
     export.read_comments(&file("comments.csv").unwrap()).unwrap();
     match file("votes.csv") {
         Ok(votes) => export.read_votes(&votes).unwrap(),
-        Err(_) => export.read_matrix(&file("participants-votes.csv").unwrap()).unwrap(),
+        Err(_) => assert_eq!(export.read_matrix(&file("participants-votes.csv").unwrap()).unwrap(), []),
     }
     export
 }
