@@ -128,6 +128,7 @@ pub(crate) struct Stream<'t> {
 }
 
 impl<'t> Stream<'t> {
+    /// Starts before the first row.
     pub fn new(text: &'t str, separator: char) -> Self {
         Self { records: Records::new(text, separator), cells: Vec::new() }
     }
@@ -168,6 +169,7 @@ impl<'t> Stream<'t> {
         self.get(0).as_bytes().first().is_some_and(u8::is_ascii_digit)
     }
 
+    /// A trimmed copy of this row.
     pub fn row(&self) -> Row {
         Row::new(self.records.number(), self.records.line(), &self.cells)
     }

@@ -267,3 +267,13 @@ fn real_elections_come_out_as_the_references_say() {
     eprintln!("{same} results are the same, {} are not", wrong.len());
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+#[test]
+fn no_election_of_the_references_is_refused_for_a_flaw() {
+    let Some(folder) = table::folder("budget") else { return };
+    let paths = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    for path in paths.filter(|path| path.extension().is_some_and(|ending| ending == "pb")) {
+        let (_, flaws) = count::budget::pabulib::read_checked(&std::fs::read(&path).unwrap()).unwrap();
+        assert_eq!(flaws, [], "{}", path.display());
+    }
+}

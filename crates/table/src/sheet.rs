@@ -108,16 +108,6 @@ impl Sheet {
         self.source.clone().unwrap_or_else(|| rows_to_text(&self.rows_for(columns)))
     }
 
-    /// All rows from row 1 on, with an empty list for each empty row.
-    pub fn grid(&self) -> Vec<Vec<String>> {
-        let mut grid = Vec::new();
-        for row in &self.rows {
-            grid.resize(row.number.saturating_sub(1), Vec::new());
-            grid.push(row.cells.clone());
-        }
-        grid
-    }
-
     /// The rows, with merged values only in their first row where the column counts once.
     pub(crate) fn rows_for(&self, columns: &[Column<'_>]) -> Vec<Row> {
         let mut rows = self.rows.clone();

@@ -1,7 +1,7 @@
 //! A table whose columns are known.
 
 use crate::sheet::split;
-use crate::{Book, Column, Error, Header, Kind, Limits, Mismatch, Records, Row, Sheet, Total, cell_name, plain};
+use crate::{Column, Error, Header, Kind, Limits, Mismatch, Records, Row, Sheet, Total, cell_name, plain};
 
 /// One cell with its place. Row and column count from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,14 +60,6 @@ impl Table {
             Some(text) => Self::read(text, columns, Limits::LARGE),
             None => Self::below(Header::find(&sheet.rows, columns)?, sheet.rows_for(columns)),
         }
-    }
-
-    /// Reads the one sheet of a file that has the columns. It does not report hidden rows; use [`Book`] for that.
-    ///
-    /// # Errors
-    /// Any [`Error`].
-    pub fn of_file(bytes: &[u8], columns: &[Column<'_>], limits: Limits) -> Result<Self, Error> {
-        Self::find(Book::read(bytes, limits)?.choose(None, columns)?, columns)
     }
 
     fn below(header: Header, rows: Vec<Row>) -> Result<Self, Error> {

@@ -56,7 +56,7 @@ fn encoded(text: &str, encoding: usize) -> Vec<u8> {
 /// Reads the file directly, and through the text that a person may correct.
 fn reads_back(bytes: &[u8], data: &[[String; 3]], numbers: impl IntoIterator<Item = usize>) {
     let wanted: Vec<_> = numbers.into_iter().zip(data.iter().map(|row| row.each_ref().map(String::as_str))).collect();
-    assert_eq!(rows(&Table::of_file(bytes, COLUMNS, Limits::OFFICE).unwrap()), wanted);
+    assert_eq!(rows(&crate::of_file(bytes)), wanted);
     let text = Book::read(bytes, Limits::OFFICE).unwrap().sheets[0].to_text(COLUMNS);
     let sent = text.replace("\r\n", "\n").replace('\n', "\r\n");
     assert_eq!(rows(&Table::read(&sent, COLUMNS, Limits::OFFICE).unwrap()), wanted);

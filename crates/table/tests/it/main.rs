@@ -6,7 +6,7 @@ mod forms;
 mod structure;
 mod workbooks;
 
-use table::{Column, Table};
+use table::{Book, Column, Limits, Table};
 
 const COLUMNS: &[Column] = &[
     Column::needed(&["姓名", "name"]),
@@ -17,4 +17,8 @@ const COLUMNS: &[Column] = &[
 /// Each row as its number and its wanted cells.
 fn rows(table: &Table) -> Vec<(usize, [&str; 3])> {
     table.rows.iter().map(|row| (row.number, [0, 1, 2].map(|wanted| table.text(row, wanted)))).collect()
+}
+
+fn of_file(bytes: &[u8]) -> Table {
+    Table::find(&Book::read(bytes, Limits::OFFICE).unwrap().sheets[0], COLUMNS).unwrap()
 }

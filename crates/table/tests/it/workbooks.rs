@@ -3,7 +3,7 @@
 use crate::{COLUMNS, rows};
 use rust_xlsxwriter::{Format, Workbook, Worksheet};
 use std::io::{Cursor, Write as _};
-use table::{Book, Error, Limits, Table};
+use table::{Book, Error, Limits};
 
 fn saved(fill: impl FnOnce(&mut Worksheet)) -> Vec<u8> {
     let mut book = Workbook::new();
@@ -33,7 +33,7 @@ fn a_merged_household_spreads_and_a_merged_amount_counts_once() {
             .merge_range(1, 2, 2, 2, "500", &Format::new())
             .unwrap();
     });
-    let table = Table::of_file(&bytes, COLUMNS, Limits::OFFICE).unwrap();
+    let table = crate::of_file(&bytes);
     assert_eq!(rows(&table), [(2, ["葛春", "7", "500"]), (3, ["葛兰", "7", ""]), (4, ["柳秀", "", ""])]);
 }
 
@@ -68,7 +68,7 @@ fn values_are_read_as_they_are_shown() {
             sheet.write_number_with_format(0, column, value, &Format::new().set_num_format(format)).unwrap();
         }
     });
-    let first = |bytes: &[u8]| Book::read(bytes, Limits::OFFICE).unwrap().sheets[0].grid().remove(0);
+    let first = |bytes: &[u8]| Book::read(bytes, Limits::OFFICE).unwrap().sheets[0].rows[0].cells.clone();
     assert_eq!(first(&bytes)[..5], ["2008-05-03", "007", "1975.10", "0.3", "429921100201"]);
     assert_eq!(table::digits(&first(&bytes)[5]), Err(table::NumberError::LostDigits));
     assert_eq!(first(&edited(&bytes, "<workbookPr ", "<workbookPr date1904=\"1\" "))[0], "2012-05-04");

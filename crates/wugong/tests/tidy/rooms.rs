@@ -142,6 +142,7 @@ fn source_breaches(file: &File, text: &str) -> Vec<String> {
         for other in ROOMS.iter().filter(|other| other.name != room.name && !room.below.contains(&other.name)) {
             let reached = ["use ", ""].iter().any(|lead| says(&piece.text, &format!("{lead}{}::", other.name)))
                 && !says(&piece.text, &format!("crate::{}::", other.name))
+                && !says(&piece.text, &format!("people::{}::", other.name))
                 && !says(&piece.text, &format!("super::{}::", other.name))
                 && !says(&piece.text, &format!("self::{}::", other.name));
             if reached {
