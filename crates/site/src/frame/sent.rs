@@ -57,7 +57,9 @@ impl Sent {
         let mut files = fields.files().iter().any(|upload| !upload.bytes.is_empty());
         // A pasted table may hold columns that no page may show. Like a file, it has to be handed in again.
         pairs.retain(|(name, _)| !["sheet_name", "sheet_text", "sheet_note"].contains(&name.as_str()));
-        for (_, text) in pairs.iter_mut().filter(|(name, _)| name == "table") {
+        for (_, text) in
+            pairs.iter_mut().filter(|(name, text)| name == "table" || (name == "people" && text.contains('\t')))
+        {
             let shown = civic::people::table::typed_by_hand(text);
             files |= shown.is_none();
             *text = shown.unwrap_or_default();

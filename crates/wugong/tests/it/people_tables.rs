@@ -103,6 +103,16 @@ fn a_sheet_is_chosen_without_the_file_and_hidden_parts_are_named() {
 }
 
 #[test]
+fn long_household_numbers_stay_apart_and_a_heads_identity_number_is_no_label() {
+    on_both(|town| {
+        let table = "户,姓名,成年\n990000197003041234,何川,是\n4299901012010001,何山,是\n4299901012010002,何水,是\n990000197003041234,杜梅,是";
+        let who = clerk(town);
+        discreet(take(discreet(paste(&who, table)).says("何川 杜梅"))).says("在册3户，4人");
+        paste(&who, table).says("没有要存的");
+    });
+}
+
+#[test]
 fn heads_alone_make_households() {
     on_both(|town| {
         let table = "姓名,与户主关系,出生年月\n何川,户主,1970.03\n杜梅,妻,197105\n何山,户主,01/02/1980";

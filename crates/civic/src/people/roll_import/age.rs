@@ -1,6 +1,7 @@
 //! Derives the day of coming of age from a birthday, an identity number, an age or a plain yes.
 
-use super::columns::{ADULT, BORN, DERIVED, DERIVED_NAME, NUMBER, YEARS};
+use super::columns::{ADULT, BORN, DERIVED, DERIVED_NAME, LABEL, NUMBER, YEARS};
+use super::grouping::stand_in;
 use crate::people::resident::{ADULT_YEARS, old_enough, rounded};
 use crate::people::table::{RowError, masked};
 use crate::time::Day;
@@ -60,13 +61,15 @@ pub fn scrub(table: &mut Table, today: Day) {
     }
     // Some offices number a household by its head's identity number. The row in which it first stands does as well.
     let mut households = BTreeMap::new();
-    let column = table.header.index(NUMBER);
+    let keys = [LABEL, NUMBER].map(|column| table.header.index(column));
     for row in &mut table.rows {
-        if let Some(cell) = column.and_then(|at| row.cells.get_mut(at)).filter(|cell| is_identity(cell)) {
-            *cell = format!("#{}", households.entry(plain(cell)).or_insert(row.number));
+        for (at, cell) in row.cells.iter_mut().enumerate() {
+            if !keys.contains(&Some(at)) {
+                *cell = masked(cell);
+            } else if is_identity(cell) {
+                *cell = stand_in(*households.entry(plain(cell)).or_insert(row.number));
+            }
         }
-        let others = row.cells.iter_mut().enumerate().filter(|(at, _)| Some(*at) != column);
-        others.for_each(|(_, cell)| *cell = masked(cell));
     }
     let totals = table.totals.iter_mut().map(|total| &mut total.row);
     let around = table.header.above.iter_mut().chain(&mut table.notes).chain(totals);

@@ -12,6 +12,13 @@ use table::{Row, Table, plain};
 /// The label, the number and the head of a household. Each may be empty.
 type Marks = [String; 3];
 
+/// A number for a household that has none, or none that may be shown: its first row. It is never a label by itself.
+pub(super) fn stand_in(row: usize) -> String {
+    format!("{STAND_IN}{row}")
+}
+
+const STAND_IN: char = '※';
+
 /// One household of the table.
 pub(super) struct Group {
     pub place: PlaceId,
@@ -20,7 +27,7 @@ pub(super) struct Group {
     marks: Marks,
     /// Whether one of its rows is that of a head.
     headed: bool,
-    /// The plain names of its people.
+    /// The names of its people.
     names: Vec<String>,
 }
 
@@ -28,8 +35,10 @@ impl Group {
     /// Its label, and the number or head that tells it from another household of that label.
     fn title(&self) -> (&str, &str) {
         let [label, number, head] = &self.marks;
-        let title = [label, head, number].into_iter().find(|mark| !mark.is_empty()).map_or("", String::as_str);
-        (title, [number, head].into_iter().find(|mark| !mark.is_empty() && *mark != title).map_or("", String::as_str))
+        let shown = |mark: &&String| !mark.is_empty() && !mark.starts_with(STAND_IN);
+        let title = [label, head, number].into_iter().find(shown).or(self.names.first()).map_or("", String::as_str);
+        let more = [number, head, label].into_iter().find(|mark| !mark.is_empty() && *mark != title);
+        (title, more.map_or("", |mark| mark.trim_start_matches(STAND_IN)))
     }
 }
 
@@ -45,6 +54,7 @@ pub(super) struct Groups {
 }
 
 impl Groups {
+    /// No households yet.
     pub fn new(roll: &Roll<'_>) -> Self {
         let alike = table::group(roll.households, |one| (one.place, plain(&one.label)));
         let twins = alike.into_iter().filter(|same| same.len() > 1).flatten().map(|one| one.label.clone()).collect();
@@ -66,8 +76,9 @@ impl Groups {
     ) -> Result<usize, RowError> {
         let mark = |column| table.cell(row, column).map_or(Ok(String::new()), |cell| line(cell, LABEL_MAX));
         let mut marks = [mark(LABEL)?, mark(NUMBER)?, unpadded(&mark(HEAD)?)];
-        if let Some(cell) =
-            table.cell(row, NUMBER).filter(|cell| table::digits(cell.text) == Err(table::NumberError::LostDigits))
+        if let Some(cell) = table
+            .cell(row, NUMBER)
+            .filter(|cell| cell.text.contains('+') && table::digits(cell.text) == Err(table::NumberError::LostDigits))
         {
             return Err(RowError::at(cell, "row-error-lost-digits"));
         }
@@ -89,7 +100,7 @@ impl Groups {
             if !is_head {
                 return Err(RowError::new(row.number, column, "row-error-household-missing", ""));
             }
-            marks = [String::new(), format!("#{}", row.number), name.to_owned()];
+            marks = [String::new(), stand_in(row.number), name.to_owned()];
         }
         let place = hamlet.unwrap_or(village);
         let key = match self.compared(&marks) {
@@ -116,19 +127,14 @@ impl Groups {
                 self.notes.push(RowError::new(row.number, 0, "row-note-same-household", &own));
             }
         }
-        // A number such as `#12` is only a row, and makes a poor label.
-        let [_, number, head] = &mut group.marks;
-        if is_head && head.is_empty() && number.starts_with('#') {
-            name.clone_into(head);
-        }
         self.notes.extend(apart.then(|| about("row-note-household-apart")));
-        group.names.push(plain(name));
+        group.names.push(name.to_owned());
         if two { Err(about("row-error-household-twice")) } else { Ok(at) }
     }
 
     /// A label for each household, unique in its place. `listed` has the labels under which the roll lists a plain name in a place.
     ///
-    /// A household keeps the label under which the roll knows its people, if the table's cells allow that label.
+    /// A household keeps the label under which the roll knows its people, if a cell of its rows gives that label.
     /// Of two households under heads of one name, the second gets its number in brackets.
     pub fn labels(&self, listed: &BTreeMap<(PlaceId, String), Vec<&str>>) -> Vec<String> {
         let mut claims = Vec::new();
@@ -137,9 +143,13 @@ impl Groups {
             let known = group
                 .names
                 .iter()
-                .filter_map(|name| listed.get(&(group.place, name.clone())))
+                .filter_map(|name| listed.get(&(group.place, plain(name))))
                 .flat_map(|all| all.iter().take(50));
-            let allowed = known.filter(|label| marks.contains(&plain(label)) || plain(label).starts_with(&longer));
+            let allowed = known.filter(|label| {
+                marks.contains(&plain(label))
+                    || group.names.iter().any(|name| name == **label)
+                    || plain(label).starts_with(&longer)
+            });
             let counted = table::group(allowed.copied(), |label| *label);
             claims.extend(counted.iter().filter_map(|same| Some((std::cmp::Reverse(same.len()), at, *same.first()?))));
         }
