@@ -155,7 +155,8 @@ pub fn create(settings: &Settings, create: &Create) -> Result<String, Failure> {
          Start it:            wugong serve, or with the package: systemctl start wugong\n\
          First officer:       {} signs in as `{}`\n\
          Sets a password at:  {}\n\n\
-         The link works once, for seven days. Whoever has it becomes the county officer: hand it over yourself.\n",
+         The link works once, for seven days. It opens the account of the county officer: hand it over yourself.\n\
+         The first page then proposes deadlines for answers, which the officer can change and adopt.\n",
         name,
         rows.len(),
         create.officer,

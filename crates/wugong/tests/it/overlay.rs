@@ -188,7 +188,7 @@ fn a_dossier_holds_the_text_and_verify_finds_an_altered_one() {
         let (who, passed) =
             (crate::resolution::committee(town), town.passed(civic::rules::Body::GroupMeeting, "2026-04-12", 35));
         crate::resolution::post(&who, &crate::resolution::resolve(&who, &passed), "2026-04-12");
-        let dossier = crate::dossier::taken(town, &who, &passed.number);
+        let dossier = crate::dossier::taken(town, &town.staff(Post::Auditor, town.root), &passed.number);
         assert!(crate::dossier::parts(&dossier).values().any(|part| *part == text));
         assert_eq!(crate::dossier::check(&dossier).report.faults, []);
         town.write(|tx| {

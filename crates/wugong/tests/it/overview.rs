@@ -35,6 +35,7 @@ fn matters_and_what_offices_owe_are_summed_by_place_in_the_order_of_codes() {
         anybody.get("/p/429990101999/overview").is(404);
 
         // What waits is the office's: the resolution of the motion that passed.
+        town.staff_account(Post::Committee, town.village);
         town.at("2026-04-13 9:00");
         reckon(town);
         let months = town.read({
