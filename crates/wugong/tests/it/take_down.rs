@@ -3,14 +3,17 @@
 use crate::page::Form;
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
-use crate::{announcement, harm_pillory, promise, revision, topic};
+use crate::{announcement, promise, revision, topic};
 use civic::people::standing::Post;
 
 const REMOVED: &str = "此句已撤下";
 
 /// A visitor asks to remove the sentences with these words, and the county grants it. No table keeps them afterwards.
 pub fn take_down(town: &Town, page: &str, words: &str) {
-    harm_pillory::request(&town.visitor(), page, words);
+    let form = town.visitor().get(page).ok().click("请撤下").ok().form("/removal");
+    // A page of the whole county does not choose the place.
+    let at = form.value("at").filter(|at| !at.is_empty()).unwrap_or("429990000000").to_owned();
+    form.set("at", &at).set("words", words).send().is(303);
     let (id,): (uuid::Uuid,) =
         town.read(|tx| tx.one("SELECT id FROM removal WHERE county_id = $1 ORDER BY id DESC LIMIT 1", &[]));
     let request = town.staff(Post::County, town.root).get(&format!("/removals/{id}")).ok();
