@@ -25,7 +25,12 @@ impl Fen {
     /// Reads yuan as people type them: `150,000`, `1500.5`, `4.4万元`, `五百`. `None` when it is no amount, ambiguous (`12,50`),
     /// negative or over [`Fen::MAX`].
     pub fn parse_yuan(text: &str) -> Option<Self> {
-        table::money(text, "").ok().map(Self).filter(|sum| (Self(0)..=Self::MAX).contains(sum))
+        // In a form, an exponent is a slip of the finger.
+        table::money(text, "")
+            .ok()
+            .filter(|_| !text.contains(['e', 'E']))
+            .map(Self)
+            .filter(|sum| (Self(0)..=Self::MAX).contains(sum))
     }
 }
 
@@ -65,7 +70,7 @@ mod tests {
         ] {
             assert_eq!(Fen::parse_yuan(text), Some(Fen::new(fen)), "{text}");
         }
-        for text in ["", "-1", "1.234", "abc", "12,50", "99999999999999", "1,2,3", "1.2.3", "10000000001"] {
+        for text in ["", "-1", "1.234", "abc", "1e5", "12,50", "99999999999999", "1,2,3", "1.2.3", "10000000001"] {
             assert_eq!(Fen::parse_yuan(text), None, "{text}");
         }
     }

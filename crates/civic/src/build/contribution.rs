@@ -842,7 +842,7 @@ mod tests {
 
     #[test]
     fn amounts_that_make_no_sense_are_refused() {
-        for amount in ["", "0", "-5", "10000000.01", "1e6", "五百"] {
+        for amount in ["", "0", "-5", "10000000.01", "12,50", "五六百"] {
             let refused = read(&ContributionForm { amount, ..FORM }).unwrap_err();
             assert_eq!(fields(&refused), ["amount"], "{amount}");
         }

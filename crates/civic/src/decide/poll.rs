@@ -642,7 +642,7 @@ mod tests {
         };
         assert_eq!(cost("路灯,1,200,000,300瓦"), ("1,200,000".into(), "300瓦".into()));
         assert_eq!(cost("路灯,12000,300瓦"), ("12,000".into(), "300瓦".into()));
-        for (lines, line) in [("路灯", 1), ("路灯，一万", 1), ("路灯，0", 1), ("路灯，5\n，5", 2)] {
+        for (lines, line) in [("路灯", 1), ("路灯，一两万", 1), ("路灯，0", 1), ("路灯，5\n，5", 2)] {
             assert_eq!(typed(lines), Err(PollRefusal::OptionLine { line }), "{lines}");
         }
     }
@@ -652,7 +652,7 @@ mod tests {
         assert_eq!(made(&form(), options()[..1].to_vec(), 48).unwrap_err(), [PollRefusal::Options]);
         let twice = vec![options()[0].clone(), options()[0].clone()];
         assert_eq!(made(&form(), twice, 48).unwrap_err(), [PollRefusal::Twice { name: "路灯".into() }]);
-        for budget in ["", "0", "六万"] {
+        for budget in ["", "0", "五六万"] {
             let poor = PollForm { budget, ..form() };
             assert_eq!(made(&poor, options(), 48).unwrap_err(), [PollRefusal::Budget], "{budget}");
         }

@@ -481,7 +481,7 @@ pub(crate) mod tests {
             |form: &FacilityForm<'_>| -> Vec<_> { read(form).unwrap_err().iter().filter_map(Refuse::field).collect() };
         assert_eq!(fields(&FacilityForm { cost_source: "", ..form() }), ["cost_source"]);
         assert_eq!(fields(&FacilityForm { cost: "", ..form() }), ["cost_source"]);
-        assert_eq!(fields(&FacilityForm { cost: "六百", ..form() }), ["cost"]);
+        assert_eq!(fields(&FacilityForm { cost: "六百多", ..form() }), ["cost"]);
         assert!(read(&FacilityForm { cost: "", cost_source: "", ..form() }).is_ok());
         assert!(read(&FacilityForm { cost: "0", cost_source: "", ..form() }).is_ok());
         let empty =

@@ -201,7 +201,7 @@ fn nonsense_in_the_room_is_said_beside_its_field_and_nothing_typed_is_lost() {
         let page = keeper.get(&motions).ok().says("换大管🚰，每户出一半").hides("换小管");
         assert_eq!(page.forms().iter().filter(|form| form.action.ends_with("/count")).count(), 1);
 
-        for typed in ["", "三", "-1", "1.5", "99999999999999999999", "3\u{0}", "\u{202e}3"] {
+        for typed in ["", "两三", "-1", "1.5", "99999999999999999999", "1,5", "3元"] {
             let wrong = count_form(&keeper, &meeting, ["3", typed, "0"]).set("dissent", "怕水").send().is(422);
             let form = wrong.says("0到").form_ending("/count");
             assert_eq!((form.value("against"), form.value("dissent")), (Some(typed), Some("怕水")), "{typed:?}");
