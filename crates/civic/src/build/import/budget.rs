@@ -47,16 +47,20 @@ fn some(text: &str) -> Option<String> {
 /// Unreadable cells, equal rows, too many rows, or a wrong total.
 pub fn read(table: &Table, before: &Budget, words: Words<'_>) -> Result<Budget, Vec<RowError>> {
     let mut r = Reading::new(table, words)?;
-    let mut budget = Budget::default();
+    let (mut budget, mut parts) = (Budget::default(), Vec::new());
     for row in &table.rows {
         let same =
             |other: &&Row| (0..COLUMNS.len()).all(|at| plain(table.text(other, at)) == plain(table.text(row, at)));
         if let Some(first) = table.rows.iter().find(same).filter(|first| first.number != row.number) {
             r.faults.push(RowError::new(row.number, 0, "ledger-row-twice", "").see(first.number));
         }
-        match source(&mut r, row) {
-            Some(source) => budget.sources.push(source),
-            None => budget.lines.extend(lines(&mut r, row)),
+        if let Some(source) = source(&mut r, row) {
+            parts.extend(source.amount.map(|amount| (row.number, true, amount.fen())));
+            budget.sources.push(source);
+        } else {
+            let own = lines(&mut r, row);
+            parts.extend(own.iter().filter_map(|line| line.amount).map(|amount| (row.number, false, amount.fen())));
+            budget.lines.extend(own);
         }
         if let Some((_, max)) =
             [(budget.lines.len(), LINES_MAX), (budget.sources.len(), SOURCES_MAX)].into_iter().find(|(n, max)| n > max)
@@ -64,8 +68,7 @@ pub fn read(table: &Table, before: &Budget, words: Words<'_>) -> Result<Budget, 
             return Err(vec![RowError::new(row.number, 0, "ledger-row-budget-full", &max.to_string())]);
         }
     }
-    let sources = budget.sources.iter().filter_map(|one| one.amount).map(Fen::fen).sum();
-    r.check_money(AMOUNT, &[budget.total().fen(), sources].into_iter().filter(|sum| *sum > 0).collect::<Vec<_>>());
+    r.check_money(AMOUNT, &parts);
     r.check_days(DAYS);
     // Gifts and diary notes name a line by its number, so known rows keep their order.
     budget.lines.sort_by_cached_key(|one| {

@@ -3,7 +3,6 @@
 use super::{Reading, Words};
 use crate::build::final_account::Income;
 use crate::build::project::{BudgetLine, Cover};
-use crate::money::Fen;
 use crate::people::table::RowError;
 use crate::token::Token;
 use table::{Column, Row, Table, plain};
@@ -88,7 +87,7 @@ pub fn read(
     words: Words<'_>,
 ) -> Result<Figures, Vec<RowError>> {
     let mut r = Reading::new(table, words)?;
-    let (mut targets, mut notes, mut came, mut spent) = (targets(lines, income, words), Vec::new(), 0, 0);
+    let (mut targets, mut notes, mut parts) = (targets(lines, income, words), Vec::new(), Vec::new());
     let edition = |row: &Row| table::whole(table.text(row, EDITION)).ok();
     let latest = table.rows.iter().filter_map(edition).max();
     for row in table.rows.iter().filter(|row| edition(row).or(latest) == latest) {
@@ -113,7 +112,7 @@ pub fn read(
             Cover::Labour => (None, r.days(row, ACTUAL), QUANTITY),
             Cover::Things => (None, None, if r.filled(row, QUANTITY) { QUANTITY } else { ACTUAL }),
         };
-        *(if target.income.is_some() { &mut came } else { &mut spent }) += money.map_or(0, Fen::fen);
+        parts.extend(money.map(|money| (row.number, target.income.is_some(), money.fen())));
         if target.income.is_some_and(|one| one.from_books && (one.amount, one.days) != (money, days)) {
             notes.push(RowError::new(row.number, 0, "ledger-row-books", &r.text(row, ACTUAL)));
         }
@@ -121,7 +120,7 @@ pub fn read(
         target.typed =
             Typed { row: Some(row.number), quantity: r.text(row, quantity), amount, voucher: r.text(row, VOUCHER) };
     }
-    r.check_money(ACTUAL, &[came, spent].into_iter().filter(|sum| *sum > 0).collect::<Vec<_>>());
+    r.check_money(ACTUAL, &parts);
     let mut typed = targets.into_iter().map(|one| one.typed);
     r.finish(Figures { lines: typed.by_ref().take(lines.len()).collect(), income: typed.collect(), notes })
 }

@@ -25,6 +25,19 @@ fn is_blank(text: &str) -> bool {
     plain(text).chars().all(|c| matches!(c, '-' | '/'))
 }
 
+/// An amount of money in a mixed column: its row, whether it is income, and its fen.
+type Part = (usize, bool, i64);
+
+/// The sum of the side that a total names, or else of the side of the row above it.
+/// The other side must not excuse a total: in a balanced table both have the same sum.
+fn side_sum(total: &Row, parts: &[Part]) -> Option<i64> {
+    let label = plain(&total.text());
+    let named = [("收入", true), ("来源", true), ("支出", false)].into_iter().find(|(word, _)| label.contains(*word));
+    let above = parts.iter().rfind(|(row, ..)| *row < total.number).or(parts.first());
+    let side = named.map(|(_, income)| income).or(above.map(|(_, income, _)| *income))?;
+    Some(parts.iter().filter(|(_, income, _)| *income == side).map(|(.., fen)| *fen).sum())
+}
+
 /// A table while its cells are read. A method returns `None` for a blank cell and for a wrong one, whose fault it keeps.
 struct Reading<'t> {
     table: &'t Table,
@@ -113,8 +126,8 @@ impl<'t> Reading<'t> {
         self.value(row, column, |_, _| known.ok_or("ledger-row-word"))
     }
 
-    /// Checks the totals of a column of money. `parts` are other sums that a total may state where the column mixes ledgers.
-    fn check_money(&mut self, column: usize, parts: &[i64]) {
+    /// Checks the totals of a column of money. Where the column mixes income, spending and days, `parts` has its amounts of money.
+    fn check_money(&mut self, column: usize, parts: &[Part]) {
         let unit = self.table.unit(column);
         self.check(column, parts, &|text| table::money(text, unit).ok(), '元');
     }
@@ -124,7 +137,7 @@ impl<'t> Reading<'t> {
     }
 
     /// A wrong cell would also spoil the sum, so totals are checked only when all cells are right.
-    fn check(&mut self, column: usize, parts: &[i64], hundredths: &dyn Fn(&str) -> Option<i64>, unit: char) {
+    fn check(&mut self, column: usize, parts: &[Part], hundredths: &dyn Fn(&str) -> Option<i64>, unit: char) {
         let Some(at) =
             self.table.header.index(column).filter(|_| self.faults.is_empty() && !self.table.totals.is_empty())
         else {
@@ -142,7 +155,9 @@ impl<'t> Reading<'t> {
             total.row.cells = vec![String::new(); at];
             total.row.cells.extend(stated);
         }
-        own.totals.retain(|total| hundredths(total.row.get(at)).is_none_or(|stated| !parts.contains(&stated)));
+        own.totals.retain(|total| {
+            hundredths(total.row.get(at)).is_none_or(|stated| side_sum(&total.row, parts) != Some(stated))
+        });
         if let Some(wrong) = own.check_sum(column, hundredths) {
             self.faults.push(RowError::new(wrong.row, at + 1, "ledger-row-sum", &Fen::new(wrong.found).to_string()));
         }

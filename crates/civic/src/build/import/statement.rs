@@ -250,6 +250,6 @@ pub fn read(table: &Table, words: Words<'_>) -> Result<Statement, Vec<RowError>>
     }
     r.check_money(IN, &[]);
     r.check_money(OUT, &[]);
-    r.check_money(AMOUNT, &[statement.came().fen() - statement.went().fen()]);
+    r.check_money(AMOUNT, &[(0, true, statement.came().fen() - statement.went().fen())]);
     r.finish(statement)
 }
