@@ -43,14 +43,16 @@ pub async fn table_upload_scrubbed(
     let mut own = std::mem::take(fields);
     let (text, own) = offload(move || Ok::<_, Error>((step.run(&mut own), own))).await?;
     *fields = own;
+    // A page that refuses the form gives back what the visit remembers.
+    visit.remember(fields, true);
     Ok(text)
 }
 
 /// The field `people` of a form that takes one person a line. A table with a header becomes such lines, in the order of `columns`.
 /// Its other columns leave the field. `None`: the field has an error.
-pub fn pasted_people(fields: &mut Fields, columns: &[Column<'_>], w: &W, today: &Day) -> Option<String> {
+pub fn pasted_people(visit: &Visit, fields: &mut Fields, columns: &[Column<'_>]) -> Option<String> {
     let typed = fields.remove("people").concat();
-    match in_order(&typed, columns) {
+    let lines = match in_order(&typed, columns) {
         Ok(ordered) => {
             let lines = masked(&ordered.unwrap_or(typed));
             fields.push("people", &lines);
@@ -58,10 +60,12 @@ pub fn pasted_people(fields: &mut Fields, columns: &[Column<'_>], w: &W, today: 
         }
         Err(fault) => {
             fields.push("people", &typed_by_hand(&typed).unwrap_or_default());
-            fields.refuse(&fault, "people", w, today);
+            fields.refuse(&fault, "people", &visit.w(), &visit.today);
             None
         }
-    }
+    };
+    visit.remember(fields, true);
+    lines
 }
 
 struct Step {

@@ -54,7 +54,7 @@ fn an_office_register_gives_households_and_days_of_coming_of_age() {
     on_both(|town| {
         let who = clerk(town);
         let preview = upload(&who, &encoding_rs::GB18030.encode(OFFICE).0).says("是合计或说明").says("这些列用不上");
-        take(discreet(preview)).says("在册2户，3人").says("何川（2）").click("何小川").says("2027年1月2日");
+        take(discreet(preview)).says("在册2户，3人").says("何川（2）").click("何川").says("2027年1月2日");
         // In another order, each of the two households under a 何川 keeps its people.
         let mut lines: Vec<&str> = OFFICE.lines().collect();
         lines.swap(3, 4);
@@ -82,6 +82,7 @@ fn no_refusal_gives_back_an_identity_number_or_an_unused_column() {
             discreet(paste(&who, &table)).is(422).says(sentence);
             discreet(upload(&who, table.as_bytes())).is(422).says(sentence);
         }
+        discreet(paste(&who, "户,姓名,成年,民族\n1,何川,也许,土家族")).is(422);
         discreet(form(&who).set("table", OFFICE).forge("csrf", "stale").send()).hides("存之前请看一遍");
     });
 }
@@ -95,7 +96,8 @@ fn a_sheet_is_chosen_without_the_file_and_hidden_parts_are_named() {
         now.merge_range(1, 0, 2, 0, "柳塆", &Format::new()).unwrap().set_row_hidden(2).unwrap();
         sheet(&mut book, "底稿", PLAIN).set_hidden(true);
         sheet(&mut book, "填表说明", "请如实填写");
-        let asked = discreet(upload(&clerk(town), &book.save_to_buffer().unwrap())).is(422).hides("填表说明");
+        let asked = discreet(upload(&clerk(town), &book.save_to_buffer().unwrap())).is(422);
+        assert!(!asked.text().contains("填表说明"));
         let again = asked.form("/roll/import").send().is(422).says("请选一张");
         let preview = again.form("/roll/import").set("sheet", "1").send();
         take(preview.says("第3行在文件里是隐藏的").says("底稿").says("柳塆 2号")).says("在册2户，2人");
@@ -142,7 +144,7 @@ fn another_spelling_makes_no_second_person_household_or_place() {
         }
         paste(&who, &format!("{PLAIN}石埠,b2号,杜 梅,是")).is(422).says("在第4行已经有了");
         let home = who.get(LIST).form("/roll/household").set("place", &town.hamlet.to_string());
-        home.set("label", "ａ１ 号").send().is(422).says("已经有这个户名");
+        home.set("label", "ａ１ 号").set("from", "2026-01-01").send().is(422).says("已经有这个户名");
         let asked = who.get(LIST).click("A1号").form_ending("/person").set("name", "何 川").send().is(422);
         asked.says("已经有这个名字").form_ending("/person").tick("namesake", "1").send().is(303);
         who.get(LIST).says("在册2户，4人");

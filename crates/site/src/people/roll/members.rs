@@ -341,8 +341,8 @@ fn columns(kind: MembershipKind) -> Vec<Column<'static>> {
     }
 }
 
-fn lines(fields: &mut Fields, kind: MembershipKind, w: &W, today: &Day) -> Option<Vec<(usize, TypedMember)>> {
-    let typed = pasted_people(fields, &columns(kind), w, today)?;
+fn lines(fields: &mut Fields, kind: MembershipKind, w: &W, visit: &Visit) -> Option<Vec<(usize, TypedMember)>> {
+    let typed = pasted_people(visit, fields, &columns(kind))?;
     fields.block("people", LINES_MAX * 400, w)?;
     let mut found = Vec::new();
     for (at, text) in typed.lines().enumerate().filter(|(_, text)| !text.trim().is_empty()) {
@@ -488,7 +488,7 @@ pub(super) async fn add(visit: Visit, mut fields: Fields) -> Result<Response> {
     let (village, post) = village(&visit, fields.value("village")).await?;
     let kind = asked(&village, &fields)?;
     let w = visit.w();
-    let found = lines(&mut fields, kind, &w, &visit.today);
+    let found = lines(&mut fields, kind, &w, &visit);
     let from = fields.day("from", &w);
     let mut until = None;
     let mut basis = match kind {

@@ -370,9 +370,9 @@ async fn end(visit: Visit, Path(id): Path<String>, mut fields: Fields) -> Result
 }
 
 /// The people of a committee as typed: one a line, a staff name behind the name where one is wanted.
-fn newcomers(fields: &mut Fields, w: &W, today: &Day) -> Option<Vec<Newcomer>> {
+fn newcomers(fields: &mut Fields, w: &W, visit: &Visit) -> Option<Vec<Newcomer>> {
     let columns = [table::Column::needed(&["姓名", "name"]), table::Column::optional(&["登录名", "用户名", "login"])];
-    let typed = crate::frame::pasted_people(fields, &columns, w, today)?;
+    let typed = crate::frame::pasted_people(visit, fields, &columns)?;
     fields.block_or_none("people", PEOPLE_MAX * 2 * (NAME_MAX + LOGIN_MAX), w)?;
     let mut found = Vec::new();
     for (at, line) in typed.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty()) {
@@ -405,7 +405,7 @@ async fn change(visit: Visit, mut fields: Fields) -> Result<Response> {
     let post = fields.token::<Post>("post", &w).filter(|p| matches!(p, Post::Committee | Post::Supervision));
     let from = fields.day("from", &w);
     let document = fields.line("document", DOCUMENT_MAX, &w);
-    let people = newcomers(&mut fields, &w, &visit.today);
+    let people = newcomers(&mut fields, &w, &visit);
     let stays: Vec<String> = fields.all("stays").map(str::to_owned).collect();
     if people.as_ref().is_some_and(|p| p.is_empty() && stays.is_empty()) {
         fields.wrong("people", w.t("standing-nobody"));
