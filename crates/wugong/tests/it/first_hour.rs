@@ -29,7 +29,7 @@ fn register() -> Vec<u8> {
     for ((home, hamlet), (family, given)) in (0..725_u32).zip(HAMLETS.into_iter().cycle()).zip(families) {
         let first = 3 + 4 * home;
         sheet.merge_range(first, 1, first + 3, 1, &format!("{:04}", home + 1), &plain).unwrap();
-        let members = [("\u{3000}", "户主", 1968), ("秀", "妻", 1970), ("小", "子", 1995), ("幼", "孙", 2021)];
+        let members = [("\u{3000}", "户主", 1968), ("秀", "妻", 1970), ("小", "子", 1995), ("幼", "女", 2001)];
         for (row, (middle, relation, year)) in (first..).zip(members) {
             let (name, number) = (format!("{family}{middle}{given}"), format!("990000{year}0304{row:04}"));
             sheet.write(row, 0, row - 2).unwrap();
