@@ -78,10 +78,10 @@ pub(crate) fn run(settings: &Settings, options: &Demo) -> Result<(), Failure> {
 fn start_again() {
     use std::os::unix::process::CommandExt;
     let arguments = std::env::args_os().skip(1).filter(|argument| argument != "--fresh");
-    let error = match std::env::current_exe() {
-        Ok(program) => std::process::Command::new(program).args(arguments).exec(),
-        Err(error) => error,
-    };
+    // A build may have replaced the program's file meanwhile. Linux still offers the running one.
+    let program = std::env::current_exe().ok().filter(|path| path.exists());
+    let program = program.unwrap_or_else(|| PathBuf::from("/proc/self/exe"));
+    let error = std::process::Command::new(program).args(arguments).exec();
     tracing::warn!(%error, "the demo keeps the memory that making it took");
 }
 
