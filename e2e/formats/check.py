@@ -10,6 +10,7 @@ import urllib.request
 from collections import Counter
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
+from itertools import islice
 from typing import Any, NamedTuple
 
 import atoma
@@ -159,9 +160,13 @@ def faults() -> Iterator[str]:
     document = json.loads(get("/api/v1/openapi.json").text)
     yield from (f"openapi.json: {error.message[:200]}" for error in OpenAPIV31SpecValidator(document).iter_errors())
     files: set[str] = set()
+    places: list[str] = []
     for route, path, answer in crawl(list(document["paths"])):
         yield from (f"{path}: {fault}" for fault in as_described(document, route, answer))
         files.update(files_of(path, answer))
+        places.extend(re.findall(r'"/api/v1/places/([^"]+)"', answer.text))
+    calendars = (f"/p/{code}/meetings.ics" for code in dict.fromkeys(places))
+    files.update(islice((path for path in calendars if "BEGIN:VEVENT" not in get(path).text), 1))
     for path in sorted(files):
         yield from (f"{path}: {fault}" for fault in file(path))
     yield from (f"the demo has no {kind}" for kind in EXPECTED if not seen[kind])
