@@ -164,7 +164,8 @@ fn entries(body: &[u8]) -> Result<Vec<Entry<'_>>, PaperError> {
 fn places(body: &[u8]) -> Result<(), PaperError> {
     for (_, entry) in entries(body)? {
         let [_, _, _, flags] = read::array(entry, 0)?;
-        if flags & 1 == 0 || entry.len() > 4 {
+        // Chrome writes an empty address, which is one zero byte.
+        if flags & 1 == 0 || !matches!(entry.get(4..), Some([] | [0])) {
             return Err(PaperError::Broken);
         }
     }

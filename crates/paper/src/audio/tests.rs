@@ -235,6 +235,16 @@ fn all() -> Vec<(&'static str, Vec<u8>)> {
 
 // ---- what holds for all ----
 
+/// One second of the test tone, as the MediaRecorder of Chromium 156 wrote it.
+#[test]
+fn an_mp4_that_chromium_recorded_is_taken_without_its_time() {
+    let recorded = include_bytes!("chromium.m4a");
+    let (created, samples) = (&recorded[60..64], &recorded[877..]);
+    let sound = clean(recorded).unwrap();
+    assert_eq!(sound.media_type, "audio/mp4");
+    assert!(sound.bytes.ends_with(samples) && !holds(&sound.bytes, created));
+}
+
 #[test]
 fn where_and_when_it_was_recorded_is_gone_from_every_container() {
     for (media_type, bytes) in all() {
