@@ -127,7 +127,8 @@ fn measure(bench: &Bench, folder: &Path) -> Result<Vec<String>> {
         bench.seconds, bench.rounds
     ));
     table.part("The program");
-    table.beside("its file", county::size(&std::env::current_exe()?)?, "MB", 60.0);
+    let bytes = usize::try_from(std::fs::metadata(std::env::current_exe()?)?.len())?;
+    table.beside("its file", load::whole(bytes) / 1e6, "million bytes", 60.0);
     let file = |name: &str| folder.join(name).display().to_string();
     let mut databases = vec![("SQLite", file("wugong.db"), file("alone.db"))];
     if let [pages, alone] = bench.postgres.as_slice() {

@@ -75,9 +75,28 @@ pub fn processor_time(id: u32) -> Result<Duration> {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        let group = format!("kill -9 -- -{}", self.child.id());
+        // The POSIX form: dash refuses `--` after `-9`.
+        let group = format!("kill -s KILL -- -{}", self.child.id());
         let _ = Command::new("sh").args(["-c", &group]).stderr(Stdio::null()).status();
         let _ = self.child.kill();
         let _ = self.child.wait();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::io::Read;
+    use std::os::unix::process::CommandExt;
+
+    #[test]
+    fn what_a_tracer_started_ends_with_it() {
+        let script = "(echo; sleep 20; echo survived) & wait";
+        let mut child =
+            Command::new("sh").args(["-c", script]).stdout(Stdio::piped()).process_group(0).spawn().unwrap();
+        let mut out = child.stdout.take().unwrap();
+        out.read_exact(&mut [0]).unwrap();
+        drop(Server { child, address: ([127, 0, 0, 1], 0).into() });
+        assert_eq!(std::io::read_to_string(out).unwrap(), "");
     }
 }

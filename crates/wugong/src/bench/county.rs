@@ -23,7 +23,7 @@ fn mebibytes(bytes: u64) -> f64 {
 }
 
 /// A file in mebibytes.
-pub fn size(path: &Path) -> Result<f64> {
+fn size(path: &Path) -> Result<f64> {
     Ok(mebibytes(std::fs::metadata(path)?.len()))
 }
 
@@ -53,8 +53,7 @@ pub fn large(table: &mut Table, times: Times, folder: &Path) -> Result<()> {
     let rate = steady(server.address, READERS, half, times.lasts * 2, mixed)?;
     table.beside(&format!("99 of 100 at half of that load ({half:.0}/s)"), rate.millis(99), "ms", 25.0);
 
-    let (_, list) = pages.wide.get(1).context("the matters of the county")?;
-    super::signed::against_public(table, &server, &database, list, times)?;
+    super::signed::against_public(table, &server, &database, &pages, times)?;
 
     backup(table, &server, &pages.village, folder, &database)?;
     let memory = machine::memory_of(server.id()).context("the memory of the server")?;

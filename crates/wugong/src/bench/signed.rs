@@ -1,8 +1,9 @@
-//! Pages behind a sign-in. No cache holds them, so their baseline is a public list that is not cached either.
+//! Pages behind a sign-in. No cache holds them, so their baseline is public pages that are not cached either.
 
 use super::child::Server;
 use super::curve::{Asked, compare};
 use super::load::keep_busy;
+use super::pages::Pages;
 use super::table::{Table, Turn, middle};
 use super::{READERS, Times, demo, need, start};
 use crate::installation;
@@ -22,7 +23,7 @@ const PAGES: [(&str, &str, &str); 5] = [
 ];
 /// The demo generates the first size. Each further matter is a need that nobody has sorted, so it adds a line to the work lists.
 const SIZES: [usize; 3] = [1_000, 20_000, 400_000];
-/// The least part of the public list's rate.
+/// The least part of the public pages' rate.
 const GOAL: f64 = 0.5;
 
 /// Signs in for each of [`PAGES`].
@@ -41,23 +42,26 @@ fn pages(database: &str) -> Result<Vec<Asked>> {
     signed.context("signing in")
 }
 
-/// Compares each page's rate with that of the public list at `path`.
-pub fn against_public(table: &mut Table, server: &Server, database: &str, path: &str, times: Times) -> Result<()> {
-    table.note("behind a sign-in, against a public list that is not cached:");
+/// Compares each page's rate with that of the public pages, asked in turn. It also prints the rate of the county's list of matters.
+pub fn against_public(table: &mut Table, server: &Server, database: &str, public: &Pages, times: Times) -> Result<()> {
+    table.note("behind a sign-in, against the public pages above, not cached:");
     let (address, mut loads) = (server.address, 0);
     let mut load = |page: Asked| {
         loads += 1;
         let next = move |person, turn| Some(page.uncached(address, loads * READERS + person, turn));
         keep_busy(address, READERS, times.lasts, next, |answer| answer.status == 200)
     };
+    let anybody = |paths| Asked { name: "", paths, session: None };
+    let (name, list) = public.wide.get(1).context("the matters of the county")?;
+    let public = anybody(public.all.iter().map(|(_, path)| path.clone()).collect());
     for page in pages(database)? {
-        let public = Asked { name: "", paths: vec![path.to_owned()], session: None };
         let mut turns = Vec::new();
         for _ in 0..times.rounds {
             turns.push(Turn { ours: load(page.clone())?, baseline: load(public.clone())? });
         }
         table.ratio(page.name, &middle(turns).context("no turn was measured")?, GOAL);
     }
+    table.note(&format!("{name}, not cached: {:.0}/s", load(anybody(vec![list.clone()]))?.per_second()));
     Ok(())
 }
 
