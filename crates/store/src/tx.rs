@@ -3,7 +3,7 @@
 use crate::row::{Reader, Row};
 use crate::{Engine, Error, FromRow, Result, Value};
 use civic::id::CountyId;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use uuid::Uuid;
 
 #[expect(clippy::disallowed_types, reason = "the driver types live here and in db, and nowhere else")]
@@ -27,6 +27,8 @@ pub struct Tx<'c> {
     pub(crate) retry: bool,
     /// The error of the first statement that failed. Nothing of the unit is kept after it, whatever the closure answers.
     pub(crate) broken: Option<Error>,
+    /// Inside [`crate::search::together`]: the nouns whose hits are composed at its end.
+    pub(crate) stale_hits: Option<BTreeSet<Uuid>>,
 }
 
 /// What a write ends with: the value it answers, and the proof that it said in the record what it was. Only
@@ -79,7 +81,7 @@ pub enum Quiet {
 
 impl<'c> Tx<'c> {
     pub(crate) fn new(conn: Conn<'c>, county: Option<Uuid>, writes: bool) -> Self {
-        Self { conn, county, writes, statements: 0, ran: Vec::new(), retry: false, broken: None }
+        Self { conn, county, writes, statements: 0, ran: Vec::new(), retry: false, broken: None, stale_hits: None }
     }
 
     /// The county of this unit of work.

@@ -35,15 +35,7 @@ pub(super) fn follow(tx: &mut Tx<'_>, matter: MatterId, item: Option<&Item>) -> 
             .map(drop);
     };
     let needs = need::of_matter(tx, matter)?.into_iter().filter_map(|need| need.public_text);
-    index(
-        tx,
-        matter,
-        item.place,
-        &needs.chain([item.title.clone()]).collect::<Vec<_>>().join(
-            "
-",
-        ),
-    )
+    index(tx, matter, item.place, &needs.chain([item.title.clone()]).collect::<Vec<_>>().join("\n"))
 }
 
 /// Replaces the pieces of a matter with those of `text`. It writes only the differences.

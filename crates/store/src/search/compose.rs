@@ -32,8 +32,26 @@ pub fn follow<K: Kept>(tx: &mut Tx<'_>, one: &K, new: bool) -> Result<()> {
     if before.map(inherited) != after.map(inherited) {
         hits_below(tx, id, DEPTH_MAX, &mut stale)?;
     }
+    if let Some(later) = &mut tx.stale_hits {
+        later.extend(stale);
+        return Ok(());
+    }
+    refresh(tx, stale)
+}
+
+/// Runs many deeds and writes each hit once, at the end. The deeds must not search.
+pub fn together(tx: &mut Tx<'_>, deeds: impl FnOnce(&mut Tx<'_>) -> Result<()>) -> Result<()> {
+    let outer = tx.stale_hits.replace(BTreeSet::new());
+    let done = deeds(tx);
+    let stale = std::mem::replace(&mut tx.stale_hits, outer);
+    done?;
+    refresh(tx, stale.unwrap_or_default())
+}
+
+fn refresh(tx: &mut Tx<'_>, stale: BTreeSet<Uuid>) -> Result<()> {
+    let mut written = BTreeSet::new();
     for id in stale {
-        if let Some((kind, id, item)) = compose(tx, id)? {
+        if let Some((kind, id, item)) = compose(tx, id)?.filter(|(_, id, _)| written.insert(*id)) {
             write(tx, kind, id, item.as_ref())?;
         }
     }

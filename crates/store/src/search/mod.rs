@@ -15,7 +15,7 @@ mod rebuild;
 mod texts;
 
 pub use alike::{alike, index, pieces};
-pub use compose::follow;
+pub use compose::{follow, together};
 pub use find::{After, Asked, COUNTED_MAX, Hit, Hits, find};
 pub use latest::latest;
 pub(crate) use rebuild::verify;

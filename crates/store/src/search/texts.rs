@@ -151,12 +151,15 @@ pub fn gone(tx: &mut Tx<'_>, kind: Kind, id: Uuid) -> Result<()> {
 }
 
 /// Brings the words of a row into the index of SQLite. PostgreSQL keeps its own up by itself.
+///
+/// A statement that may write several rows opens a savepoint, and FTS5 flushes at each. So this one and the next name a single row.
 fn index(tx: &mut Tx<'_>, kind: Kind, id: Uuid) -> Result<()> {
     if tx.engine() == Engine::Sqlite {
         tx.run(
             sql!(
-                "INSERT INTO search_word (rowid, words)
-                 SELECT seat, words FROM search_text WHERE county_id = $1 AND kind = $2 AND row_id = $3"
+                "INSERT INTO search_word (rowid, words) VALUES (
+                     (SELECT seat FROM search_text WHERE county_id = $1 AND kind = $2 AND row_id = $3),
+                     (SELECT words FROM search_text WHERE county_id = $1 AND kind = $2 AND row_id = $3))"
             ),
             args![kind.as_str(), id],
         )?;
@@ -169,7 +172,7 @@ fn unindex(tx: &mut Tx<'_>, kind: Kind, id: Uuid) -> Result<()> {
     if tx.engine() == Engine::Sqlite {
         tx.run(
             sql!(
-                "DELETE FROM search_word WHERE rowid IN
+                "DELETE FROM search_word WHERE rowid =
                      (SELECT seat FROM search_text WHERE county_id = $1 AND kind = $2 AND row_id = $3)"
             ),
             args![kind.as_str(), id],

@@ -256,12 +256,15 @@ impl Unit {
             if turn == 1 {
                 tx.much(true)?;
             }
-            for (at, step) in self.0.iter().enumerate() {
-                step(tx)?;
-                if turn == 1 && at == 1000 {
-                    tx.learn()?;
+            store::search::together(tx, |tx| {
+                for (at, step) in self.0.iter().enumerate() {
+                    step(tx)?;
+                    if turn == 1 && at == 1000 {
+                        tx.learn()?;
+                    }
                 }
-            }
+                Ok(())
+            })?;
             // The more there is, the longer what was learnt holds.
             if turn.is_power_of_two() {
                 tx.learn()?;
