@@ -3,28 +3,15 @@
 
 use crate::{installation, machine};
 use anyhow::{Context, Result};
-use axum::extract::{Request, State};
+use axum::extract::State;
 use axum::http::header;
-use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
+use axum::response::IntoResponse;
 use site::App;
-use site::frame::measure::{Answered, BOUNDS_MS, OfRoute};
+use site::frame::measure::{BOUNDS_MS, OfRoute};
 use std::fmt::Write as _;
 use std::net::SocketAddr;
-use std::time::Instant;
 use store::Error;
 use store::jobs::Open;
-
-/// Measures every answer. It stands outside of the site, which knows no clock but the county's.
-#[expect(clippy::disallowed_methods, reason = "how long an answer takes is measured here, and looked at by no rule")]
-pub async fn timed(State(app): State<App>, request: Request, next: Next) -> Response {
-    let (began, method) = (Instant::now(), request.method().clone());
-    let response = next.run(request).await;
-    let route = response.extensions().get::<Answered>().map_or("-", |answered| answered.0.as_str());
-    let micros = u64::try_from(began.elapsed().as_micros()).unwrap_or(u64::MAX);
-    app.measures().note(if method == "POST" { "POST" } else { "GET" }, route, response.status().as_u16(), micros);
-    response
-}
 
 /// Serves `/metrics` at that address, on the runtime that this is called in. Answers the address.
 pub async fn listen(address: SocketAddr, app: App) -> Result<SocketAddr> {

@@ -117,7 +117,7 @@ pub fn serve(settings: &Settings, db: Db, days: Option<Arc<Days>>, worker: bool,
     runtime.spawn(beside(app.clone()));
     let running = worker.then(|| Worker::new(app.clone()).start(port(settings)));
     let patience = Duration::from_secs(settings.shutdown_seconds);
-    let router = site::router(app.clone()).layer(axum::middleware::from_fn_with_state(app.clone(), metrics::timed));
+    let router = site::router(app.clone());
     tracing::info!(%address, base_url, engine = installation::engine(db.engine()), "serving");
     let mut out = std::io::stdout();
     let _ = out.write_all(greeting(&base_url).as_bytes()).and_then(|()| out.flush());

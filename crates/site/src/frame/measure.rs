@@ -10,10 +10,6 @@ pub const BOUNDS_MS: [u64; 11] = [1, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500,
 /// From here on a request is slow.
 pub const SLOW_MS: u64 = 250;
 
-/// Names the route of an answer to whoever measures outside of the site.
-#[derive(Clone, Debug)]
-pub struct Answered(pub String);
-
 #[derive(Default)]
 struct Cell {
     classes: [AtomicU64; 5],

@@ -6,7 +6,6 @@ use super::cookie::cookie;
 use super::error::{Error, Result};
 use super::fields::Fields;
 use super::layout::{error_page, with_words};
-use super::measure::Answered;
 use super::opened::{self, LetIn};
 use super::origin::{self, From};
 use super::route::{KeptPaths, Returns, secure, unchanged};
@@ -338,6 +337,10 @@ fn bare(response: &Response) -> Option<Error> {
 
 /// What every request passes through and every answer leaves by.
 pub(super) async fn enter(State((app, kept)): State<(App, KeptPaths)>, request: Request, next: Next) -> Response {
+    #[expect(clippy::disallowed_methods, reason = "it measures how long the answer takes; no rule reads it")]
+    let began = std::time::Instant::now();
+    let method = if request.method() == Method::POST { "POST" } else { "GET" };
+    let route = request.extensions().get::<MatchedPath>().cloned();
     let has = request.headers().get(header::IF_NONE_MATCH).cloned();
     let (request, unread) = super::unread::lend(request);
     let mut response = answer(&app, &kept, request, next).await;
@@ -346,6 +349,8 @@ pub(super) async fn enter(State((app, kept)): State<(App, KeptPaths)>, request: 
         unchanged(&has, &mut response);
     }
     secure(&app, &mut response);
+    let micros = u64::try_from(began.elapsed().as_micros()).unwrap_or(u64::MAX);
+    app.measures().note(method, route.as_ref().map_or("-", MatchedPath::as_str), response.status().as_u16(), micros);
     response
 }
 
@@ -510,13 +515,12 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
 /// Writes a request into the log.
 fn answered(
     app: &App,
-    mut response: Response,
+    response: Response,
     (request_id, method, route, started): (String, Method, String, Timestamp),
 ) -> Response {
     let status = response.status().as_u16();
     let ms = app.now().millis() - started.millis();
     tracing::info!(request = request_id, %method, route, status, ms, "answered");
-    response.extensions_mut().insert(Answered(route));
     numbered(response, request_id)
 }
 
