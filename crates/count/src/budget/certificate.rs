@@ -84,7 +84,6 @@ pub struct Equal {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Bought {
-    /// Its id.
     pub project: String,
     /// What one unit of worth cost a supporter, in the smallest unit of money: a fraction in lowest terms.
     pub price: String,
@@ -101,7 +100,6 @@ pub struct Bought {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Lost {
-    /// Its id.
     pub project: String,
     /// The sum: a fraction in lowest terms, less than the project costs.
     pub held: String,
@@ -111,7 +109,6 @@ pub struct Lost {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Added {
-    /// Its id.
     pub project: String,
     /// The tie, where there was one.
     #[serde(skip_serializing_if = "Option::is_none")]

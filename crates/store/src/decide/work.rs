@@ -80,7 +80,7 @@ pub struct ListedWork {
     pub village_name: Option<String>,
     /// The organisation that owes it.
     pub organisation: Option<String>,
-    /// The raiser's words of an unsorted need. Show them only with `Action::ReadNeeds`, and note the opening.
+    /// The raiser's words of an unanswered need. Show them only with `Action::ReadNeeds`, and note the opening.
     pub words: Option<String>,
 }
 
@@ -205,10 +205,12 @@ impl Asked {
         self.rows_max.saturating_sub(u32::try_from(lines.len()).unwrap_or(u32::MAX))
     }
 
-    fn count(&self, tx: &mut Tx<'_>, tab: Tab, whose: Whose) -> Result<(i64, i64)> {
+    /// Counts the first lines of a tab, and how many of these each other tab has.
+    fn count(&self, tx: &mut Tx<'_>, tab: Tab, whose: Whose) -> Result<Counts> {
         let (scope, mut values) = self.bind(tab, whose, "");
-        values.push((COUNTED_MAX + 1).into());
-        tx.one(scope.count, &values)
+        values.extend_from_slice(args![COUNTED_MAX + 1, self.today.plus(SOON_DAYS)]);
+        let (all, over, today, soon) = tx.one(scope.count, &values)?;
+        Ok(Counts { over, today, soon, all, mine: 0 })
     }
 }
 
@@ -219,7 +221,7 @@ pub fn list(tx: &mut Tx<'_>, asked: &Asked) -> Result<Vec<ListedWork>> {
         after if after.others => (Vec::new(), after),
         after => (asked.own(tx, after)?, &start),
     };
-    if !asked.only_mine {
+    if !asked.only_mine && asked.room(&lines) > 0 {
         let others = asked.page(tx, Whose::Others, None, after, asked.room(&lines))?;
         lines.extend(others.into_iter().map(|line| ListedWork { key: Key { others: true, ..line.key }, ..line }));
     }
@@ -229,14 +231,14 @@ pub fn list(tx: &mut Tx<'_>, asked: &Asked) -> Result<Vec<ListedWork>> {
 /// The numbers on the tabs of [`list`].
 pub fn counts(tx: &mut Tx<'_>, asked: &Asked) -> Result<Counts> {
     let whose = if asked.only_mine { Whose::Mine } else { Whose::All };
-    let (all, over) = asked.count(tx, Tab::All, whose)?;
-    Ok(Counts {
-        all,
-        over,
-        today: asked.count(tx, Tab::Today, whose)?.0,
-        soon: asked.count(tx, Tab::Soon, whose)?.0,
-        mine: asked.count(tx, asked.tab, Whose::Mine)?.0,
-    })
+    let mut counts = asked.count(tx, Tab::All, whose)?;
+    // The count ended early. A tab needs its own only if it may have lines behind that end.
+    if counts.over + counts.today > COUNTED_MAX {
+        counts.today = asked.count(tx, Tab::Today, whose)?.all;
+    } else if counts.all > COUNTED_MAX && counts.soon <= COUNTED_MAX {
+        counts.soon = asked.count(tx, Tab::Soon, whose)?.all;
+    }
+    Ok(Counts { mine: asked.count(tx, asked.tab, Whose::Mine)?.all, ..counts })
 }
 
 /// A member of staff in one post.

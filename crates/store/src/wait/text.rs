@@ -145,7 +145,7 @@ macro_rules! page {
         listed!(
             "FALSE, w.group_key, (SELECT b.name FROM place b WHERE b.county_id = $1 AND b.id = l.village_id AND b.id <> l.id),
             (SELECT g.name FROM organisation g WHERE g.county_id = $1 AND g.id = w.whom_id),
-            CASE WHEN w.kind = 'need_sort' THEN (SELECT n.what FROM need n WHERE n.county_id = $1 AND n.id = w.noun_id) END",
+            CASE WHEN w.kind IN ('need_sort', 'need_answer') THEN (SELECT n.what FROM need n WHERE n.county_id = $1 AND n.id = w.noun_id) END",
             concat!($($rows),*),
             "ORDER BY w.group_key, w.due_on, w.kind, w.noun_id"
         )
@@ -158,7 +158,7 @@ pub(crate) struct Scope {
     pub(crate) by_day: &'static str,
     /// Sorts by the group that `$20` names, from the group `$21` on.
     pub(crate) by_group: &'static str,
-    /// Counts up to `$16` lines, and the late ones among them.
+    /// Counts up to `$16` lines, and among them those that are late, due today, and near (by `$17`).
     pub(crate) count: &'static str,
 }
 
@@ -175,7 +175,9 @@ macro_rules! scope {
                 ") w WHERE (w.group_key, w.due_on, w.kind, w.noun_id) > ($21, $16, $17, $18) ORDER BY w.group_key, w.due_on, w.kind, w.noun_id LIMIT $19"
             ),
             count: concat!(
-                "SELECT COUNT(*), COUNT(CASE WHEN w.due_on < $2 THEN 1 END) FROM (SELECT w.due_on", duties!($scope), "ORDER BY w.due_on LIMIT $16) w"
+                "SELECT COUNT(*), COUNT(CASE WHEN w.due_on < $2 THEN 1 END), COUNT(CASE WHEN w.due_on = $2 THEN 1 END),
+                    COUNT(CASE WHEN w.due_on <= $17 OR w.due_on = '9999-12-31' OR w.urgent THEN 1 END)
+                FROM (SELECT w.due_on, w.urgent", duties!($scope), "ORDER BY w.due_on LIMIT $16) w"
             ),
         }
     };

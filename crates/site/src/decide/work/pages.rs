@@ -17,7 +17,7 @@ use store::people::place;
 use uuid::Uuid;
 
 /// Lines on one page.
-const LINES_MAX: u32 = 50;
+const LINES_MAX: u32 = 20;
 /// The longest text that is looked for, in characters.
 const SAID_MAX: usize = 40;
 /// Places to choose from.
