@@ -54,11 +54,12 @@ container_start() {
         */systemd) cgroup=$(sed -n 's/^[0-9]*:name=systemd://p' /proc/self/cgroup) ;;
         *) cgroup=$(sed -n 's/^0:://p' /proc/self/cgroup) ;;
       esac
-      cgroups+=("$(mktemp -d "$hierarchy$cgroup/wugong-test-XXXXXX")")
+      # One name in all hierarchies, because systemd-nspawn mirrors the path between them.
+      cgroups+=("$hierarchy$cgroup/wugong-test-$$")
     done
   fi
   (
-    for cgroup in "${cgroups[@]}"; do chmod 755 "$cgroup"; echo 0 >"$cgroup/cgroup.procs"; done
+    for cgroup in "${cgroups[@]}"; do mkdir -p "$cgroup"; echo 0 >"$cgroup/cgroup.procs"; done
     exec systemd-nspawn --boot --directory="$2" --machine="wugong-test-$$" --private-network --register=no --link-journal=no \
       --console=read-only "${options[@]}"
   ) </dev/null >"$2.log" 2>&1 &
