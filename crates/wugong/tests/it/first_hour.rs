@@ -75,7 +75,8 @@ fn the_readme_leads_from_a_list_of_places_to_the_first_answer() {
         let form = village.click("反映第一件事").ok().form("/need");
         let sent = form.set("what", "桥头的路灯不亮了").set("where", "桥头").send().is(303);
         sent.follow().ok().says("0715-6312345").hides("换灯泡");
-        let need = go(&committee, "待办").says("路灯不亮").click("去办").ok();
+        // Before a long holiday, the deadline lies beyond the first tab.
+        let need = go(&committee, "待办").click("全部").ok().says("路灯不亮").click("去办").ok();
         let form = need.form_ending("/sort").set("sorting", "project").set("title", "桥头路灯");
         let sorted = form.set("public_text", "桥头路灯不亮。").tick("category", "light").send().is(303).follow().ok();
         sorted.form_ending("/answer").set("adoption", "adopted").set("reply", "明天换灯泡。").send().is(303);
