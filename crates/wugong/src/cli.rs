@@ -294,13 +294,19 @@ fn run(cli: Cli) -> Result<(), Failure> {
             doctor::ended(&findings)
         }
         Command::Migrate => {
-            let db = installation::existing(&settings)?;
+            // Scripts prepare a new database with `migrate`. Without a name it is more likely a shell in the wrong folder.
+            let named = settings.names_database();
+            let db = if named { installation::open(&settings)? } else { installation::existing(&settings)? };
             let applied = store::migrate::migrate(&db, installation::now())?;
             say(&match applied {
                 0 => "The database was up to date already.\n".to_owned(),
                 n => format!("The database was brought up to date ({n} steps).\n"),
             })?;
-            installation::some_counties(&db)?;
+            if !named {
+                installation::some_counties(&db)?;
+            } else if installation::counties(&db)?.is_empty() {
+                let _ = writeln!(std::io::stderr(), "Note: {}", installation::NO_COUNTY);
+            }
             Ok(())
         }
         Command::County(CountyCommand::Create(create)) => say(&crate::county::create(&settings, &create)?),

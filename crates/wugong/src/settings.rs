@@ -394,6 +394,11 @@ impl Settings {
         })
     }
 
+    /// Whether a flag, a variable or a file says where the database lies.
+    pub fn names_database(&self) -> bool {
+        self.shown.iter().any(|(one, _, source)| matches!(one.name, "data" | "database") && *source != Source::Default)
+    }
+
     /// Every setting with its value and where it came from. Secrets and the password of the database stay hidden.
     pub fn explain(&self) -> String {
         let mut out = String::new();

@@ -155,6 +155,11 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT p.village_id, p.township_id, ", "the same"),
     ("SELECT o.place_id, o.month, ", "places are some hundred rows, and their sums are found by key"),
     ("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1", "the last row of the key"),
+    ("SELECT s.account_id,\n", "staff are some thousand rows, and a sheet of links is printed once"),
+    (
+        "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, phone, version FROM place WHERE county_id = $1 ORDER",
+        "an import of places is compared with all of them",
+    ),
     ("INSERT INTO roll_row ", "the rows are in the statement"),
     ("SELECT COUNT(*) FROM (SELECT w.rowid FROM search_word ", "the index of words is asked, and each hit is one row"),
     ("SELECT t.kind, t.row_id, t.seat, ", "the same"),

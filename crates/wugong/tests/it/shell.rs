@@ -38,23 +38,19 @@ fn no_command_makes_a_database_unasked_or_succeeds_without_a_county() {
             );
             assert!(ended.err.contains(url) && !ended.err.contains("older"), "{engine}, {line}: {ended:?}");
         };
-        let lines = [
-            "migrate",
-            "verify",
-            "jobs",
-            "export out",
-            "erase-again",
-            "record export out",
-            "county link a",
-            "county phone",
-        ];
+        let lines =
+            ["verify", "jobs", "export out", "erase-again", "record export out", "county link a", "county phone"];
         for line in lines.into_iter().chain(["serve", "work", "county list"]) {
             refused(line, 4);
         }
         refused("backup out", 1);
+        let mut bare = std::process::Command::new(env!("CARGO_BIN_EXE_wugong"));
+        bare.args(["migrate", "--settings", "/dev/null"]).env_clear().current_dir(&place.0);
+        assert_eq!(Ended::of(bare.output().unwrap()).code, 4, "no setting names a database");
         assert!(!run("doctor").out.contains("migrate"), "{engine}");
         assert_eq!(below(&place.0), Vec::<PathBuf>::new(), "{engine}");
-        drop(place.serve(&["serve", "--migrate", "--database", url]));
+        let prepared = run("migrate");
+        assert!(prepared.code == 0 && prepared.err.contains("Make a county"), "{engine}: {prepared:?}");
         for line in lines {
             refused(line, 1);
         }
