@@ -187,6 +187,8 @@ pub struct Settings {
     /// How long requests may take to end.
     pub shutdown_seconds: u64,
     shown: Vec<(&'static Setting, String, Source)>,
+    /// The service's file was read although nobody named it.
+    of_service: bool,
 }
 
 impl std::fmt::Debug for Settings {
@@ -211,8 +213,10 @@ impl Settings {
             .collect();
         let named = flags.settings.clone().or_else(|| variables.get("WUGONG_SETTINGS").map(PathBuf::from));
         let data = flags.data.as_ref().or(variables.get("WUGONG_DATA"));
-        let named =
-            named.or_else(|| (installed && etc::applies(data.map(Path::new))).then(|| PathBuf::from(etc::SETTINGS)));
+        // A copy of the database must not meet the service's folder: its sweep would delete the photos that it does not know.
+        let elsewhere = data.is_none() && (flags.database.is_some() || variables.contains_key("WUGONG_DATABASE"));
+        let of_service = named.is_none() && installed && !elsewhere && etc::applies(data.map(Path::new));
+        let named = named.or_else(|| of_service.then(|| PathBuf::from(etc::SETTINGS)));
         if installed && named.as_deref() == Some(Path::new(etc::SETTINGS)) {
             for (name, value) in etc::secrets()? {
                 variables.entry(name).or_insert(value);
@@ -226,7 +230,8 @@ impl Settings {
                 Some((path, text))
             }
         };
-        Self::read(flags, &variables, file.as_ref().map(|(path, text)| (path.as_path(), text.as_str())))
+        let read = Self::read(flags, &variables, file.as_ref().map(|(path, text)| (path.as_path(), text.as_str())))?;
+        Ok(Self { of_service, ..read })
     }
 
     /// Reads settings from what is given. Errors name the setting and where its value came from.
@@ -376,6 +381,7 @@ impl Settings {
             data,
             database,
             database_threads,
+            of_service: false,
             data_region,
             data_hosts,
             listen,
@@ -394,9 +400,13 @@ impl Settings {
         })
     }
 
-    /// Whether a flag, a variable or a file says where the database lies.
+    /// Whether a flag, a variable or a named file says where the database lies.
     pub fn names_database(&self) -> bool {
-        self.shown.iter().any(|(one, _, source)| matches!(one.name, "data" | "database") && *source != Source::Default)
+        !self.of_service
+            && self
+                .shown
+                .iter()
+                .any(|(one, _, source)| matches!(one.name, "data" | "database") && *source != Source::Default)
     }
 
     /// Every setting with its value and where it came from. Secrets and the password of the database stay hidden.

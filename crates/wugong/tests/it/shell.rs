@@ -80,6 +80,7 @@ fn a_bare_command_finds_the_settings_and_secrets_of_the_service() {
         let said = well(run(&[vec!["settings", "--explain"], more.clone()].concat())).out;
         assert!(said.contains("db.invalid") == applies && !said.contains("hush"), "{more:?}: {said}");
     }
+    assert!(!well(run(&["settings", "--explain", "--database", "copy.db"])).out.contains(&service.file("data")));
     fs::write(service.file("etc/wugong/settings.toml"), "data =").unwrap();
     assert_eq!(run(&["verify"]).code, 2);
     assert_eq!(below(&shell.0), Vec::<PathBuf>::new());
