@@ -73,6 +73,6 @@ pub(crate) fn is_note(row: &Row) -> bool {
     let labelled = first.split_once(':').is_some_and(|(label, _)| is_label(crate::names::before_bracket(label)));
     let sealed = first.contains("(盖章)") || first.contains("(签字)");
     let ruled = first.starts_with("---") && (row.cells.len() == 1 || row.filled().all(|cell| cell.starts_with("---")));
-    let is_amount = |cell: &str| cell.len() < 11 && crate::number(cell).is_ok();
+    let is_amount = |cell: &str| cell.len() < 11 && (crate::days(cell).is_ok() || crate::money(cell, "").is_ok());
     (labelled || sealed || ruled) && !row.filled().any(is_amount)
 }

@@ -17,22 +17,29 @@ pub struct Column<'n> {
     pub needed: bool,
     /// See [`Self::once`].
     pub once: bool,
+    /// See [`Self::alone`].
+    pub alone: bool,
 }
 
 impl<'n> Column<'n> {
     /// A column that must be there.
     pub const fn needed(names: &'n [&'n str]) -> Self {
-        Self { names, needed: true, once: false }
+        Self { names, needed: true, once: false, alone: false }
     }
 
     /// A column that may be missing.
     pub const fn optional(names: &'n [&'n str]) -> Self {
-        Self { names, needed: false, once: false }
+        Self { names, needed: false, once: false, alone: false }
     }
 
     /// A cell merged over several rows counts only in the first. Use it for amounts, which would otherwise multiply.
     pub const fn once(self) -> Self {
         Self { once: true, ..self }
+    }
+
+    /// Two of its names in one header are [`Error::Doubled`]. Use it where the second column may be about another person.
+    pub const fn alone(self) -> Self {
+        Self { alone: true, ..self }
     }
 }
 
@@ -151,6 +158,12 @@ impl Header {
             columns.iter().zip(&found).find_map(|(column, found)| Some((column, found.get(1)?)))
         {
             return Err(Error::Doubled { row: row.number, column: second + 1, name: name(column) });
+        }
+        for (column, names) in columns.iter().zip(&wanted).filter(|(column, _)| column.alone) {
+            let named = |(_, key): &(usize, String)| names.iter().any(|name| name == before_bracket(key));
+            if let Some((second, _)) = keys(&row).into_iter().enumerate().filter(named).nth(1) {
+                return Err(Error::Doubled { row: row.number, column: second + 1, name: row.get(second).to_owned() });
+            }
         }
         let above = rows.iter().take_while(|above| above.number < row.number).cloned().collect();
         Ok(Self { columns: found.iter().map(|found| found.first().copied()).collect(), above, keys: keys(lowest), row })

@@ -211,6 +211,9 @@ pub fn money(text: &str, unit: &str) -> Result<i64, NumberError> {
     let (value, own) = quantity(text)?;
     let bare = own.is_empty() && !text.contains(['万', '萬', '亿']);
     let power = if bare { multiplier(without_currency(unit)).0 } else { 0 };
+    if power != 0 && text.contains(['千', '仟', '百', '佰']) {
+        return Err(Ambiguous);
+    }
     if power == 0 {
         refuse_thousands_point(text)?;
     }

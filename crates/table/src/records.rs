@@ -96,6 +96,10 @@ impl<'t> Records<'t> {
             let inside = opened.map(|text| self.inside_quotes(text)).transpose()?;
             let end = self.rest.find([self.separator, '\n', '\r']).unwrap_or(self.rest.len());
             let (bare, rest) = self.rest.split_at(end);
+            // Two stray quotation marks would swallow the rows between them.
+            if inside.as_ref().is_some_and(|cell| cell.contains('\n')) && bare.starts_with(char::is_alphanumeric) {
+                return Err(Error::OpenQuote { row: self.number });
+            }
             cells.push(inside.unwrap_or_default() + bare);
             let more = rest.strip_prefix(self.separator);
             self.rest = more.unwrap_or(rest);

@@ -3,6 +3,9 @@
 use crate::sheet::split;
 use crate::{Column, Error, Header, Kind, Limits, Mismatch, Records, Row, Sheet, Total, cell_name, plain};
 
+/// Units of money above one yuan, the largest first.
+const SCALES: [&str; 5] = ["亿元", "千万元", "百万元", "万元", "千元"];
+
 /// One cell with its place. Row and column count from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell<'t> {
@@ -92,13 +95,25 @@ impl Table {
     }
 
     fn unit_at(&self, index: usize) -> Option<String> {
-        let bare = |text: &str| text.trim_matches(['(', ')', '[', ']']).trim_start_matches("单位:").to_owned();
-        let own = plain(self.header.row.get(index)).split_once(['(', '[']).map(|(_, unit)| bare(unit));
+        let bare = |text: &str| {
+            let scale =
+                SCALES.into_iter().find(|scale| text.contains(scale.trim_end_matches('元')) && !text.contains("千克"));
+            scale.unwrap_or(text.trim_matches(['(', ')', '[', ']', '】']).trim_start_matches("单位:")).to_owned()
+        };
+        let own = plain(self.header.row.get(index)).split_once(['(', '[', '【']).map(|(_, unit)| bare(unit));
         let below = self.notes.first().filter(|row| self.header.is_units(row)).map(|row| bare(&plain(row.get(index))));
-        let above = self.header.above.iter().map(|row| plain(&row.text()).replace("人民币", "")).find_map(|text| {
-            ["元", "千元", "万元", "亿元"]
+        let above = self.header.above.iter().find_map(|row| {
+            let text = plain(&row.text()).replace("人民币", "");
+            // In `总投资(万元) 12` the unit belongs to that one figure.
+            let is_title = !row.filled().any(|cell| crate::number(cell).is_ok()) && !text.contains("元):");
+            let names = |unit: &&str| {
+                text.contains(&format!("单位:{unit}")) || (is_title && text.contains(&format!("({unit})")))
+            };
+            SCALES
                 .into_iter()
-                .find(|unit| text.contains(&format!("单位:{unit}")) || text.contains(&format!("({unit})")))
+                .chain(["元"])
+                .find(names)
+                .or(text.trim_end_matches(')').ends_with("单位:万").then_some("万元"))
         });
         // A remark such as `(必填)` must not hide the unit above the table.
         let own = own.filter(|own| above.is_none() || own.contains(['元', '万', '天', '日', '时']));

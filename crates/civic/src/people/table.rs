@@ -125,6 +125,20 @@ pub fn drop_unused(table: &mut Table) {
     }
 }
 
+/// Removes the records above the header. Answers the numbers of these rows, and of rows with words only in unused columns, such as a heading.
+pub fn drop_skipped(table: &mut Table) -> Vec<usize> {
+    let shape =
+        |row: &Row| row.cells.iter().map(|cell| cell.chars().next().map(|c| c.is_ascii_digit())).collect::<Vec<_>>();
+    let records: Vec<_> = table.rows.iter().take(table::HEADER_ROWS_MAX).map(shape).collect();
+    let is_record = |row: &mut Row| row.filled().count() > 2 && records.contains(&shape(row));
+    let above: Vec<Row> = table.header.above.extract_if(.., is_record).collect();
+    let is_heading = |row: &&Row| {
+        table.header.columns.iter().flatten().all(|at| row.get(*at).is_empty())
+            && row.filled().any(|cell| cell.contains(char::is_alphabetic))
+    };
+    above.iter().chain(table.rows.iter().filter(is_heading)).map(|row| row.number).collect()
+}
+
 /// The table as tab-separated text that reads back with the same row and column numbers.
 pub fn to_text(table: &Table) -> String {
     let header = &table.header.row;
@@ -173,7 +187,7 @@ pub fn masked(text: &str) -> String {
 /// The text that a page may give back while its columns are unknown: a short, narrow list, [`masked`].
 /// Any other text came from a spreadsheet, which still has it, and may hold columns that no page may show.
 pub fn typed_by_hand(text: &str) -> Option<String> {
-    let narrow = |line: &str| !line.contains('\t') && line.matches(SEPARATORS).count() < 4;
+    let narrow = |line: &str| !line.contains('\t') && line.split(|c| SEPARATORS.contains(&c) || c == '|').count() < 5;
     (text.len() <= 1 << 16 && text.lines().all(narrow)).then(|| masked(text))
 }
 

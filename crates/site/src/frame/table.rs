@@ -8,7 +8,7 @@ use super::fields::Fields;
 use super::offload::offload;
 use super::visit::Visit;
 use super::words::W;
-use civic::people::table::{RowError, drop_unused, in_order, masked, to_text, typed_by_hand};
+use civic::people::table::{RowError, drop_skipped, drop_unused, in_order, masked, to_text, typed_by_hand};
 use civic::time::Day;
 use table::{Book, Column, Limits, Sheet, Table};
 
@@ -55,7 +55,9 @@ pub fn pasted_people(visit: &Visit, fields: &mut Fields, columns: &[Column<'_>])
     let lines = match in_order(&typed, columns) {
         Ok(ordered) => {
             let lines = masked(&ordered.unwrap_or(typed));
-            fields.push("people", &lines);
+            // A wider line came from a spreadsheet, with columns that no page may show.
+            let wide = lines.lines().any(|line| line.trim_end().split('\t').count() > columns.len());
+            fields.push("people", if wide { "" } else { &lines });
             Some(lines)
         }
         Err(fault) => {
@@ -141,6 +143,7 @@ impl Step {
                 Ok(one) => fitting.push((sheet.name.clone(), one)),
                 // A sheet of instructions may list the names of the columns one below the other.
                 Err(error @ (table::Error::Missing { .. } | table::Error::Turned)) => missing = missing.or(Some(error)),
+                Err(error @ table::Error::Doubled { .. }) => missing = Some(error),
                 Err(error) => return Err(error),
             }
         }
@@ -149,12 +152,21 @@ impl Step {
 
     fn reduce(&self, source: &str, mut notes: String) -> std::result::Result<Reduced, table::Error> {
         let whole = Table::read(source, self.columns, Limits::OFFICE)?;
+        // Each of these rows is written back as wide as the header.
+        if whole.header.row.cells.len() * (whole.repeated.len() + whole.totals.len()) > Limits::OFFICE.cells {
+            return Err(table::Error::TooLarge);
+        }
         let unread: Vec<String> = whole.unread().take(50).map(|cell| table::visible(cell.text)).collect();
         if !unread.is_empty() {
             notes.push('\n');
             notes.push_str(&self.w.t1("table-unread", "names", masked(&list(&self.w, &unread))));
         }
         let mut less = whole.clone();
+        let skipped = drop_skipped(&mut less);
+        if !skipped.is_empty() {
+            notes.push('\n');
+            notes.push_str(&self.w.t1("table-skipped-rows", "names", table::row_ranges(skipped)));
+        }
         (self.scrub)(&mut less, self.today);
         drop_unused(&mut less);
         Ok(Reduced { text: if less == whole { source.to_owned() } else { to_text(&less) }, notes })

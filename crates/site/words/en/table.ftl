@@ -4,6 +4,7 @@ table-hidden-rows = Rows { $names } are hidden or filtered out in the file, and 
 table-hidden-columns = Columns { $names } are hidden in the file. They are treated like the others.
 table-hidden-sheets = These hidden sheets were not read: { $names }.
 table-other-sheets = The other sheets were not read: { $names }.
+table-skipped-rows = Rows { $names } were not read: they stand above the headings, or hold only a subheading. Please look at them.
 table-unread = These columns are not needed. They were dropped and are not kept: { $names }.
 table-not-shown = The pasted table may hold personal data, so it is not shown again. Correct it in your spreadsheet and paste it again.
 table-same = { $first } The same goes for { $n } more rows: { $rows }.

@@ -4,6 +4,7 @@ table-hidden-rows = 第{ $names }行在文件里是隐藏的或被筛掉了，�
 table-hidden-columns = { $names }列在文件里是隐藏的，这里和别的列一样对待。
 table-hidden-sheets = 文件里有隐藏的表，没有读：{ $names }。
 table-other-sheets = 文件里别的表这次没有读：{ $names }。
+table-skipped-rows = 第{ $names }行没有读：在表头上面，或者只有一个小标题。请看一看这几行。
 table-unread = 这些列用不上，已经去掉，不会存：{ $names }。
 table-not-shown = 贴进来的表里可能有个人信息，这里不再显示。请在表格软件里改好，再贴一次。
 table-same = { $first }还有{ $n }行也是这样：第{ $rows }行。

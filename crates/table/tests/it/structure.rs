@@ -74,3 +74,14 @@ fn equal_faults_become_one_group() {
     assert_eq!(table::row_ranges((2..98).chain([104])), "2–97, 104");
     assert_eq!([26, 27, 703].map(|column| table::cell_name(5, column)), ["Z5", "AA5", "AAA5"]);
 }
+
+#[test]
+fn a_unit_applies_however_it_is_written_and_only_to_its_own_figures() {
+    for head in ["姓名,金额【万元】", "姓名,金额（单位万元）", "姓名,金额（含税，万元）", "单位：万\n姓名,金额"]
+    {
+        assert_eq!(read(&format!("{head}\n葛春,3")).unit(2), "万元", "{head}");
+    }
+    assert_eq!(read("总投资（万元）,12\n姓名,金额\n葛春,3").unit(2), "");
+    assert_eq!(table::money("3千", "万元"), Err(table::NumberError::Ambiguous));
+    assert_eq!(read("姓名,金额\n葛春,3\n村主任：何川,200元").rows.len(), 2);
+}

@@ -219,3 +219,21 @@ fn a_county_is_made_from_a_workbook_without_its_own_row() {
     let made = run(&["--sheet", "今年", "--accept-hidden"]);
     assert!(made.out.contains("with 3 places"), "{made:?}");
 }
+
+#[test]
+fn no_row_is_lost_or_misread_in_silence() {
+    on_both(|town| {
+        let who = clerk(town);
+        for (table, sentence) in [
+            ("1,杜梅,是,土家族\n户,姓名,成年,民族\n2,何川,是,土家族", "第1行没有读"),
+            ("序号,户号,姓名,年龄\n一组\n1,1,何川,50", "第2行没有读"),
+            ("户,姓名,成年,备注\n1,何川,是,\"外出\n2,杜梅,是,\n3,葛春,是,\"在家", "引号"),
+            ("户,身份证号码,姓名,身份证号\n1,990000197003041234,何小川,990000201803041234", "第4列"),
+            ("户,姓名,成年\n何川（990000197003041234）,何川,是", "存之前请看一遍"),
+        ] {
+            discreet(paste(&who, table)).says(sentence);
+        }
+        let repeated = format!("x\n备注{}户,姓名,成年\n{}", ",".repeat(8000), "x\n".repeat(19_000));
+        upload(&who, repeated.as_bytes()).is(422);
+    });
+}

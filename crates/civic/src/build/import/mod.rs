@@ -86,7 +86,8 @@ impl<'t> Reading<'t> {
 
     /// An amount of either sign, at most [`Fen::MAX`] in size, so that the sums of [`ROWS_MAX`] rows fit.
     fn money(&mut self, row: &Row, column: usize) -> Option<Fen> {
-        self.value(row, column, |text, unit| match table::money(text, unit) {
+        let own = row.filled().find(|cell| ["万", "万元", "千元"].contains(cell));
+        self.value(row, column, |text, unit| match table::money(text, own.unwrap_or(unit)) {
             Ok(fen) if fen.saturating_abs() <= Fen::MAX.fen() => Ok(Fen::new(fen)),
             Err(NumberError::Ambiguous) => Err("ledger-row-ambiguous"),
             _ => Err("ledger-row-money"),

@@ -78,8 +78,7 @@ pub fn scrub(table: &mut Table, today: Day) {
 
 fn is_identity(cell: &str) -> bool {
     let number = plain(cell);
-    let number = number.trim_start_matches('\'');
-    number.len() == 18 && birthday(number).is_some()
+    number.split(|c: char| !c.is_ascii_digit() && !"x*".contains(c)).any(|run| birthday(run).is_some())
 }
 
 /// The birthday in an identity number of 18 or 15 digits (GB 11643). The last four may be hidden or rounded, so there is no check digit to test.

@@ -20,7 +20,7 @@ pub(super) const DERIVED_NAME: &str = "推算成年";
 /// The columns that a roll may have. It needs the name, one column about the household and one about age.
 #[rustfmt::skip]
 pub const COLUMNS: &[Column] = &[
-    Column::needed(&["姓名", "成员姓名", "家庭成员姓名", "村民姓名", "居民姓名", "人员姓名", "家庭成员", "名字", "村民", "居民", "name", "full name", "person"]),
+    Column::needed(&["姓名", "成员姓名", "家庭成员姓名", "村民姓名", "居民姓名", "人员姓名", "名字", "村民", "居民", "name", "full name", "person"]),
     Column::optional(&["户", "户名", "门牌", "门牌号", "家庭", "房号", "household", "house", "family"]),
     Column::optional(&["户号", "户编号", "户籍号", "户籍编号", "家庭编号", "户序号", "户口簿号", "household number"]),
     Column::optional(&["户主姓名", "户主", "户主名", "head of household", "householder"]),
@@ -37,7 +37,7 @@ pub const COLUMNS: &[Column] = &[
     Column::optional(&[
         DERIVED_NAME, "身份证号码", "身份证号", "身份证", "公民身份号码", "公民身份证号码", "公民身份证号", "居民身份证号码", "居民身份证号", "身份证件号码",
         "身份号码", "证件号码", "证件号", "id number", "identity number",
-    ]),
+    ]).alone(),
     Column::optional(&["成年", "是否成年", "成年日期", "成年日", "满18岁", "满18岁日期", "18岁生日", "adult", "adult from", "of age"]),
     Column::optional(&["年龄", "周岁", "岁数", "age"]),
 ];

@@ -108,7 +108,7 @@ impl Groups {
             all => (place, all),
         };
         let at = above.unwrap_or_else(|| *self.by_marks.entry(key).or_insert(self.all.len()));
-        let apart = above.is_none() && at < self.all.len() && !table.has(NUMBER) && !table.has(RELATION);
+        let apart = above.is_none() && at < self.all.len() && !table.has(RELATION);
         if at == self.all.len() {
             self.all.push(Group { place, row: row.number, marks: marks.clone(), headed: false, names: Vec::new() });
         }
