@@ -81,7 +81,7 @@ fn ballots(dice: &mut Dice, kind: &str) -> String {
 /// The certificate of what `count budget` says.
 fn certified(file: &str, way: &str) -> String {
     let decided = if way.contains("--ties") { "" } else { " --ties min-cost,max-votes,lot:2026-12-18" };
-    let words = format!("budget file.pb --json {way}{decided}");
+    let words = format!("budget file.pb --json --accept budget-zero {way}{decided}");
     let asked = Command::typed(words.split_whitespace()).unwrap();
     let Ended { out, err, code, .. } = asked.run(Lang::En, &|_| Ok(file.as_bytes().to_vec()));
     assert_eq!(code, 0, "{words}: {err}\n{file}");

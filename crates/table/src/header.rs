@@ -159,7 +159,7 @@ impl Header {
         {
             return Err(Error::Doubled { row: row.number, column: second + 1, name: name(column) });
         }
-        for (column, names) in columns.iter().zip(&wanted).filter(|(column, _)| column.alone) {
+        for (_, names) in columns.iter().zip(&wanted).filter(|(column, _)| column.alone) {
             let named = |(_, key): &(usize, String)| names.iter().any(|name| name == before_bracket(key));
             if let Some((second, _)) = keys(&row).into_iter().enumerate().filter(named).nth(1) {
                 return Err(Error::Doubled { row: row.number, column: second + 1, name: row.get(second).to_owned() });

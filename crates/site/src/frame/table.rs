@@ -7,7 +7,7 @@ use super::error::{Error, Result};
 use super::fields::Fields;
 use super::offload::offload;
 use super::visit::Visit;
-use super::words::W;
+use super::words::{Lang, W};
 use civic::people::table::{RowError, drop_skipped, drop_unused, in_order, masked, to_text, typed_by_hand};
 use civic::time::Day;
 use table::{Book, Column, Limits, Sheet, Table};
@@ -55,9 +55,7 @@ pub fn pasted_people(visit: &Visit, fields: &mut Fields, columns: &[Column<'_>])
     let lines = match in_order(&typed, columns) {
         Ok(ordered) => {
             let lines = masked(&ordered.unwrap_or(typed));
-            // A wider line came from a spreadsheet, with columns that no page may show.
-            let wide = lines.lines().any(|line| line.trim_end().split('\t').count() > columns.len());
-            fields.push("people", if wide { "" } else { &lines });
+            fields.push("people", &lines);
             Some(lines)
         }
         Err(fault) => {
@@ -119,7 +117,7 @@ impl Step {
                 fields.wrong("sheet", self.w.t("table-choose-sheet"));
             }
             Err(error) => {
-                fields.wrong(field, self.w.refusal(&RowError::from(error.clone()), &self.today));
+                fields.wrong(field, self.w.refusal(&RowError::from(self.in_own_language(error.clone())), &self.today));
                 match typed_by_hand(&pasted) {
                     Some(text) => fields.push("table", &text),
                     None => fields.push("table_note", &self.w.t("table-not-shown")),
@@ -127,6 +125,19 @@ impl Step {
             }
         }
         None
+    }
+
+    /// The reader names a missing column by its first name, which is Chinese.
+    fn in_own_language(&self, mut error: table::Error) -> table::Error {
+        if let (table::Error::Missing { names, .. }, Lang::En) = (&mut error, self.w.lang) {
+            for name in names {
+                let column = self.columns.iter().find(|column| column.names.first() == Some(&name.as_str()));
+                if let Some(english) = column.and_then(|column| column.names.iter().find(|one| one.is_ascii())) {
+                    *name = (*english).to_owned();
+                }
+            }
+        }
+        error
     }
 
     /// The sheets that hold such a table, by name; at least one.

@@ -70,7 +70,8 @@ fn cut_the_network() {
         assert!((3..19).contains(&began.elapsed().as_secs()), "{county}: {:?}", began.elapsed());
     }
     assert!(in_a_statement.join().unwrap().is_err());
-    assert!(began.elapsed() < Duration::from_secs(30), "the program notices the cut too");
+    // It notices as soon as the server does, and then tries to connect four times for five seconds.
+    assert!(began.elapsed() < Duration::from_secs(60), "the program notices the cut too");
 }
 
 fn in_a_namespace() {

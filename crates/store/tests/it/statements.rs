@@ -104,8 +104,10 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT DISTINCT t.", "a removal reads every text of a place; it is rare, and requests are limited"),
     ("SELECT DISTINCT r.id, r.name FROM resident r", "places are some thousand rows; their people are found by key"),
     ("WITH RECURSIVE letter ", "it walks through a text, and finds names by an index"),
-    ("WITH waiting AS ", "an index holds the accounts that wait alone"),
-    ("SELECT CAST(1 AS BIGINT) FROM entry WHERE county_id = $1 AND seq IS NULL", "the same"),
+    (
+        "SELECT CAST(1 AS BIGINT) FROM entry WHERE county_id = $1 AND seq IS NULL",
+        "an index holds only the unsealed entries",
+    ),
     ("SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash FROM entry", "the same"),
     ("SELECT at FROM entry WHERE county_id = $1 AND seq IS NULL", "the same"),
     ("SELECT entry_id, matter_id FROM entry_matter WHERE county_id = $1 AND entry_id IN", "the same"),

@@ -72,7 +72,7 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
         correct.clone().set("until", "2026-07-10").send().is(422).says("要贴满");
         correct.set("plain", "防汛款是3,000元。").send().is(303);
         town.at("2026-07-17 9:00");
-        committee.get(&format!("{sheet}/correct")).is(200);
+        committee.get(&format!("{sheet}/correct")).is(303);
         assert!(town.verify().problems.is_empty());
     });
 }

@@ -120,7 +120,7 @@ fn from_the_plate_on_the_road_one_walks_back_to_the_first_slip() {
         told(shut.form_ending("/facility")).send().is(422);
         open_manage(town, &who, &passed.number);
         let form = || told(who.get(&format!("/m/{}/facility", passed.number)).ok().form_ending("/facility"));
-        form().set("cost", "六百").send().is(422).says("请写钱数");
+        form().set("cost", "几百").send().is(422).says("请写钱数");
         form().set("cost_source", "").send().is(422).says("就写清楚从哪里来");
         form().set("contact", " ").send().is(422).says("这里要写");
         let made = form();
@@ -264,15 +264,11 @@ fn a_convention_that_punishes_is_refused_with_the_words_and_the_law_beside_the_f
             .says("不用了");
         anybody.get(&page).ok().click("看接替它的公约").ok().says("每月两次");
         who.get(&format!("{next}/end")).ok().form_ending("/end").send().is(422).says("这里要写");
+        let stale = who.get(&format!("{next}/end")).ok().form_ending("/end");
         who.get(&format!("{next}/end")).ok().form_ending("/end").set("reason", "路改道了").send().is(303);
         anybody.get(&next).ok().says("路改道了");
-        who.get(&format!("{next}/end"))
-            .ok()
-            .form_ending("/end")
-            .set("reason", "再来")
-            .send()
-            .is(422)
-            .says("不能这样做");
+        who.get(&format!("{next}/end")).is(303);
+        stale.set("reason", "再来").send().is(422).says("不能这样做");
         assert!(town.verify().problems.is_empty());
     });
 }

@@ -378,7 +378,10 @@ fn the_doctor_knows_the_server_of_the_database_too() {
     let ended = place.run(&["doctor", "--json", "--database", town.db.url()]);
     let found: serde_json::Value = serde_json::from_str(&ended.out).unwrap();
     let of = |what: &str| found.as_array().unwrap().iter().find(|one| one["what"] == what).unwrap().clone();
-    for what in ["database", "schema", "clock", "county"] {
+    // The town's record ends months ago, which deserves a look. A clock that differs from the database's would be wrong.
+    assert!(of("clock")["found"].as_str().unwrap().contains("no entry for over a month"), "{found}");
+    assert_eq!(found.as_array().unwrap().iter().filter(|one| one["what"] == "clock").count(), 1, "{found}");
+    for what in ["database", "schema", "county"] {
         assert_eq!(of(what)["grade"], "good", "{what}: {found}");
     }
     // Version and order of texts stand there, so that nobody has to ask the server for them.

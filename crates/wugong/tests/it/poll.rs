@@ -133,7 +133,7 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         typed.clone().set("options", "路灯，12000\n护栏").send().is(422).says("第2行看不懂");
         typed.clone().set("options", "路灯，12000").send().is(422).says("至少要有两件");
         typed.clone().set("options", "路灯，12000\nZX-2026-999，5").send().is(422).says("编号ZX-2026-999找不到");
-        typed.set("options", OPTIONS).set("budget", "六万").send().is(422).says("请写一共多少钱");
+        typed.set("options", OPTIONS).set("budget", "很多").send().is(422).says("请写一共多少钱");
         let poll = made(&who, &number);
         town.visitor().get(&format!("/m/{number}")).ok().says("请大家勾选");
         let stage = people[0].get("/p/429990101201-H01/stages/decide").ok();
