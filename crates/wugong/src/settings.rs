@@ -485,7 +485,7 @@ pub fn document() -> String {
          You can give each setting as a flag (`--base-url`), an environment variable (`WUGONG_BASE_URL`) or a key in a TOML file (`base_url`).\n\
          Name the file with `--settings FILE` or `WUGONG_SETTINGS`. Flags override the environment, and the environment overrides the file.\n\
          Without either, Wugong reads `/etc/wugong/settings.toml` and the `WUGONG_NAME=value` lines of `/etc/wugong/secrets`, as the service does.\n\
-         It ignores both if `--data` or `WUGONG_DATA` names another folder than that file. Write absolute paths into the file.\n\
+         It ignores both if a flag or variable names another `data` folder, or a `database` without a folder. Write absolute paths into the file.\n\
          `wugong settings --explain` prints each value and its source. Wugong refuses to start with an unknown setting.\n\n\
          | name | default | meaning |\n\
          |---|---|---|\n",

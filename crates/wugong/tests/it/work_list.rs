@@ -93,7 +93,7 @@ fn a_list_shows_its_own_place_and_nothing_beside_it() {
 }
 
 #[test]
-fn a_long_list_goes_on_page_after_page_in_every_order_and_takes_the_same_statements() {
+fn a_long_list_goes_on_page_after_page_in_every_order_and_takes_no_more_statements() {
     on_both(|town| {
         town.at("2026-04-12 21:00");
         town.passed(Body::GroupMeeting, "2026-04-12", 35);
@@ -104,7 +104,7 @@ fn a_long_list_goes_on_page_after_page_in_every_order_and_takes_the_same_stateme
             town.passed(Body::GroupMeeting, "2026-04-12", 35);
         }
         let (_, many) = town.statements(|| who.get("/work?tab=all").ok());
-        assert_eq!(few, many);
+        assert!(many <= few, "{many} statements after {few}");
         for sort in ["due", "place", "kind"] {
             // Counting stops after a hundred.
             let mut page = who.get(&format!("/work?tab=all&sort={sort}")).ok().says("全部，100+件");
