@@ -244,7 +244,7 @@ pub(super) fn adult_from(age: Age, today: Day) -> Option<Day> {
 fn corrected(row: &Row, resident: &Resident, today: Day, notes: &mut Vec<RowError>) -> Option<Day> {
     let right = match row.age {
         Age::From(day) => rounded(day, today),
-        // What is known is more exact than a span.
+        // The stored day is more exact than a span.
         Age::Between(first, last) if (first..=last).contains(&resident.adult_from) => return None,
         Age::Between(_, day) => {
             note_year(row, today, notes);
