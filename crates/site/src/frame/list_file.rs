@@ -70,7 +70,7 @@ pub enum ListFile {
 }
 
 impl ListFile {
-    /// What was asked for with `as=csv` or `as=xlsx`.
+    /// Reads the format from `as=csv` or `as=xlsx`; `None` for any other value.
     pub fn asked(asked: &Fields) -> Option<Self> {
         match (asked.is("as", "csv"), asked.is("as", "xlsx")) {
             (true, _) => Some(Self::Csv),
