@@ -30,6 +30,11 @@ const GROUP_TRIES_MAX: u32 = 2;
 /// Writes of one county, in the order in which they came.
 type Line = VecDeque<Unit>;
 
+/// Takes writes from the front of a line, one for each item that is asked for. It drops those whose callers have left.
+fn awaited(line: &mut Line) -> impl Iterator<Item = Unit> {
+    std::iter::from_fn(move || line.pop_front()).filter(|unit| !unit.abandoned())
+}
+
 /// What the threads of one pool share.
 struct Pool {
     address: Arc<Address>,
@@ -114,16 +119,7 @@ impl Pool {
     /// The next writes of a county whose callers still wait; without any its line is closed.
     fn next_group(&self, county: Option<Uuid>) -> Vec<Unit> {
         let mut lines = self.lines();
-        let mut group = Vec::new();
-        if let Some(line) = lines.get_mut(&county) {
-            while group.len() < GROUP_MAX
-                && let Some(unit) = line.pop_front()
-            {
-                if !unit.abandoned() {
-                    group.push(unit);
-                }
-            }
-        }
+        let group: Vec<Unit> = lines.get_mut(&county).into_iter().flat_map(awaited).take(GROUP_MAX).collect();
         if group.is_empty() {
             lines.remove(&county);
         }
@@ -132,9 +128,7 @@ impl Pool {
 
     /// The next write of a county whose caller still waits. The line stays open.
     fn next(&self, county: Option<Uuid>) -> Option<Unit> {
-        let mut lines = self.lines();
-        let line = lines.get_mut(&county)?;
-        std::iter::from_fn(|| line.pop_front()).find(|unit| !unit.abandoned())
+        awaited(self.lines().get_mut(&county)?).next()
     }
 
     /// Runs a unit in a transaction of its own, and answers it.

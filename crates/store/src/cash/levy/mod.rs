@@ -12,7 +12,7 @@ use civic::build::workday::Workdays;
 use civic::cash::levy::{Levy, Owed, Plan, Rate, Rest, Sums, Totals};
 use civic::cash::purse::PurseKind;
 use civic::id::{LevyId, MatterId, MeetingId, PlaceId, ProjectId, ResolutionId};
-use civic::money::Fen;
+use civic::money::{Fen, total};
 use civic::time::Day;
 use civic::token::Token;
 use civic::wait::Parent;
@@ -181,12 +181,12 @@ pub fn of_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Levy>> {
 
 /// The sums of all levies of a project; zeros if it has none.
 pub fn totals(tx: &mut Tx<'_>, project: ProjectId) -> Result<Totals> {
-    let (mut owed, mut came, mut rests) = (Owed::default(), Owed::default(), 0_i64);
-    for one in of_project(tx, project)? {
+    let (levies, mut owed, mut came) = (of_project(tx, project)?, Owed::default(), Owed::default());
+    for one in &levies {
         (owed, came) = (owed.plus(one.sums.owed), came.plus(receipt::confirmed(tx, one.id)?));
-        rests = rests.saturating_add(one.rest.map_or(0, |rest| rest.amount.fen()));
     }
-    let paid = Fen::new(came.money.fen().saturating_sub(rests));
+    let rests = total(levies.iter().filter_map(|one| one.rest).map(|rest| rest.amount));
+    let paid = Fen::new(came.money.fen().saturating_sub(rests.fen()));
     Ok(Totals { levied: owed.money, paid, days_levied: owed.days, days_done: came.days })
 }
 
