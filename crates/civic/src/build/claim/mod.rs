@@ -9,7 +9,7 @@
 mod payment;
 mod settlement;
 
-pub use payment::{Payment, PaymentForm, due, entered, paid, pay};
+pub use payment::{Payment, PaymentForm, due, entered, paid, pay, used};
 pub use settlement::{Afresh, Settlement, afresh, settle};
 
 use crate::build::award::{Gap, Known, Reckoned, left};

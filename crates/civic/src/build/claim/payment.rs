@@ -75,6 +75,15 @@ pub fn entered(payments: &[Payment]) -> Fen {
     sum(payments, |one| one.state != PaymentState::Refused)
 }
 
+/// The part of an award that no further payment may take. A return frees its part only once it is confirmed, because the village
+/// may still dispute it.
+pub fn used(payments: &[Payment]) -> Fen {
+    sum(payments, |one| match one.kind {
+        PaymentKind::Paid => one.state != PaymentState::Refused,
+        PaymentKind::Back => one.state == PaymentState::Confirmed,
+    })
+}
+
 /// What of an approved award may be paid by `today`: the instalments whose event has come, and what is held back once its months after
 /// the acceptance are over. `began` and `accepted` are the days of the project.
 pub fn due(scheme: &AwardScheme, award: Fen, began: Option<Day>, accepted: Option<Day>, today: Day) -> Fen {
@@ -129,7 +138,7 @@ pub fn pay(
     }
     let amount = Fen::parse_positive(form.amount);
     let amount = faults.take(amount.ok_or(ClaimRefusal::Amount));
-    let has = entered(before);
+    let has = used(before);
     if let Some(amount) = amount {
         match form.kind {
             PaymentKind::Paid => {

@@ -177,6 +177,18 @@ fn a_wrong_entry_is_put_right_by_a_further_one() {
 }
 
 #[test]
+fn a_return_makes_room_for_a_payment_only_once_it_is_confirmed() {
+    let claim = Claim { settled: Some(yuan(1_000)), ..approved() };
+    let whole = seen(try_pay(&claim, &money("1000"), &[]).unwrap());
+    let back = PaymentForm { kind: PaymentKind::Back, corrects: Some(1), reason: "多记了500", ..money("500") };
+    let waiting = try_pay(&claim, &back, std::slice::from_ref(&whole)).unwrap();
+    // If the village disputed the return after a further payment, it would have 1,500 yuan of an award of 1,000.
+    let early = try_pay(&claim, &money("500"), &[whole.clone(), waiting.clone()]);
+    assert_eq!(early.unwrap_err(), [ClaimRefusal::TooMuch { left: yuan(0) }]);
+    assert!(try_pay(&claim, &money("500"), &[whole, seen(waiting)]).is_ok());
+}
+
+#[test]
 fn a_payment_names_its_day_its_office_and_its_voucher() {
     let bare = PaymentForm { day: None, office: " ", voucher: "6222021234567890", ..money("0") };
     let refused = try_pay(&approved(), &bare, &[]).unwrap_err();

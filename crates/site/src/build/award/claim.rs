@@ -230,7 +230,7 @@ pub(super) fn show_page(visit: &Visit, found: &Found, f: Fields) -> Result<Respo
             })
             .collect(),
         paid: w.money(&paid),
-        rest: w.money(&left(found.award(), has)),
+        rest: w.money(&left(found.award(), law::used(&found.payments))),
         pay: decides && approved,
         dispute: found
             .payments

@@ -32,10 +32,8 @@ struct PayPage {
 fn pay_page(visit: &Visit, found: &Found, f: Fields) -> Page<PayPage> {
     let w = visit.w();
     let id = found.claim.id;
-    let rest = left(
-        due(found.scheme.as_ref(), found.award(), &found.loaded.project, visit.today),
-        law::entered(&found.payments),
-    );
+    let rest =
+        left(due(found.scheme.as_ref(), found.award(), &found.loaded.project, visit.today), law::used(&found.payments));
     let paid = |one: &&Payment| one.kind == PaymentKind::Paid && one.state == PaymentState::Confirmed;
     Page(PayPage {
         about: found.loaded.about(&w),
