@@ -233,6 +233,8 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
         };
         let first = part("东巷路一段");
         anybody.get(&first).ok().says("不用等上级审核").hides("更高一档");
+        who.get(&format!("{first}/procedure")).ok().hides("更大的钱数");
+        who.get(&page).ok().says("重新报，或者报一个更大的钱数");
         part("东巷路二段");
         anybody.get(&first).ok().says("合起来是99,999.98元");
         assert_eq!(town.verify().problems, []);

@@ -147,6 +147,16 @@ impl Procedure {
         })
     }
 
+    /// Whether the committee can have a reason to [`Procedure::ask`]: the offices were asked before, or the works have begun and a
+    /// larger sum within the limit would need them. Before the works, a change order asks by itself.
+    pub fn may_ask(&self, project: &Project, rule: Option<&Thresholds>, today: Day) -> bool {
+        let room = |limit: Limit| Fen::new(limit.most.fen().saturating_sub(self.committed().fen()));
+        let most = self.limit.map_or(Fen::MAX, room);
+        let grows = project.begun_on.is_some() && most > project.budget.total();
+        let needs = grows && rule.is_some_and(|rule| self.steps(project, most, rule, today).township);
+        project.is_at_work() && (needs || !self.appraisals.is_empty())
+    }
+
     /// The committee asks the offices to approve `typed` yuan: again after a return, or before a change order during the works.
     pub fn ask(
         &self,

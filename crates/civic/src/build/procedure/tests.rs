@@ -80,6 +80,18 @@ fn sign(form: &ContractForm<'_>) -> Result<Tender, Vec<TenderRefusal>> {
 }
 
 #[test]
+fn the_committee_may_ask_only_where_an_office_was_asked_or_a_larger_sum_would_need_one() {
+    use ProjectState::{Building, Built, Planned};
+    let up_to = |most| Procedure { limit: limit::of(&[decided(Some(most), None)], None), ..Procedure::default() };
+    let may = |procedure: &Procedure, state| procedure.may_ask(&of("4万", state), Some(&rule().value), today());
+    assert!(may(&up_to("5万"), Building) && !may(&up_to("49999.99"), Building));
+    assert!(!may(&up_to("5万"), Planned), "the change order asks by itself");
+    assert!(!up_to("5万").may_ask(&of("4万", Building), None, today()));
+    let before = Procedure { appraisals: vec![asked("4万", false)], ..up_to("4万") };
+    assert!(may(&before, Planned) && !may(&before, Built));
+}
+
+#[test]
 fn each_threshold_includes_its_number() {
     let due = |sum| {
         let due = publish(&Procedure::default(), sum).unwrap();

@@ -67,7 +67,7 @@ pub(in crate::build) async fn outlook(
         verdict: raised.map(|sum| verdict(&procedure, sum, on, value, &w)).unwrap_or_default(),
         above: refusal.map(|refusal| (w.refusal(&refusal, &visit.today), format!("/m/{number}/prepare"))),
         ask: published
-            .filter(|one| one.begun_on.is_some() && value.is_some())
+            .filter(|one| one.begun_on.is_some() && value.is_some() && procedure.may_ask(one, value, visit.today))
             .map(|one| format!("/projects/{}/procedure#ask", one.id)),
         limit: limit(&procedure, &w),
         ladder: value.map(|rule| ladder(&w, rule)).unwrap_or_default(),

@@ -210,7 +210,7 @@ pub(super) fn page(visit: &Visit, known: &Known, f: Fields) -> Page<ProcedurePag
         };
         visit.could(action, &path).then(|| (format!("{project}/{end}"), last.id.to_string()))
     });
-    let ruled = known.rule.is_some() || !procedure.appraisals.is_empty();
+    let may_ask = procedure.may_ask(one, known.rule.as_ref().map(|rule| &rule.value), today);
     let parts = known.split.iter().flat_map(|split| &split.parts);
     Page(ProcedurePage {
         number: known.loaded.number(),
@@ -226,7 +226,7 @@ pub(super) fn page(visit: &Visit, known: &Known, f: Fields) -> Page<ProcedurePag
         rule: known.rule.as_ref().map(|rule| rule_href(&rule.rule)),
         appraisals: procedure.appraisals.iter().map(|one| appraisal_view(one, &w, today)).collect(),
         answer,
-        asks: ruled && one.is_at_work() && visit.could(Action::PlanProject, &path),
+        asks: may_ask && visit.could(Action::PlanProject, &path),
         tender: procedure.tender.as_ref().map(|tender| tender_view(visit, known, tender)),
         project,
         f: filled(f, known, today),

@@ -94,6 +94,7 @@ appraisal-opinion-hint = Everybody will read it. To send it back, say why.
 appraisal-agree = Agree
 appraisal-return = Send back
 appraisal-ask = Ask again, or for a larger sum
+appraisal-ask-larger = Ask for a larger sum
 appraisal-ask-text = Ask again here after a request came back. During the works, ask here for a larger sum before you change the budget.
 appraisal-sum = Sum in yuan
 appraisal-reason = Why; everybody will read it

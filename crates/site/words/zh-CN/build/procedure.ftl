@@ -94,6 +94,7 @@ appraisal-opinion-hint = 大家都会看到。退回的话一定要写为什么�
 appraisal-agree = 同意
 appraisal-return = 退回
 appraisal-ask = 重新报，或者报一个更大的钱数
+appraisal-ask-larger = 报一个更大的钱数
 appraisal-ask-text = 退回以后改好了，在这里重新报。开工以后要加钱，也先在这里报，同意了再改预算。
 appraisal-sum = 报多少元
 appraisal-reason = 为什么，大家都会看到
