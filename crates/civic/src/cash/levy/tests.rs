@@ -7,6 +7,7 @@ use crate::rules::overlay::{Draft, Setting};
 use crate::rules::{Activation, CALENDAR_CN, Evidence, InForce, Label, NATIONAL_2026, Pack, Rules};
 use crate::states;
 use crate::token::Token;
+use proptest::prelude::*;
 use std::collections::BTreeSet;
 
 fn day(text: &str) -> Day {
@@ -231,6 +232,61 @@ fn the_caps_hold_for_each_person_over_all_levies_of_the_year() {
     assert_eq!(beside(labourer, 2000, 32), Ok(()));
     assert!(matches!(beside(labourer, 0, 33), Err(LevyRefusal::DaysCap { .. })));
     assert_eq!(beside(Head { resident: id(7), ..payer }, 2000, 0), Ok(()), "another village's person takes no room");
+}
+
+/// A household with these people.
+fn household(heads: Vec<Head>) -> Due {
+    let (less, instead) = (Owed::default(), Fen::default());
+    Due { id: id(4), levy: id(2), matter: id(3), household: id(4), heads, signature: None, less, instead, version: 1 }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(64))]
+
+    /// A levy is its fen, its quarters of a day, whether labourers pay too, and for each of four people whether it asks them and with which marks.
+    #[test]
+    fn a_levy_is_taken_exactly_if_it_leaves_everybody_within_the_caps_of_the_year(
+        levies in prop::collection::vec(
+            (0..=1200_i64, 0..=24_i64, any::<bool>(), prop::collection::vec(prop::option::of((any::<bool>(), 0..6_usize)), 4)),
+            1..12,
+        ),
+    ) {
+        const CODES: [Option<Exemption>; 6] = [Some(Exemption::A), Some(Exemption::B), Some(Exemption::C), None, None, None];
+        let rules = rules(LevyTerms { both: true, ..county() });
+        let in_force = on(&rules, "2026-04-01");
+        // The fen and quarters of each person in the levies that were taken.
+        let (mut year, mut elsewhere) = ([(0_i64, 0_i64); 4], Vec::new());
+        for (fen, quarters, both, people) in levies {
+            let (mut after, mut heads) = (year, Vec::new());
+            for ((n, marks), sums) in (10_u128..).zip(people).zip(&mut after) {
+                let Some((labourer, code)) = marks else { continue };
+                let called = labourer && quarters > 0;
+                sums.0 += if code == 0 || code == 2 || (called && !both) { 0 } else { fen };
+                sums.1 += if code == 0 || code == 1 || !called { 0 } else { quarters };
+                heads.push(Head { resident: id(n), labourer, exemption: CODES[code] });
+            }
+            let rate = Rate { each: Fen::new(fen), days: Workdays::quarters(quarters), both };
+            let dues: Vec<Due> = heads.chunks(2).map(|two| household(two.to_vec())).collect();
+            let taken = within_caps(rate, &dues, &elsewhere, &in_force).is_ok();
+            prop_assert_eq!(taken, after.iter().all(|(fen, quarters)| *fen <= 2000 && *quarters <= 40));
+            if taken {
+                year = after;
+                elsewhere.extend(heads.into_iter().map(|head| (head, rate)));
+            }
+        }
+        // Whatever was drawn, each person can be asked for the rest of both caps and for nothing more.
+        for (n, (fen, quarters)) in (10_u128..).zip(year) {
+            let dues = [household(vec![Head { resident: id(n), labourer: true, exemption: None }])];
+            let beyond = |more_fen: i64, more_quarters: i64| {
+                let (each, days) = (Fen::new(2000 - fen + more_fen), Workdays::quarters(40 - quarters + more_quarters));
+                within_caps(Rate { each, days, both: true }, &dues, &elsewhere, &in_force)
+            };
+            prop_assert_eq!(beyond(0, 0), Ok(()));
+            let money = matches!(beyond(1, 0), Err(LevyRefusal::MoneyCap { free, .. }) if free.fen() == 2000 - fen);
+            let labour = matches!(beyond(0, 1), Err(LevyRefusal::DaysCap { .. }));
+            prop_assert!(money && labour);
+        }
+    }
 }
 
 #[test]
