@@ -25,6 +25,7 @@ mod bodies;
 mod cash;
 mod cash_files;
 mod cash_history;
+mod cash_other_book;
 mod cash_rules;
 mod cashbook;
 mod chat_list;
