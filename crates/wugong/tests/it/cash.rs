@@ -37,7 +37,8 @@ pub fn opened(town: &Town, own: &str) -> Cash {
     opened_on(town, own, town.today())
 }
 
-fn opened_on(town: &Town, own: &str, first: civic::time::Day) -> Cash {
+/// As [`opened`], with an earlier first day.
+pub fn opened_on(town: &Town, own: &str, first: civic::time::Day) -> Cash {
     let (village, reporter) = (town.village, town.staff_account(Post::Committee, town.village));
     let (book, bank) = town.deed(move |deed| {
         Ok(cashbook::open(deed, village, LegalBody::Committee, reporter, first, ("农商银行", "6688"))?.unwrap())

@@ -1,5 +1,5 @@
 //! Histories of bills that many people make at once, and the invariants of the cash book that hold after each of them.
-//! `kill_cash` makes such a history while the program is killed.
+//! `kill_cash` makes such a history while the program is killed. `cash_contest` adds months, awards, levies and gifts in kind.
 
 use crate::cash;
 use crate::town::on_both;
@@ -55,9 +55,10 @@ impl Step {
 }
 
 /// A member of staff in a post.
-pub fn staff(deed: &mut Deed<'_, '_>, place: PlaceId, post: Post, login: &str) -> store::Result<AccountId> {
-    let (today, account, id) = (deed.today, deed.id(), deed.id());
-    deed.put(&civic::people::account::staff(account, login, "柳村官", place, today).unwrap(), Verb::Create)?;
+pub fn staff(deed: &mut Deed<'_, '_>, place: PlaceId, post: Post, name: &str) -> store::Result<AccountId> {
+    let (today, account, id): (_, AccountId, _) = (deed.today, deed.id(), deed.id());
+    let login = format!("staff-{}", &account.uuid().simple().to_string()[14..]);
+    deed.put(&civic::people::account::staff(account, &login, name, place, today).unwrap(), Verb::Create)?;
     let standing = Standing { id, account, place, organisation: None, post, from: today, until: None, document: None };
     deed.put(&standing, Verb::Create)?;
     Ok(account)
@@ -70,13 +71,24 @@ pub fn checked(
     (book, approver): (CashbookId, AccountId),
     many: usize,
 ) -> store::Result<Vec<BillId>> {
+    let bill = |n: usize| ((n % 5 == 4).then_some(approver), Form { payee: format!("{n}号店"), ..Form::default() });
+    checked_of(deed, folder, (book, Earmark::Own), &(0..many).map(bill).collect::<Vec<_>>())
+}
+
+/// Bills of one yuan of a purse that lack only their approval. Each has its payee, and perhaps a handler of its own.
+pub fn checked_of(
+    deed: &mut Deed<'_, '_>,
+    folder: &Folder,
+    (book, earmark): (CashbookId, Earmark),
+    payees: &[(Option<AccountId>, Form)],
+) -> store::Result<Vec<BillId>> {
     let (place, rules) = (deed.get(book)?.village, Rules::default());
-    let own = purse::of(deed, book, Earmark::Own)?.id;
-    let handler = staff(deed, place, Post::Committee, "jingshou")?;
-    let checker = staff(deed, place, Post::Supervision, "jianwei")?;
+    let purse = purse::of(deed, book, earmark)?.id;
+    let handler = staff(deed, place, Post::Committee, "何经手")?;
+    let checker = staff(deed, place, Post::Supervision, "宋监委")?;
     let mut bills = Vec::new();
-    for n in 0..many {
-        let bytes = format!("%PDF-1.4\n% {n}\n%%EOF\n").into_bytes();
+    for (n, (own_handler, payee)) in payees.iter().enumerate() {
+        let bytes = format!("%PDF-1.4\n% {purse} {n}\n%%EOF\n").into_bytes();
         let file = File {
             id: deed.id(),
             digest: folder.keep(&bytes).unwrap(),
@@ -88,15 +100,15 @@ pub fn checked(
         files::put(deed.tx, &file)?;
         let form = Form {
             purpose: "碎石".into(),
-            payee: format!("{n}号店"),
             amount: "1".into(),
             day: Some(deed.today),
-            purse: Some(own),
+            purse: Some(purse),
             item: Some(Item::Office),
             witness: "任师傅".into(),
-            ..Form::default()
+            another: true,
+            ..payee.clone()
         };
-        deed.actor = Actor { account: Some(if n % 5 == 4 { approver } else { handler }), post: Some(Post::Committee) };
+        deed.actor = Actor { account: Some(own_handler.unwrap_or(handler)), post: Some(Post::Committee) };
         let id = bill::write(deed, &rules, book, About::Book, &form, &[file.id])?.unwrap().id;
         deed.actor = Actor { account: Some(checker), post: Some(Post::Supervision) };
         bill::sign(deed, &rules, id, Role::Checker)?.unwrap();
@@ -105,15 +117,15 @@ pub fn checked(
     Ok(bills)
 }
 
-/// A book with one purse, as the database has it.
+/// A county's only book, as the database has it.
 pub struct History {
     pub journal: Vec<Movement>,
     balances: Balances,
     tills: Vec<Till>,
-    own: PurseId,
+    purses: BTreeMap<PurseId, Earmark>,
     bills: Vec<Bill>,
-    /// Id, bill, state, held fen and paid fen.
-    holds: Vec<(Uuid, Uuid, String, i64, i64)>,
+    /// Id, bill, state, purse, held fen and paid fen.
+    holds: Vec<(Uuid, Uuid, String, PurseId, i64, i64)>,
 }
 
 impl History {
@@ -124,9 +136,12 @@ impl History {
             journal,
             balances: balance::now(tx, book)?,
             tills: till::of_book(tx, book)?,
-            own: purse::find(tx, book, Earmark::Own)?.unwrap().id,
+            purses: purse::of_book(tx, book)?.iter().map(|one| (one.purse.id, one.purse.earmark)).collect(),
             bills: bill::page(tx, book, 0, 1000)?,
-            holds: tx.all("SELECT id, cause_id, state, amount_fen, paid_fen FROM hold WHERE county_id = $1", &[])?,
+            holds: tx.all(
+                "SELECT id, cause_id, state, purse_id, amount_fen, paid_fen FROM hold WHERE county_id = $1",
+                &[],
+            )?,
         })
     }
 
@@ -137,7 +152,10 @@ impl History {
             assert!(one.number == number && one.amount.fen() > 0 && one.from != one.to, "{one:?}");
             for (end, change) in [(one.from, -one.amount.fen()), (one.to, one.amount.fen())] {
                 let Some(cell) = end else { continue };
-                assert!(cell.purse == self.own && self.tills.iter().any(|till| till.id == cell.till), "{one:?}");
+                assert!(
+                    self.purses.contains_key(&cell.purse) && self.tills.iter().any(|till| till.id == cell.till),
+                    "{one:?}"
+                );
                 let sum = cells.entry(cell).or_default();
                 *sum += change;
                 assert!(*sum >= 0, "a cell is below zero after movement {number}");
@@ -152,9 +170,13 @@ impl History {
         let all: i64 = cells.values().sum();
         assert_eq!(self.balances.total().fen(), all);
         assert_eq!(self.drafted(), all, "accounts 101 and 102 of the drafts are the tills");
-        let held: i64 = self.holds.iter().filter(|(_, _, state, ..)| state == "open").map(|(.., fen, _)| *fen).sum();
-        assert!(held <= all, "{held} fen are held of {all}");
-        assert_eq!(self.balances.free(self.own), Fen::new(all - held));
+        for purse in self.purses.keys() {
+            let there: i64 = cells.iter().filter(|(cell, _)| cell.purse == *purse).map(|(_, sum)| *sum).sum();
+            let open = self.holds.iter().filter(|(_, _, state, of, ..)| state == "open" && of == purse);
+            let held: i64 = open.map(|(.., fen, _)| *fen).sum();
+            assert!(held <= there, "{held} fen are held of {there}");
+            assert_eq!(self.balances.free(*purse), Fen::new(there - held));
+        }
         self.bills.iter().for_each(|one| self.agrees_with(one));
     }
 
@@ -162,8 +184,7 @@ impl History {
     fn drafted(&self) -> i64 {
         let period = Period::year_to(self.journal.iter().map(|one| one.day).max().unwrap());
         let tills = self.tills.iter().map(|one| (one.id, one.kind)).collect();
-        let purses = BTreeMap::from([(self.own, Earmark::Own)]);
-        let mut drafting = Drafting::new(period, tills, purses, BTreeMap::new()).unwrap();
+        let mut drafting = Drafting::new(period, tills, self.purses.clone(), BTreeMap::new()).unwrap();
         self.journal.iter().for_each(|one| drafting.add(one).unwrap());
         let drafts = drafting.finish(None).unwrap();
         let money = |account: &Account| i64::from(["101", "102"].contains(&account.code));
@@ -199,9 +220,9 @@ impl History {
         assert_eq!(signers.iter().collect::<BTreeSet<_>>().len(), signers.len(), "{bill:?}");
     }
 
-    /// Asserts that each acknowledged step had its one effect, and that no other step had any.
+    /// Asserts that each acknowledged step had its one effect on the bills of own money, and that no other step had any.
     pub fn has_only(&self, acknowledged: &[(BillId, Step)]) {
-        for bill in &self.bills {
+        for bill in self.bills.iter().filter(|bill| self.purses[&bill.says.purse] == Earmark::Own) {
             let times = |step: Step| acknowledged.iter().filter(|one| **one == (bill.id, step)).count();
             let (payments, mirrors) = self.moved(bill);
             assert_eq!(times(Step::Approve), usize::from(bill.approver.is_some()), "{bill:?}");

@@ -205,6 +205,11 @@ impl Town {
         Some(Self::bare("postgres", url, Self::folder(), Some((server, name))).like(model))
     }
 
+    /// A fresh town in an empty database of a PostgreSQL server that the story has started itself.
+    pub fn on_own_postgres(url: &str) -> Self {
+        Self::bare("postgres", url.to_owned(), Self::folder(), None).founded()
+    }
+
     fn folder() -> PathBuf {
         let unique = format!("wugong-it-{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::SeqCst));
         let data = std::env::temp_dir().join(unique);
