@@ -40,8 +40,8 @@ pub trait Passage: Send + Sync {
 /// How long a county's rules are kept in memory before its activations are read again.
 const RULES_KEPT_MS: i64 = 3_000;
 
-/// How long a county without a host name counts as the only one before the list is read again. `wugong county create` waits longer
-/// than this before it makes a second one.
+/// How long the list of counties holds before it is read again, and so how long a county without a host name counts as the only one.
+/// `wugong county create` waits longer than this before it makes a second one.
 pub const ONLY_MS: i64 = 3_000;
 
 /// What the binary or a test passes in.
@@ -55,7 +55,7 @@ pub struct Setup {
     pub chance: Bytes,
     /// Orders the ids of one day.
     pub serial: &'static store::serial::Serial,
-    /// How the installation is reached from outside, without a slash at the end; QR codes carry it.
+    /// How the installation is reached from outside, without a slash at the end. Links take [`App::address`] instead.
     pub base_url: String,
     /// Whether "try it as" is there and every page says that this is a demo.
     pub demo: bool,
@@ -238,10 +238,13 @@ impl App {
         self.0.counties.read().ok()?.1.iter().find(|c| c.id == id).cloned()
     }
 
-    /// A county known from before. `now` asks that the only one is sure to be the only one.
+    /// A county known from before. `now` asks for a fresh list: a command may have added a county, or changed a host name or a number.
     fn known(&self, host: &str, now: Option<Timestamp>) -> Option<Arc<County>> {
         let known = self.0.counties.read().ok()?;
         let (read_at, counties) = (known.0, &known.1);
+        if now.is_some_and(|now| now.millis().saturating_sub(read_at.millis()).abs() >= ONLY_MS) {
+            return None;
+        }
         let host =
             host.rsplit_once(':').map_or(host, |(name, port)| if port.parse::<u16>().is_ok() { name } else { host });
         let by_host = counties.iter().find(|c| c.host.as_deref().is_some_and(|h| h.eq_ignore_ascii_case(host)));
@@ -249,12 +252,7 @@ impl App {
             Some(county) => Some(county.clone()),
             // The only one answers under every name, as long as it has none of its own and is sure to be the only one. A second one
             // is only made once the first has its name, so nobody who asks for the second is shown the first.
-            None if counties.len() == 1
-                && counties.iter().all(|only| only.host.is_none())
-                && now.is_none_or(|now| now.millis().saturating_sub(read_at.millis()).abs() < ONLY_MS) =>
-            {
-                counties.first().cloned()
-            }
+            None if counties.len() == 1 && counties.iter().all(|only| only.host.is_none()) => counties.first().cloned(),
             None => None,
         }
     }

@@ -1,6 +1,5 @@
 //! The layout that every page stands in, and the answers that are no pages.
 
-use super::app::App;
 use super::error::{Error, Result};
 use super::sent::{Onward, Sent};
 use super::visit::{Look, Theme, Visit};
@@ -479,11 +478,6 @@ pub(crate) fn own_path(back: &str) -> &str {
     let own =
         back.starts_with('/') && !back.starts_with("//") && !back.contains('\\') && !back.contains(char::is_control);
     if own { back } else { "/" }
-}
-
-/// The application's address for QR codes and printed links.
-pub fn address(app: &App, path: &str) -> String {
-    format!("{}{path}", app.setup().base_url)
 }
 
 /// Cuts a list to one page. A list is asked for one row more than a page has: whether that was there is whether more follows.

@@ -1,5 +1,6 @@
 //! The frame that every page stands in: the application, who asks and what they may, words, forms, errors, the layout.
 
+mod address;
 mod app;
 mod assets;
 mod cache;
@@ -27,6 +28,7 @@ mod punctuation;
 mod purpose;
 mod retired;
 mod route;
+mod sealed;
 mod sent;
 mod session;
 mod shared;
@@ -37,6 +39,7 @@ mod unread;
 mod visit;
 mod words;
 
+pub use address::county_address;
 pub use app::{App, ONLY_MS, OsChance, Passage, Setup, county_secret};
 pub(crate) use assets::outbox_path;
 pub(crate) use assets::passkey_path;
@@ -48,7 +51,7 @@ pub use error::{Answer, Error, OrRefuse, Result};
 pub use fields::{Fields, Upload};
 pub(crate) use layout::own_path;
 pub(crate) use layout::signed_in_page;
-pub use layout::{ItemView, NavLink, Page, View, address, cut, download, drawn, post_name};
+pub use layout::{ItemView, NavLink, Page, View, cut, download, drawn, post_name};
 pub(crate) use list_file::cells;
 pub use list_file::{IntoCell, ListFile, count_cell, csv_line, grid_file, list_file, rows_to_read, whole_file};
 pub use offload::offload;
@@ -62,6 +65,7 @@ pub(crate) use photo::{count_upload, documents, photo_of_bytes, private_photo};
 pub use preview::preview;
 pub use retired::{BEGINNINGS, of_route};
 pub use route::{Route, assemble, assemble_patient, router};
+pub use sealed::Sealed;
 pub(crate) use sent::{FIELD as SENT, Sent};
 pub use session::{SESSION_COOKIE, Signed, begin_session, end_session, with_session};
 pub(crate) use stream::streamed;

@@ -26,7 +26,7 @@ pub(super) fn host(headers: &HeaderMap, uri: &Uri) -> String {
 }
 
 /// Judges by what the browser itself says of the way that a request took (Fetch Metadata), then by `Origin`, then by `Referer`.
-/// `base_url` is the installation's own address: a proxy before this program may have put another `Host` in its place.
+/// `base_url` is the county's own address: a proxy before this program may have put another `Host` in its place.
 pub(super) fn from(headers: &HeaderMap, host: &str, base_url: &str) -> From {
     let said = |name: &str| headers.get(name).map(|v| v.to_str().unwrap_or("?"));
     match said("sec-fetch-site") {

@@ -445,7 +445,7 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
     let packed = cache::takes_packed(headers);
     let token = session::token(app, headers).map(str::to_owned);
     let reads = method == Method::GET || method == Method::HEAD;
-    let from = if reads { From::Here } else { origin::from(headers, &host, &app.setup().base_url) };
+    let from = if reads { From::Here } else { origin::from(headers, &host, &app.address(&county, "")) };
     let here = request.uri().path_and_query().map_or_else(|| path.clone(), |p| p.as_str().to_owned());
     let loaded = match &token {
         Some(token) if !path.starts_with("/assets/") => session::load(app, county.id, token, started, today).await,
@@ -464,6 +464,8 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
         let mut key = Cache::key(county.id, &here, (lang, look, theme), today, place, packed);
         // The notices can be some seconds older than the stamp; a page with the old ones must not outlive them.
         key.extend(notices.iter().map(|one| format!("\n{}", one.id)));
+        // The same holds for the county's address and telephone number.
+        key.extend(county.host.iter().chain(&county.phone).map(|one| format!("\n{one}")));
         (key, stamp)
     });
     if let Some((key, stamp)) = &keep {

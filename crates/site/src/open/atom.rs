@@ -4,7 +4,7 @@ use super::answer::marked;
 use super::json::read;
 use crate::decide::matter::present;
 use crate::decide::matter::told;
-use crate::frame::{Error, Fields, Result, Route, Visit, address, see_other};
+use crate::frame::{Error, Fields, Result, Route, Visit, see_other};
 use crate::search::hit;
 use askama::Template;
 use axum::extract::Path;
@@ -73,10 +73,10 @@ fn answer(visit: &Visit, own: &str, title: String, page: &str, mut entries: Vec<
     }
     let feed = Feed {
         lang: visit.lang.tag(),
-        id: address(&visit.app, own),
+        id: visit.address(own),
         title,
-        page: address(&visit.app, page),
-        own: address(&visit.app, own),
+        page: visit.address(page),
+        own: visit.address(own),
         // An empty feed was made with its county.
         updated: entries.iter().map(|entry| entry.updated).max().unwrap_or(visit.county.created_at),
         author: visit.county.name.clone(),
@@ -106,7 +106,7 @@ async fn of_place(visit: Visit, Path(code): Path<String>) -> Result<Response> {
         .into_iter()
         .map(|row| {
             let number = row.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
-            let href = address(&visit.app, &format!("/m/{number}"));
+            let href = visit.address(&format!("/m/{number}"));
             EntryView {
                 id: href.clone(),
                 title: row.matter.title.clone().unwrap_or_default(),
@@ -146,7 +146,7 @@ async fn public(visit: Visit, Path(code): Path<String>, asked: Fields) -> Result
         .map(|row| EntryView {
             id: format!("urn:uuid:{}", hit::alias(row)),
             title: w.list(&[&w.token(row.kind), &row.title]),
-            href: address(&visit.app, &hit::href(row)),
+            href: visit.address(&hit::href(row)),
             updated: visit.zone.start(row.day),
             text: w.list(&[&row.place_name, &row.day.to_string(), &hit::summary(row)]),
         })
@@ -172,7 +172,7 @@ async fn of_matter(visit: Visit, Path(number): Path<String>) -> Result<Response>
     let entries = events
         .into_iter()
         .map(|(stage, event)| {
-            let href = address(&visit.app, &format!("{page}#{}", event.id));
+            let href = visit.address(&format!("{page}#{}", event.id));
             EntryView {
                 id: href.clone(),
                 title: event.say,

@@ -2,7 +2,7 @@
 //! who comes.
 
 use super::answer::marked;
-use crate::frame::{Error, Result, Route, Visit, W, address};
+use crate::frame::{Error, Result, Route, Visit, W};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::meeting::MeetingState;
@@ -77,7 +77,7 @@ struct Event {
 }
 
 fn calendar(visit: &Visit, name: &str, events: &[Event]) -> Response {
-    let host = visit.app.setup().base_url.split("://").nth(1).unwrap_or("wugong").to_owned();
+    let host = visit.address("").split("://").nth(1).unwrap_or("wugong").to_owned();
     let compact = |at: Timestamp| {
         let text: String = at.rfc3339().split(['.', 'Z']).next().unwrap_or_default().replace(['-', ':'], "");
         format!("{text}Z")
@@ -142,7 +142,7 @@ fn meeting_event(visit: &Visit, w: &W, row: ListedMeeting) -> Option<Event> {
         title: own.title.or(row.matter_title).unwrap_or_else(|| w.t("calendar-meeting")),
         location: w.list(&[&row.place_name, own.venue.as_deref().unwrap_or_default()]),
         about: w.token(own.state),
-        href: address(&visit.app, &format!("/meetings/{}", own.id)),
+        href: visit.address(&format!("/meetings/{}", own.id)),
         cancelled: matches!(own.state, MeetingState::Cancelled | MeetingState::Postponed)
             || (own.state == MeetingState::FailedNotice && own.opened_at.is_none()),
     })
@@ -225,7 +225,7 @@ async fn turns(visit: Visit, Path(id): Path<String>) -> Result<Response> {
                 title: slot.task,
                 location: own.spot.clone(),
                 about: w.t2("calendar-turn", "n", i64::from(slot.people), "missing", missing),
-                href: address(&visit.app, &format!("/rosters/{id}")),
+                href: visit.address(&format!("/rosters/{id}")),
                 cancelled: slot.state == SlotState::CalledOff,
             }
         })

@@ -3,7 +3,7 @@
 
 use super::answer::marked;
 use super::json::{after_matter, matter_mark, next, read};
-use crate::frame::{Error, Fields, Result, Route, Visit, address, cut};
+use crate::frame::{Error, Fields, Result, Route, Visit, cut};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{FacilityId, MatterId};
@@ -85,7 +85,7 @@ fn limit(asked: &Fields) -> Result<u32> {
 
 /// One page of a map; the next one begins after the row marked `after`.
 fn answer(visit: &Visit, asked: &Fields, features: Vec<Feature>, after: Option<String>) -> Result<Response> {
-    let next = after.map(|after| address(&visit.app, &next(visit, asked, &["limit"], &after)));
+    let next = after.map(|after| visit.address(&next(visit, asked, &["limit"], &after)));
     let links = next.into_iter().map(|href| Link { rel: "next", r#type: GEOJSON, href }).collect();
     let map = Map { r#type: "FeatureCollection", features, links };
     let body = serde_json::to_vec(&map).map_err(|error| Error::Broken(error.to_string()))?;
@@ -116,7 +116,7 @@ async fn facilities(visit: Visit, Path(code): Path<String>, asked: Fields) -> Re
                 place: row.place_name,
                 kind: own.sheet.kind.as_str().to_owned(),
                 state: own.state.as_str().to_owned(),
-                href: address(&visit.app, &format!("/f/{}", own.number)),
+                href: visit.address(&format!("/f/{}", own.number)),
             },
             id: own.number.to_string(),
         })
@@ -156,7 +156,7 @@ async fn matters(visit: Visit, Path(code): Path<String>, asked: Fields) -> Resul
                 place: row.place_name,
                 kind: own.categories.first().map(|one| one.as_str()).unwrap_or_default().to_owned(),
                 state: own.plan.as_str().to_owned(),
-                href: address(&visit.app, &format!("/m/{number}")),
+                href: visit.address(&format!("/m/{number}")),
             },
             id: number,
         })

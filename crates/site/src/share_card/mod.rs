@@ -10,7 +10,7 @@ pub(crate) use offer::offer;
 use crate::agenda::facts;
 use crate::decide::matter::present;
 use crate::decide::picture::{Pair, pairs_of};
-use crate::frame::{Error, Fields, Page, Result, Route, View, Visit, address, offload, typeset};
+use crate::frame::{Error, Fields, Page, Result, Route, View, Visit, offload, typeset};
 use crate::week::{self, Week};
 use askama::Template;
 use axum::http::header;
@@ -49,8 +49,7 @@ struct Tags<'a> {
 
 /// The Open Graph tags of the page at `path`. The picture is the card under the path `of`.
 pub(crate) fn tags(visit: &Visit, path: &str, of: &str, title: &str, text: &str) -> Result<String> {
-    let tags =
-        Tags { title, text, url: address(&visit.app, path), image: address(&visit.app, &format!("{of}/card.jpg")) };
+    let tags = Tags { title, text, url: visit.address(path), image: visit.address(&format!("{of}/card.jpg")) };
     tags.render().map_err(|error| Error::Broken(error.to_string()))
 }
 
@@ -80,7 +79,7 @@ impl Shared {
     }
 
     fn tags(&self, visit: &Visit) -> Result<String> {
-        let (url, image) = (address(&visit.app, &self.to), address(&visit.app, &self.card(".jpg")));
+        let (url, image) = (visit.address(&self.to), visit.address(&self.card(".jpg")));
         Ok(Tags { title: &self.title, text: &self.lines.join(" "), url, image }.render()?)
     }
 
@@ -166,7 +165,7 @@ async fn page(visit: Visit, asked: Fields) -> Result<Response> {
         v: View::of(&visit, &one.line),
         tags: one.tags(&visit)?,
         src: drawn.then(|| one.card(".jpg")),
-        text: format!("{}\n{}\n{}", one.title, one.lines.join("\n"), address(&visit.app, &one.to)),
+        text: format!("{}\n{}\n{}", one.title, one.lines.join("\n"), visit.address(&one.to)),
         title: one.title,
         back: one.to,
     };
@@ -188,7 +187,7 @@ async fn picture(visit: Visit, asked: Fields) -> Result<Response> {
     let card = Card {
         from: civic::people::place::whole_name(&one.line),
         note: w.t1("share-card-note", "day", w.full_day(&visit.today)),
-        to: address(&visit.app, &one.to),
+        to: visit.address(&one.to),
         title: one.title,
         lines: one.lines,
     };

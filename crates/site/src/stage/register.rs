@@ -1,8 +1,6 @@
 //! The register of waivers: every condition that was let pass, for everybody and for whoever audits.
 
-use crate::frame::{
-    Error, Fields, ListFile, Page, Result, Route, View, Visit, W, address, cells, cut, list_file, rows_to_read,
-};
+use crate::frame::{Error, Fields, ListFile, Page, Result, Route, View, Visit, W, cells, cut, list_file, rows_to_read};
 use crate::people::place::brand;
 use askama::Template;
 use axum::response::Response;
@@ -133,7 +131,7 @@ async fn as_file(visit: &Visit, w: &W, file: ListFile, rows: Vec<ListedStage>) -
         "waivers-col-link",
     ];
     let rows = rows.into_iter().map(|line| {
-        let (one, link) = (line.waiver, address(&visit.app, &format!("/m/{}", line.number)));
+        let (one, link) = (line.waiver, visit.address(&format!("/m/{}", line.number)));
         cells![
             one.waived_on,
             w.token(one.condition),

@@ -1,7 +1,7 @@
 //! Queues the weekly messages of households.
 
 use super::Week;
-use crate::frame::{App, Error, Lang, Result, address};
+use crate::frame::{App, Error, Lang, Result};
 use civic::id::{Chance, PlaceId};
 use civic::people::subscription::sends_at;
 use civic::time::Day;
@@ -34,7 +34,7 @@ fn compose(app: &App, county: &County, place: PlaceId, today: Day) -> Result<Opt
         let short: Vec<String> = lines.iter().take(LINES_MAX).map(|line| shortened(line)).collect();
         if short.is_empty() { w.t("week-nothing") } else { short.join("；") }
     };
-    let (to, stop) = (address(app, &week.home), address(app, "/stop"));
+    let (to, stop) = (app.address(county, &week.home), app.address(county, "/stop"));
     let message = crate::message::WEEK.fill(&w, "", [&week.name, &half(&open), &half(&became), &to, &stop]);
     Ok(Some(Message { until: Some(App::zone(county).end(today.plus(1))), ..message }))
 }

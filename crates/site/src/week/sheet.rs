@@ -2,7 +2,7 @@
 
 use super::news::{Outcome, Week, load};
 use crate::agenda::{Agenda, DayView, NEAR_DAYS, WaitView};
-use crate::frame::{Error, Page, Result, View, Visit, address};
+use crate::frame::{Error, Page, Result, View, Visit};
 use crate::share_card;
 use askama::Template;
 use axum::extract::Path;
@@ -73,7 +73,7 @@ pub(super) async fn sheet(visit: Visit, Path(code): Path<String>) -> Result<Resp
         })
         .collect();
     let span = w.t2("matter-span", "from", w.full_day(&today), "until", w.day(&today.plus(NEAR_DAYS - 1), &today));
-    let qr = paper::qr::svg(&address(&visit.app, &home), &w.t("week-qr"));
+    let qr = paper::qr::svg(&visit.address(&home), &w.t("week-qr"));
     let page = WeekPage {
         head: w.list(&[&whole_name(&line), &span]),
         title: w.t1("week-of", "name", name),

@@ -93,12 +93,23 @@ pub(crate) const UNRECORDED: &str = sql!(
          (SELECT 1 FROM entry e WHERE e.county_id = $1 AND e.noun = $2 AND e.noun_id = c.id) LIMIT 1"
 );
 
+/// Whether a county other than that of this unit of work has this code or this host name.
+pub fn taken(tx: &mut Tx<'_>, code: &str, host: Option<&str>) -> Result<bool> {
+    let others = tx.number(
+        sql!("SELECT COUNT(*) FROM county WHERE id <> $1 AND (division_code = $2 OR host = $3)"),
+        args![code, host],
+    )?;
+    Ok(others > 0)
+}
+
+/// The county of this unit of work.
+pub fn own(tx: &mut Tx<'_>) -> Result<County> {
+    tx.one(sql!("SELECT id, name, division_code, zone, host, phone, demo, created_at FROM county WHERE id = $1"), &[])
+}
+
 /// The county of this unit of work, as the record knows it.
 pub fn get(tx: &mut Tx<'_>, id: CountyId) -> Result<law::County> {
-    let row: County = tx.one(
-        sql!("SELECT id, name, division_code, zone, host, phone, demo, created_at FROM county WHERE id = $1"),
-        &[],
-    )?;
+    let row = own(tx)?;
     if row.id != id {
         return Err(Error::Missing);
     }
@@ -112,7 +123,7 @@ pub fn get(tx: &mut Tx<'_>, id: CountyId) -> Result<law::County> {
     Ok(law::County { id, code, name: row.name, zone: row.zone, demo: row.demo, created, version: 1 })
 }
 
-/// Records that the county's phone or host name changed.
+/// Records that the county's phone, host name or settings changed. The entry holds none of these.
 pub fn changed(deed: &mut Deed<'_, '_>, id: CountyId) -> Result<()> {
     let recorded = get(deed.tx, id)?;
     deed.record(&recorded, Verb::Change)

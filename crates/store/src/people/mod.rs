@@ -5,6 +5,7 @@ pub mod activity;
 pub mod card;
 pub mod consent;
 pub mod county;
+pub mod county_setting;
 pub mod credential;
 pub mod erasure;
 pub mod factor_rule;

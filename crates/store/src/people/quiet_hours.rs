@@ -4,13 +4,13 @@ use crate::{Error, Result, Tx, args, sql};
 use civic::id::AccountId;
 use civic::people::quiet_hours::QuietHours;
 
-/// The hours of an account: its own, or the default.
+/// The hours of an account: its own, or the county's.
 pub fn get(tx: &mut Tx<'_>, account: AccountId) -> Result<QuietHours> {
     let row: Option<(i64, i64)> = tx.optional(
         sql!("SELECT from_hour, until_hour FROM quiet_hours WHERE county_id = $1 AND account_id = $2 LIMIT 1"),
         args![account],
     )?;
-    let Some((from, until)) = row else { return Ok(QuietHours::default()) };
+    let Some((from, until)) = row else { return super::county_setting::quiet_hours(tx) };
     QuietHours::new(from, until).map_err(|_| Error::Corrupt {
         table: "quiet_hours",
         column: "until_hour".to_owned(),
@@ -18,11 +18,11 @@ pub fn get(tx: &mut Tx<'_>, account: AccountId) -> Result<QuietHours> {
     })
 }
 
-/// The hours of a phone. A number without an account has the default.
+/// The hours of a phone. A number without an account has the county's.
 pub fn of_phone(tx: &mut Tx<'_>, phone: &str) -> Result<QuietHours> {
     match super::account::by_phone(tx, phone)? {
         Some(account) => get(tx, account.id),
-        None => Ok(QuietHours::default()),
+        None => super::county_setting::quiet_hours(tx),
     }
 }
 

@@ -16,6 +16,7 @@ const SHARED: &[(&str, &str)] = &[
         "the county itself",
     ),
     ("SELECT c.id FROM county c WHERE c.id = $1 AND NOT EXISTS", "the county itself"),
+    ("SELECT COUNT(*) FROM county WHERE id <> $1 ", "no two counties have one code or one host name"),
     ("SELECT digest FROM schema_version ", "migrations belong to the database"),
     ("SELECT number, name, digest FROM schema_version ", "migrations belong to the database"),
     ("SELECT id FROM county ORDER BY id ", "a migration goes through every county"),
@@ -121,6 +122,8 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT r.id, r.kind, r.since, r.version FROM factor_rule ", "one row a county"),
     ("SELECT id FROM factor_rule ", "one row a county"),
     ("UPDATE factor_rule ", "one row a county"),
+    ("SELECT gateway, sealed_secret, signature FROM county_setting ", "one row a county"),
+    ("SELECT quiet_from, quiet_until FROM county_setting ", "one row a county"),
     (
         "SELECT id, pack, pack_version, place_id, from_day, until_day, reason FROM rule_activation",
         "few, and all of them are read",

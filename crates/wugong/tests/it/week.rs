@@ -146,10 +146,8 @@ fn every_reader_gets_the_same_card_and_reading_writes_nothing() {
         for (page, of) in [(HOME, format!("{HOME}/week")), (matter.as_str(), matter.clone())] {
             let cards = readers.each_ref().map(|who| {
                 let opened = who.get(page).ok();
-                assert!(opened.html().contains(&format!(
-                    "og:image\" content=\"{}",
-                    site::frame::address(&town.app, &format!("{of}/card.jpg\""))
-                )));
+                let image = format!("og:image\" content=\"https://{}{of}/card.jpg\"", crate::town::HOST);
+                assert!(opened.html().contains(&image));
                 let html = opened.click("发到群里").ok().html();
                 let text = html.split("id=\"copy\">").nth(1).unwrap().split('<').next().unwrap().to_owned();
                 assert!(text.ends_with(page), "{text}");

@@ -10,6 +10,7 @@
     reason = "a rule that cannot read the tree has to stop the test"
 )]
 
+mod address;
 mod dependencies;
 mod embedded;
 mod few;

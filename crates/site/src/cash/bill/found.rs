@@ -2,7 +2,7 @@
 
 use super::{href, subject_href, words};
 use crate::cash::{Loaded, load, movement_href, purse_name, till_name};
-use crate::frame::{App, Error, Lang, Result, Visit, W, address};
+use crate::frame::{App, Error, Lang, Result, Visit, W};
 use civic::cash::bill::{Bill, Role};
 use civic::cash::till::Till;
 use civic::id::BillId;
@@ -234,7 +234,7 @@ fn guard(visit: &Visit, bill: &Bill, loaded: &Loaded) -> Result<Option<Post>> {
 /// Queues a message for the staff who can take the bill's next step and asked to be told. It names no sum and no payee.
 pub(super) fn tell(deed: &mut Deed<'_, '_>, app: &App, bill: &Bill) -> Result<()> {
     for phone in bill::claim_phones(deed.tx, bill, deed.actor.account, deed.today)? {
-        let (place, to) = (deed.get(bill.place)?.name, address(app, "/work"));
+        let (place, to) = (deed.get(bill.place)?.name, app.address_in(deed.tx, "/work")?);
         let text = crate::message::BILL.fill(&app.words(Lang::Zh), &phone, [&place, &to]);
         let until = Some(deed.now.plus_millis(2 * 86_400_000));
         store::messages::send(deed.tx, &Message { until, ..text }, deed.now, deed.chance)?;

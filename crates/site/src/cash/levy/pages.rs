@@ -3,7 +3,7 @@
 use super::words::{history, owed_words, plan_facts, rate_words, terms_words};
 use super::{Frame, Loaded, entered};
 use crate::decide::objection::{ObjectionView, arrived, objection_views};
-use crate::frame::{Error, Fields, ItemView, Page, Result, View, Visit, address, as_pdf, pdf};
+use crate::frame::{Error, Fields, ItemView, Page, Result, View, Visit, as_pdf, pdf};
 use crate::people::place::organ;
 use crate::record::rule_href;
 use askama::Template;
@@ -219,7 +219,7 @@ pub(super) async fn sheet(visit: Visit, Path(id): Path<String>, asked: Fields) -
                 + &w.list(&[&w.t("sheet-object-said"), &w.t("sheet-object-paper")]),
         );
     }
-    foot.push(address(&visit.app, &frame.href));
+    foot.push(visit.address(&frame.href));
     let signs =
         ["levy-keeper", "acceptance-sign-committee", "final-account-sign-supervision"].map(|key| w.t(key)).to_vec();
     let organ = organ(&loaded.line);

@@ -3,7 +3,7 @@
 use super::{href, sheet_href};
 use crate::cash::slots::{Paper, papers};
 use crate::cash::{self, Loaded, month_name, movement_href, movement_title, purse_name};
-use crate::frame::{Error, Fields, Page, Result, View, Visit, W, address, cut};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, W, cut};
 use crate::programme::announcement::{QuestionView, question_view};
 use askama::Template;
 use axum::extract::Path;
@@ -316,8 +316,8 @@ struct PrintPage {
 pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -> Result<Response> {
     let sheet = entered(&visit, &id, &asked, PRINT_MAX).await?;
     let (w, s, [_, checker]) = (visit.w(), said(&visit, &sheet), &sheet.names);
-    let qr = paper::qr::svg(&address(&visit.app, &s.here), &w.t("month-qr"))
-        .map_err(|error| Error::Broken(error.to_string()))?;
+    let qr =
+        paper::qr::svg(&visit.address(&s.here), &w.t("month-qr")).map_err(|error| Error::Broken(error.to_string()))?;
     let long = s.lines.len() + s.differences.len() + s.corrections.len() + 2 * sheet.questions.len() > ONE_SHEET;
     let v = View::of(&visit, &sheet.loaded.line).sheet(if long { "sheet rows" } else { "sheet" });
     Page(PrintPage { v, s, long, ask: w.t1("month-ask-in-person", "name", checker.clone().unwrap_or_default()), qr })

@@ -3,7 +3,7 @@
 use super::pass::{self, DeskView};
 use super::{hand_over, office, sits_at};
 use crate::decide::need::{AnswerView, ClockView, answer_view, brought, clock_view, told, voice};
-use crate::frame::{Error, Fields, Lang, OrRefuse, Page, Result, View, Visit, address, once, private_photo};
+use crate::frame::{Error, Fields, Lang, OrRefuse, Page, Result, View, Visit, once, private_photo};
 use crate::message::{ANSWER_LINK, ANSWER_OFFICE};
 use askama::Template;
 use axum::extract::Path;
@@ -187,7 +187,7 @@ fn message(visit: &Visit, need: &Need, phone: &str, line: &[Place]) -> Message {
     if need.slip_is_receipt() {
         return ANSWER_OFFICE.fill(&w, phone, [&office(need.desk, line, &w)]);
     }
-    ANSWER_LINK.fill(&w, phone, [&address(&visit.app, &format!("/s/{}", need.code.digits()))])
+    ANSWER_LINK.fill(&w, phone, [&visit.address(&format!("/s/{}", need.code.digits()))])
 }
 
 pub(super) async fn reply(visit: Visit, Path(id): Path<String>, fields: Fields) -> Result<Response> {

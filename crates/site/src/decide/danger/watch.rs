@@ -1,6 +1,6 @@
 //! The worker's part: late dangers climb, and alerts become text messages.
 
-use crate::frame::{App, Lang, Result, address};
+use crate::frame::{App, Lang, Result};
 use crate::message::{DANGER, DANGER_LATE, DANGER_MANY};
 use civic::decide::danger::Danger;
 use civic::id::DutyPhoneId;
@@ -18,10 +18,10 @@ use store::people::place;
 fn message(deed: &mut Deed<'_, '_>, app: &App, zone: &Zone, phone: &str, n: i64, one: &Danger) -> Result<Message> {
     let w = app.words(Lang::Zh);
     if n > 1 {
-        return Ok(DANGER_MANY.fill(&w, phone, [&n.to_string(), &address(app, "/dangers")]));
+        return Ok(DANGER_MANY.fill(&w, phone, [&n.to_string(), &app.address_in(deed.tx, "/dangers")?]));
     }
-    let (place, to) =
-        (whole_name(&place::line(deed.tx, one.place)?), address(app, &format!("/referrals/{}", one.subject.uuid())));
+    let place = whole_name(&place::line(deed.tx, one.place)?);
+    let to = app.address_in(deed.tx, &format!("/referrals/{}", one.subject.uuid()))?;
     let kind = if one.due <= deed.now { DANGER_LATE } else { DANGER };
     Ok(kind.fill(&w, phone, [&place, &w.token(one.hazard), &w.moment(&one.due, zone, &deed.today), &to]))
 }

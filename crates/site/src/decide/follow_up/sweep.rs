@@ -1,7 +1,7 @@
 //! Asks the questions that are due, and deletes the numbers whose time is over.
 
 use super::slip_href;
-use crate::frame::{App, Error, Lang, Result, address};
+use crate::frame::{App, Error, Lang, Result};
 use civic::decide::follow_up::FollowUp;
 use civic::decide::referral::About;
 use civic::id::FollowUpId;
@@ -19,7 +19,7 @@ fn step(deed: &mut Deed<'_, '_>, app: &App, subject: About) -> Result<()> {
     }
     follow_up::save(deed, &after, stored.is_none())?;
     if let Some(phone) = phone {
-        let (w, to) = (app.words(Lang::Zh), address(app, &slip_href(subject, report.code)));
+        let (w, to) = (app.words(Lang::Zh), app.address_in(deed.tx, &slip_href(subject, report.code))?);
         let message = crate::message::FOLLOW_UP.fill(&w, &phone, [&w.day(&report.raised, &today), &to]);
         store::messages::send(deed.tx, &message, deed.now, deed.chance)?;
     }

@@ -1,7 +1,7 @@
 //! Paper for a meeting: the notice to hang up, the sheet on which hands are tallied.
 
 use super::load::{Loaded, cite, entered, when};
-use crate::frame::{Error, Fields, Page, Result, View, Visit, W, address, as_pdf, pdf};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, W, as_pdf, pdf};
 use crate::people::place::organ;
 use crate::record::units;
 use askama::Template;
@@ -93,7 +93,7 @@ pub(super) async fn notice(visit: Visit, Path(id): Path<String>, asked: Fields) 
     let path = loaded.path();
     let force = rules.on(&path, loaded.day(today));
     let id = loaded.meeting.id;
-    let qr = paper::qr::svg(&address(&visit.app, &format!("/meetings/{id}")), &w.t("notice-qr"))
+    let qr = paper::qr::svg(&visit.address(&format!("/meetings/{id}")), &w.t("notice-qr"))
         .map_err(|error| Error::Broken(error.to_string()))?;
     let mut references = Vec::new();
     references.extend(made.notice_rule.clone());

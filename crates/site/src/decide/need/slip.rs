@@ -7,7 +7,7 @@ use crate::decide::complaint::{hand_over, held, office};
 use crate::decide::matter::present;
 use crate::decide::promise::{self, PromiseView};
 use crate::decide::referral::Trail;
-use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, address, once, see_other};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, W, once, see_other};
 use crate::people::place::brand;
 use askama::Template;
 use axum::extract::Path;
@@ -389,7 +389,7 @@ fn village_of(line: &[Place]) -> &[Place] {
 }
 
 fn qr(visit: &Visit, code: SlipCode, w: &W) -> Result<String> {
-    let to = address(&visit.app, &format!("/s/{}", code.digits()));
+    let to = visit.address(&format!("/s/{}", code.digits()));
     paper::qr::svg(&to, &w.t("need-qr")).map_err(|e| Error::Broken(e.to_string()))
 }
 
@@ -420,8 +420,8 @@ pub(super) async fn paper(visit: Visit, Path(code): Path<String>) -> Result<Resp
     let Some(Loaded { need, line, .. }) = load(&visit, code, Vec::new()).await? else { return Err(Error::Hidden) };
     let w = visit.w();
     let brand = brand(village_of(&line));
-    let base = visit.app.setup().base_url.as_str();
-    let (site, office) = (base.split_once("://").map_or(base, |(_, rest)| rest), office(need.desk, &line, &w));
+    let base = visit.address("");
+    let (site, office) = (base.split_once("://").map_or(base.as_str(), |(_, rest)| rest), office(need.desk, &line, &w));
     let how = if need.slip_is_receipt() {
         w.t1("complaint-slip-receipt", "office", office)
     } else if need.is_complaint() {

@@ -1,8 +1,8 @@
 //! The forms of a partner's page.
 
-use super::client::{Client, seal};
+use super::client::Client;
 use super::pages::{Loaded, code_field, load, page, problem};
-use crate::frame::{Error, Fields, Result, Visit, offload, once};
+use crate::frame::{Error, Fields, Result, Sealed, Visit, offload, once};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::matter::Category;
@@ -75,7 +75,8 @@ pub(super) async fn connect(visit: Visit, Path(id): Path<String>, mut f: Fields)
     let old = loaded.endpoint().filter(|old| old.address == address).cloned().unwrap_or_default();
     let (app, county) = (visit.app.clone(), visit.county.id);
     let sealed = |key: String| {
-        seal(&app.code_secret(county), &address, &key, &mut app.chance())
+        Sealed::PARTNER
+            .seal(&app.code_secret(county), &address, &key, &mut app.chance())
             .ok_or_else(|| Error::Broken("a key cannot be encrypted".to_owned()))
     };
     let sealed_key = key.map(sealed).transpose()?.or_else(|| old.sealed_key.clone());

@@ -1,7 +1,7 @@
 //! The county's list of partners, and the page of one partner.
 
 use super::BASE;
-use crate::frame::{Error, Fields, ItemView, Page, Result, View, Visit, W, address, see_other};
+use crate::frame::{Error, Fields, ItemView, Page, Result, View, Visit, W, see_other};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -179,7 +179,7 @@ pub(super) fn page(visit: &Visit, loaded: &Loaded, f: Fields) -> Page<PartnerPag
         key: None,
         href: format!("/partners/{}", loaded.organisation.id),
         name: loaded.organisation.name.clone(),
-        base: address(&visit.app, BASE),
+        base: visit.address(BASE),
         issued: loaded.partner.as_ref().and_then(|one| one.key.as_ref()).map(|(_, day)| w.day(day, &today)),
         villages: [first("partner-fallback-none")].into_iter().chain(loaded.villages.iter().cloned()).collect(),
         origins: visit.app.setup().open311.origins().join(" "),

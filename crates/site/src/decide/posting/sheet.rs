@@ -2,7 +2,7 @@
 
 use super::pages::{id_of, load_posting};
 use crate::decide::resolution::why::Why;
-use crate::frame::{Error, Fields, Lang, Page, Result, View, Visit, W, address, as_pdf, pdf};
+use crate::frame::{Error, Fields, Lang, Page, Result, View, Visit, W, as_pdf, pdf};
 use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
@@ -102,7 +102,7 @@ pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -
     let path = loaded.path();
     let number = loaded.number();
     let why = loaded.why(&w, &rules, &today);
-    let qr = paper::qr::svg(&address(&visit.app, &format!("/m/{number}")), &w.t1("sheet-qr", "number", &number))
+    let qr = paper::qr::svg(&visit.address(&format!("/m/{number}")), &w.t1("sheet-qr", "number", &number))
         .map_err(|error| Error::Broken(error.to_string()))?;
     // The day after the last one: the sheet hangs to the end of its last full day.
     let down = posting.until.plus(1);

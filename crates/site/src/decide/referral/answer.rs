@@ -1,7 +1,7 @@
 //! Answers a need or a fault in the name of a body, and sends the answer to each raiser who asked for a text message.
 
 use crate::decide::need::told;
-use crate::frame::{App, Lang, Result, W, address};
+use crate::frame::{App, Lang, Result, W};
 use crate::message::{ANSWER, ANSWER_READY};
 use civic::decide::answer::ReplyChannel;
 use civic::decide::matter::Matter;
@@ -51,7 +51,7 @@ pub(crate) fn answer_as(
             Party::Desk(desk) => crate::decide::complaint::office(desk, &line, &zh),
             Party::Organisation(office) => deed.get(office)?.name,
         };
-        let to = address(app, &format!("/s/{}", need.code.digits()));
+        let to = app.address_in(deed.tx, &format!("/s/{}", need.code.digits()))?;
         let text = message(need, &done.matter, &sender, &zh, phone, &to, deed.today);
         messages::send(deed.tx, &Message { answer: Some(one.id), ..text }, deed.now, deed.chance)?;
     }

@@ -2,7 +2,7 @@
 
 use super::load::Loaded;
 use crate::decide::meeting::when;
-use crate::frame::{Lang, Result, Visit, address};
+use crate::frame::{Lang, Result, Visit};
 use crate::message::{MEETING_CALLED, TALK_CALLED, TALK_OFF};
 use civic::decide::meeting::{Meeting, MeetingState};
 use civic::few;
@@ -25,11 +25,10 @@ pub(crate) fn send(deed: &mut Deed<'_, '_>, visit: &Visit, talk: &Meeting) -> Re
     // Not the language of the request: the caller must not choose one that households cannot read.
     let w = visit.app.words(Lang::Zh);
     let pages = if talk.sort.body().is_some() { "meetings" } else { "talks" };
-    let (when, to) =
-        (when(&w, talk, &deed.today).unwrap_or_default(), address(&visit.app, &format!("/{pages}/{}", talk.id)));
+    let (when, to) = (when(&w, talk, &deed.today).unwrap_or_default(), visit.address(&format!("/{pages}/{}", talk.id)));
     let text = if talk.state == MeetingState::Convened {
         let venue = talk.venue.as_deref().unwrap_or(&own.name);
-        let stop = address(&visit.app, "/stop");
+        let stop = visit.address("/stop");
         match talk.sort.body() {
             Some(body) => MEETING_CALLED.fill(&w, "", [&own.name, &when, venue, &w.token(body), &to, &stop]),
             None => TALK_CALLED.fill(&w, "", [&own.name, &when, venue, &to, &stop]),

@@ -2,7 +2,7 @@
 
 use super::chain::{undertaking, words};
 use super::load::{self, Loaded};
-use crate::frame::{Error, Fields, Page, Result, View, Visit, W, address, as_pdf, pdf, see_other};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, W, as_pdf, pdf, see_other};
 use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
@@ -17,8 +17,7 @@ const DOORS: usize = 6;
 const LARGE_MAX: usize = 130;
 
 fn qr(visit: &Visit, path: &str) -> Result<String> {
-    paper::qr::svg(&address(&visit.app, path), &visit.w().t("talk-qr"))
-        .map_err(|error| Error::Broken(error.to_string()))
+    paper::qr::svg(&visit.address(path), &visit.w().t("talk-qr")).map_err(|error| Error::Broken(error.to_string()))
 }
 
 /// The ways to be heard without coming.

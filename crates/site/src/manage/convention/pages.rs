@@ -1,6 +1,6 @@
 //! The page of a convention and its sheet for the wall.
 
-use crate::frame::{Error, Fields, Page, Result, View, Visit, W, address, as_pdf, pdf, see_other};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, W, as_pdf, pdf, see_other};
 use crate::manage::facility::{self, Loaded};
 use crate::people::organisation::own;
 use crate::people::place::organ;
@@ -192,7 +192,7 @@ pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -
     let (one, id) = (&found.one, found.one.id);
     let (w, today) = (visit.w(), visit.today);
     let number = found.loaded.facility.number.to_string();
-    let qr = paper::qr::svg(&address(&visit.app, &format!("/conventions/{id}")), &w.t1("plate-qr", "number", &number))
+    let qr = paper::qr::svg(&visit.address(&format!("/conventions/{id}")), &w.t1("plate-qr", "number", &number))
         .map_err(|error| Error::Broken(error.to_string()))?;
     let page = SheetPage {
         back: format!("/conventions/{id}"),

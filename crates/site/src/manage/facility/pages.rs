@@ -1,7 +1,7 @@
 //! The page of a facility, its photos and its plate.
 
 use super::load::{Loaded, by_number, number_of};
-use crate::frame::{Error, Fields, Page, Result, View, Visit, W, address, as_pdf, pdf, preview};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, W, as_pdf, pdf, preview};
 use crate::people::organisation::own;
 use crate::people::place::organ;
 use crate::people::responsibility;
@@ -353,7 +353,7 @@ pub(super) async fn plate(visit: Visit, Path(number): Path<String>, fields: Fiel
     let small = fields.is("size", "a6");
     let one = &loaded.facility;
     let label = w.t1("plate-qr", "number", one.number.to_string());
-    let qr = paper::qr::svg(&address(&visit.app, &href), &label).map_err(|error| Error::Broken(error.to_string()))?;
+    let qr = paper::qr::svg(&visit.address(&href), &label).map_err(|error| Error::Broken(error.to_string()))?;
     let page = PlatePage {
         other: if small {
             (format!("{href}/plate"), w.t("plate-large"))

@@ -3,7 +3,7 @@
 use crate::decide::danger::{Clock, hazards};
 use crate::decide::need::{Whose, voice, whose};
 use crate::decide::referral::Trail;
-use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, address, once, photos};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once, photos};
 use crate::manage::facility::{Loaded, entered, load};
 use askama::Template;
 use axum::extract::Path;
@@ -156,7 +156,7 @@ pub(super) async fn slip(visit: Visit, Path(code): Path<String>, asked: Fields) 
     });
     let (loaded, trail, note) = read.await?;
     let (w, today) = (visit.w(), visit.today);
-    let to = address(&visit.app, &format!("/reports/{}", code.digits()));
+    let to = visit.address(&format!("/reports/{}", code.digits()));
     let qr = paper::qr::svg(&to, &w.t("inspection-qr")).map_err(|error| Error::Broken(error.to_string()))?;
     let danger = Clock::on_slip(&visit, About::Fault(note.id)).await?;
     let due = note.due_on.filter(|_| note.is_open() && !danger.runs());

@@ -2,7 +2,7 @@
 //! and for who keeps it.
 
 use super::ground::Ground;
-use crate::frame::{Error, Fields, Page, Result, View, Visit, W, address, as_pdf, pdf};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, W, as_pdf, pdf};
 use crate::people::organisation::own;
 use crate::people::place::organ;
 use askama::Template;
@@ -255,7 +255,7 @@ pub(super) async fn print(visit: Visit, Path(id): Path<String>, asked: Fields) -
     let found = visit.read(move |tx| load(tx, id, today)).await?;
     visit.may(&found.loaded.path(), Visibility::Public)?;
     let w = visit.w();
-    let qr = paper::qr::svg(&address(&visit.app, &format!("/rosters/{id}")), &w.t("roster-qr"))
+    let qr = paper::qr::svg(&visit.address(&format!("/rosters/{id}")), &w.t("roster-qr"))
         .map_err(|error| Error::Broken(error.to_string()))?;
     let row = |slot: &Slot| {
         let taken: Vec<&Named> = found.taken.iter().filter(|one| one.sign_up.slot == slot.id).collect();

@@ -2,7 +2,7 @@
 
 use super::subject::find;
 use super::view::{by_role, history};
-use crate::frame::{Error, Fields, Page, Result, View, Visit, address, as_pdf, pdf};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, as_pdf, pdf};
 use crate::people::place::organ;
 use askama::Template;
 use axum::extract::Path;
@@ -58,7 +58,7 @@ pub(super) async fn print(visit: Visit, Path((kind, key)): Path<(String, String)
     let past: Vec<Vec<String>> = past.map(|one| vec![one.role, one.name, one.days]).collect();
     let mut tables = vec![(w.t1("matrix-as-of", "day", w.full_day(&visit.today)), open)];
     tables.extend((!past.is_empty()).then(|| (w.t("matrix-history"), past)));
-    let qr = paper::qr::svg(&address(&visit.app, &about.here()), &w.t("matrix-title"));
+    let qr = paper::qr::svg(&visit.address(&about.here()), &w.t("matrix-title"));
     let page = SheetPage {
         v: View::of(&visit, &about.line).sheet("sheet rows"),
         back: about.here(),

@@ -1,7 +1,7 @@
 //! A card for somebody without a phone: its code stands on the answer of the press and nowhere else.
 
 use super::person::person;
-use crate::frame::{Error, Fields, Page, Result, View, Visit, address, form_digest, form_key_at, see_other};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, form_digest, form_key_at, see_other};
 use crate::people::notification::tell;
 use askama::Template;
 use axum::extract::Path;
@@ -57,7 +57,7 @@ pub(super) async fn issue_card(visit: Visit, Path(id): Path<String>, fields: Fie
         .await?;
     let Some(until) = issued else { return Ok(see_other(&format!("{back}?done=card"))) };
     let w = visit.w();
-    let to = address(&visit.app, "/sign-in?by=card");
+    let to = visit.address("/sign-in?by=card");
     let qr = paper::qr::svg(&to, &w.t("card-qr")).map_err(|e| Error::Broken(e.to_string()))?;
     let v = View::of(&visit, &person.line).sheet("sheet ticket");
     let page = CardPage {

@@ -1,7 +1,7 @@
 //! The account of somebody who holds posts: a one-time link for its password, resetting its factors, closing it when every post is over.
 
 use super::time;
-use crate::frame::{Error, Fields, Page, Result, View, Visit, address, once, post_name};
+use crate::frame::{Error, Fields, Page, Result, View, Visit, once, post_name};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -147,7 +147,7 @@ pub(super) async fn link(visit: Visit, Path(id): Path<String>, _: Fields) -> Res
             Ok::<_, Error>(tx.commit_quiet(Quiet::Code, token))
         })
         .await?;
-    let link = address(&visit.app, &format!("/staff-link/{token}"));
+    let link = visit.address(&format!("/staff-link/{token}"));
     Page(page(&visit, &staff, Fields::empty(&visit.app), Some(link))?).ok()
 }
 

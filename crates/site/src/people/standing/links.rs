@@ -1,7 +1,7 @@
 //! One sheet with the password links of all new officers of a township, to cut up and hand out.
 
 use super::{Seat, seat};
-use crate::frame::{App, Error, Fields, ItemView, Page, Result, View, Visit, address, offload, post_name};
+use crate::frame::{App, Error, Fields, ItemView, Page, Result, View, Visit, offload, post_name};
 use crate::people::place::asked_or_own;
 use askama::Template;
 use axum::response::Response;
@@ -117,7 +117,7 @@ pub(super) async fn print(visit: Visit, f: Fields) -> Result<Response> {
                     name: account.name.unwrap_or_default(),
                     login: account.login.unwrap_or_default(),
                     posts: one.posts,
-                    link: address(&own.app, &format!("/staff-link/{token}")),
+                    link: own.address(&format!("/staff-link/{token}")),
                     qr: String::new(),
                 });
             }

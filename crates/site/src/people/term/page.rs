@@ -1,7 +1,7 @@
 //! The page of one term: its password link, its last day, its hand-over and its end.
 
 use super::give::{Newcomer, proposed};
-use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, address, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use crate::people::place::Placed;
 use askama::Template;
 use axum::extract::Path;
@@ -102,7 +102,7 @@ pub(super) async fn link(visit: Visit, Path(id): Path<String>, _: Fields) -> Res
     let token = visit
         .deed(loaded.post, Quiet::Code, move |deed| Ok(password_link::issue(deed.tx, account, deed.now, deed.chance)?))
         .await?;
-    let link = address(&visit.app, &format!("/staff-link/{token}"));
+    let link = visit.address(&format!("/staff-link/{token}"));
     let qr = paper::qr::svg(&link, &visit.w().t("standing-link-qr")).map_err(|e| Error::Broken(e.to_string()))?;
     Page(TermPage { link: Some((link, qr)), ..page(&visit, &loaded) }).ok()
 }

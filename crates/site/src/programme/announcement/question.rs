@@ -3,7 +3,7 @@
 use super::subject::{self, Subject, addressed};
 use crate::decide::need::{Whose, voice, whose};
 use crate::decide::transcript;
-use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, address, once};
+use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use crate::people::place::Placed;
 use askama::Template;
 use axum::extract::Path;
@@ -368,7 +368,7 @@ struct SlipPage {
 
 fn slip_page(visit: &Visit, question: &Question, loaded: &Loaded, sent: bool, f: Fields) -> Result<Page<SlipPage>> {
     let (w, today) = (visit.w(), visit.today);
-    let to = address(&visit.app, &format!("/q/{}", question.code.digits()));
+    let to = visit.address(&format!("/q/{}", question.code.digits()));
     let qr = paper::qr::svg(&to, &w.t("question-qr")).map_err(|error| Error::Broken(error.to_string()))?;
     let waits = question.state == QuestionState::Waiting;
     let over = question.overdue(today);

@@ -1,7 +1,7 @@
 //! An announcement on paper: the sheet for the board, and the text for whoever reads it over the loudspeaker.
 
 use super::pages::{id_of, load};
-use crate::frame::{Error, Lang, Page, Result, View, Visit, address};
+use crate::frame::{Error, Lang, Page, Result, View, Visit};
 use crate::people::place::entered;
 use askama::Template;
 use axum::extract::Path;
@@ -40,7 +40,7 @@ pub(super) async fn board(visit: Visit, Path(id): Path<String>) -> Result<Respon
     let one = &loaded.noun;
     // The lines of a village's affairs are what hangs there; the text of a document would fill the board.
     let details = one.original.clone().filter(|_| disclosed);
-    let qr = paper::qr::svg(&address(&visit.app, &format!("/announcements/{}", one.id)), &w.t("announcement-qr"))
+    let qr = paper::qr::svg(&visit.address(&format!("/announcements/{}", one.id)), &w.t("announcement-qr"))
         .map_err(|error| Error::Broken(error.to_string()))?;
     let said = one.plain.chars().count() + details.as_ref().map_or(0, |text| text.chars().count());
     let page = BoardPage {

@@ -91,7 +91,7 @@ pub(super) fn page(
     let stages = told.stages.iter().filter(|(_, events)| !events.is_empty());
     let page = IndexPage {
         style: style_text(),
-        base: app.setup().base_url.clone(),
+        base: app.address(county, ""),
         county: county.name.clone(),
         merged: w.list(&merged),
         title: told.matter.title.clone().unwrap_or_default(),

@@ -1,14 +1,12 @@
 //! The client: calls a partner's endpoint in XML, which every server must speak.
 
-mod key;
 mod outgoing;
 mod records;
 mod round;
 
-pub(super) use key::seal;
 pub use round::exchange;
 
-use crate::frame::App;
+use crate::frame::{App, Sealed};
 use civic::decide::open311::outbound::Problem;
 use civic::decide::open311::partner::{Endpoint, OFFERS_MAX, Offer};
 use civic::decide::open311::{ID_MAX, fitted};
@@ -73,7 +71,9 @@ impl<'e> Client<'e> {
             return Err(Problem::NotAllowed.into());
         }
         let key = match &endpoint.sealed_key {
-            Some(sealed) => key::open(&app.code_secret(county), &endpoint.address, sealed).ok_or(Problem::Key)?,
+            Some(sealed) => {
+                Sealed::PARTNER.open(&app.code_secret(county), &endpoint.address, sealed).ok_or(Problem::Key)?
+            }
             None => String::new(),
         };
         Ok(Self { transport, endpoint, key })

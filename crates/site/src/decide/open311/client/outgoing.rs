@@ -3,7 +3,7 @@
 //! It holds no word, spot, point or photo of the raiser, because no erasure reaches another system (limit E11).
 //! It links to the page on which the office reads them after signing in.
 
-use crate::frame::{App, Lang, Result, address};
+use crate::frame::{App, Lang, Result};
 use civic::decide::matter::Category;
 use civic::decide::open311::outbound::OutboundRequest;
 use civic::decide::referral::{About, Ticket};
@@ -26,6 +26,7 @@ pub(super) struct Outgoing {
 
 pub(super) fn outgoing(tx: &mut Tx<'_>, app: &App, request: &OutboundRequest, ticket: &Ticket) -> Result<Outgoing> {
     let (zh, line) = (app.words(Lang::Zh), place::line(tx, ticket.place)?);
+    let base = app.address_in(tx, "")?;
     let (mut lines, mut place, mut media) = (Vec::new(), whole_name(&line), String::new());
     if let Some(danger) = store::decide::danger::of_subject(tx, request.about.uuid())?.filter(|one| one.is_open()) {
         lines.extend([zh.t("open311-out-danger"), zh.token(danger.hazard)]);
@@ -39,7 +40,7 @@ pub(super) fn outgoing(tx: &mut Tx<'_>, app: &App, request: &OutboundRequest, ti
                 Some(number) => {
                     lines.extend(living.title.iter().chain(&need.public_text).cloned());
                     if living.before.is_some() {
-                        media = address(app, &format!("/m/{number}/photo/1"));
+                        media = format!("{base}/m/{number}/photo/1");
                     }
                 }
                 None => lines.push(zh.t2("open311-out-unsorted", "place", &place, "what", zh.token(category))),
@@ -60,7 +61,7 @@ pub(super) fn outgoing(tx: &mut Tx<'_>, app: &App, request: &OutboundRequest, ti
     lines.extend(ticket.due.map(|day| zh.t1("open311-due", "day", zh.full_day(&day))));
     let phone = village_of(&line).and_then(|village| village.phone.as_ref());
     lines.extend(phone.map(|phone| zh.t1("open311-out-phone", "phone", phone)));
-    lines.push(zh.t1("open311-out-page", "url", address(app, &format!("/referrals/{}", request.about.uuid()))));
+    lines.push(zh.t1("open311-out-page", "url", format!("{base}/referrals/{}", request.about.uuid())));
     lines.push(zh.t1("open311-number", "id", request.id.to_string()));
     Ok(Outgoing { category, description: lines.join("\n"), address: place, point, media })
 }

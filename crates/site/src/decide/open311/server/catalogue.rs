@@ -3,7 +3,7 @@
 use super::Call;
 use super::document::{Document, Node, leaf};
 use crate::decide::open311::BASE;
-use crate::frame::{Error, Result, Visit, address};
+use crate::frame::{Error, Result, Visit};
 use civic::decide::matter::Category;
 use civic::decide::open311::locate::takes_needs;
 use civic::decide::open311::{Open311Refusal, offered};
@@ -24,7 +24,7 @@ pub(super) fn discovery(visit: &Visit) -> Document {
     let formats = ["text/xml", "application/json"].map(|one| Node::Leaf(one.into())).into();
     let endpoint = Node::Fields(vec![
         leaf("specification", "http://wiki.open311.org/GeoReport_v2"),
-        leaf("url", address(&visit.app, BASE)),
+        leaf("url", visit.address(BASE)),
         changeset(),
         leaf("type", if visit.app.setup().demo { "test" } else { "production" }),
         ("formats", Node::List("format", formats)),

@@ -1,7 +1,7 @@
 //! Decides what leaves of a need: its public part, or its state and answer for the partner that sent it.
 
 use super::document::{Node, leaf};
-use crate::frame::{Visit, W, address};
+use crate::frame::{Visit, W};
 use civic::decide::complaint::Desk;
 use civic::decide::matter::Category;
 use civic::decide::need::NeedState;
@@ -51,7 +51,7 @@ fn details(row: &Listed, visit: &Visit, w: &W) -> Details {
     let mut names: Vec<&str> = row.places.iter().rev().flatten().map(String::as_str).collect();
     names.dedup();
     let texts: Vec<&str> = row.title.iter().chain(&need.public_text).map(String::as_str).collect();
-    let page = row.number.as_ref().map(|number| address(&visit.app, &format!("/m/{number}")));
+    let page = row.number.as_ref().map(|number| visit.address(&format!("/m/{number}")));
     Details {
         description: if own { need.what.clone() } else { Some(texts.join("\n")) },
         agency: agency(row, visit),
