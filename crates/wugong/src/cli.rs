@@ -164,8 +164,8 @@ enum CountyCommand {
         #[arg(long)]
         county: Option<String>,
     },
-    /// List the counties
-    List,
+    #[command(flatten)]
+    Many(crate::county::Many),
 }
 
 #[derive(Subcommand, Debug)]
@@ -356,13 +356,7 @@ fn run(cli: Cli) -> Result<(), Failure> {
             let county = installation::county(&db, county.as_deref())?;
             say(&crate::county::reset_factors(&db, &county, &login)?)
         }
-        Command::County(CountyCommand::List) => {
-            let db = serve::ready(&settings, false)?;
-            for county in installation::counties(&db)? {
-                say(&format!("{} {} {}\n", county.division_code, county.name, county.host.unwrap_or_default()))?;
-            }
-            Ok(())
-        }
+        Command::County(CountyCommand::Many(command)) => command.run(&settings),
         Command::Verify { file: Some(file), inputs, lang, .. } if !inputs.is_empty() => {
             counting::run(&counting::certificate(&file, &inputs), lang.as_deref())
         }

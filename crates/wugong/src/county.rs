@@ -1,5 +1,13 @@
 //! Making a county: its places from a file, and the first officer, who appoints everybody else.
 
+pub(crate) mod address;
+mod commands;
+mod create_all;
+pub(crate) mod setting;
+mod table_of_counties;
+
+pub use commands::Many;
+
 use crate::Failure;
 use crate::installation::{self, Unforeseen};
 use crate::settings::Settings;
@@ -107,9 +115,9 @@ pub fn prepare(new: &New<'_>, rows: &[PlaceRow], now: Timestamp, chance: &mut dy
 
 /// Makes a county for real, and answers what the operator does next.
 pub fn create(settings: &Settings, create: &Create) -> Result<String, Failure> {
-    let code = table::plain(&create.code);
-    let code = if code.len() == 6 { format!("{code}000000") } else { code };
-    let rows = read_places(create, &code).map_err(Failure::usage)?;
+    let code = read_code(&create.code);
+    let host = create.host.as_deref().map(address::read_host).transpose().map_err(Failure::usage)?;
+    let rows = read_places(create, &code, &words()).map_err(Failure::usage)?;
     let db = installation::open(settings)?;
     // A fresh database needs no backup and no question; one in use is brought up to date by `wugong migrate` alone.
     let waiting = store::migrate::waiting(&db)?;
@@ -133,18 +141,17 @@ pub fn create(settings: &Settings, create: &Create) -> Result<String, Failure> {
         let known = &nameless.name;
         return Err(Failure::usage(anyhow!("{known} has no host name yet; set it first with `wugong county host`")));
     }
-    if !there.is_empty() {
-        // A running server may hold the first county for the only one, and that for a moment longer than its host name is set.
-        let moment = u64::try_from(site::frame::ONLY_MS).unwrap_or_default() + 500;
-        std::thread::sleep(std::time::Duration::from_millis(moment));
+    if let Some(other) = there.iter().find(|county| address::has(county, host.as_deref())) {
+        return Err(Failure::usage(anyhow!("{} has that host name already; give another with --host", other.name)));
     }
+    wait_for_servers(&there);
     let now = installation::now();
     let new = New {
         name: &create.name,
         code: &code,
         zone: &create.zone,
         phone: create.phone.as_deref(),
-        host: create.host.as_deref(),
+        host: host.as_deref(),
         demo: false,
     };
     let founding = prepare(&new, &rows, now, &mut Unforeseen).map_err(Failure::usage)?;
@@ -161,14 +168,27 @@ pub fn create(settings: &Settings, create: &Create) -> Result<String, Failure> {
         rows.len(),
         create.officer,
         create.login,
-        address(settings, &token)
+        staff_link(settings, host.as_deref(), &token)
     ))
 }
 
-/// Where a one-time link leads.
-fn address(settings: &Settings, token: &str) -> String {
-    let base = settings.base_url.clone().unwrap_or_else(|| format!("http://{}", settings.listen));
-    format!("{base}/staff-link/{token}")
+/// A division code in its 12 digits, if 6 were typed.
+fn read_code(typed: &str) -> String {
+    let code = table::plain(typed);
+    if code.len() == 6 { format!("{code}000000") } else { code }
+}
+
+/// A running server may hold the first county for the only one, and that for a moment longer than its host name is set.
+fn wait_for_servers(there: &[County]) {
+    if there.len() == 1 {
+        let moment = u64::try_from(site::frame::ONLY_MS).unwrap_or_default() + 500;
+        std::thread::sleep(std::time::Duration::from_millis(moment));
+    }
+}
+
+/// Where a one-time link of the county with that host name leads.
+fn staff_link(settings: &Settings, host: Option<&str>, token: &str) -> String {
+    format!("{}/staff-link/{token}", address::of(settings, host))
 }
 
 /// Makes a link by which somebody with a post sets a password. The record says that there was one.
@@ -187,7 +207,7 @@ pub fn link(settings: &Settings, db: &Db, county: &County, login: &str) -> Resul
     let token = token.ok_or_else(|| Failure::usage(anyhow!("nobody with a post signs in as `{login}`")))?;
     Ok(format!(
         "`{login}` sets a password at:  {}\n\nThe link works once, for seven days; links made before open nothing any more.\n",
-        address(settings, &token)
+        staff_link(settings, county.host.as_deref(), &token)
     ))
 }
 
@@ -208,25 +228,25 @@ pub fn reset_factors(db: &Db, county: &County, login: &str) -> Result<String, Fa
     Ok(format!("`{login}` {done}.\n{next}\n"))
 }
 
+/// A county's telephone number as it is stored; `None` for an empty text.
+fn read_phone(typed: &str) -> anyhow::Result<Option<String>> {
+    let number = table::narrow(typed);
+    if number.chars().count() > 40 || !number.chars().all(|c| c.is_ascii_digit() || " +-/()".contains(c)) {
+        bail!("`{number}` is no telephone number: digits, spaces and dashes");
+    }
+    Ok(Some(number).filter(|number| !number.is_empty()))
+}
+
 /// Sets the telephone number that stands on every page and slip of a county.
 pub fn set_phone(db: &Db, county: &County, number: Option<&str>) -> Result<String, Failure> {
-    let phone = number.map(table::narrow).filter(|number| !number.is_empty());
-    let fits = |number: &String| {
-        number.chars().count() <= 40 && number.chars().all(|c| c.is_ascii_digit() || " +-/()".contains(c))
-    };
-    if let Some(number) = phone.as_ref().filter(|number| !fits(number)) {
-        return Err(Failure::usage(anyhow!("`{number}` is no telephone number: digits, spaces and dashes")));
-    }
+    let phone = read_phone(number.unwrap_or_default()).map_err(Failure::usage)?;
     let (id, new) = (county.id, phone.clone());
     installation::deed(db, county, move |deed| {
         store::people::county::set_phone(deed.tx, new.as_deref())?;
         store::people::county::changed(deed, id)
     })?;
     let said = phone.map_or_else(|| "no telephone number".to_owned(), |number| format!("the number {number}"));
-    Ok(format!(
-        "{} shows {said}. Servers that serve several counties show it once they are started again.\n",
-        county.name
-    ))
+    Ok(format!("{} shows {said}. Running servers follow within a few seconds.\n", county.name))
 }
 
 /// Writes the county with the account of its first officer and the standing that it holds. Answers the token of the link by which
@@ -249,30 +269,25 @@ fn with_officer(db: &Db, founding: Founding, create: &Create, now: Timestamp) ->
     let Founding { county, places, .. } = founding;
     let row = county.clone();
     let token = installation::deed(db, &county, move |deed| {
+        if store::people::county::taken(deed.tx, &row.division_code, row.host.as_deref())? {
+            return Ok(None);
+        }
         store::people::county::put(deed, &row)?;
         for place in &places {
             deed.put(place, Verb::Create)?;
         }
         deed.put(&officer, Verb::Create)?;
         deed.put(&standing, Verb::Create)?;
-        store::people::password_link::issue(deed.tx, id, deed.now, deed.chance)
+        store::people::password_link::issue(deed.tx, id, deed.now, deed.chance).map(Some)
     });
-    Ok(token.context("the county could not be written")?)
+    let token = token.context("the county could not be written")?;
+    Ok(token.with_context(|| format!("another command took the code or the host name of {} just now", county.name))?)
 }
 
 /// Sets the host name under which a county is reached.
 pub fn set_host(db: &Db, county: &County, host: &str) -> Result<String, Failure> {
-    let bare = host.trim().to_lowercase();
-    let fits = !bare.is_empty()
-        && bare.len() <= 253
-        && bare.split('.').all(|part| !part.is_empty() && part.chars().all(|c| c.is_alphanumeric() || c == '-'));
-    if !fits {
-        return Err(Failure::usage(anyhow!(
-            "`{host}` is no host name: letters, digits, dashes and dots, no https:// and no port"
-        )));
-    }
-    if let Some(other) =
-        installation::counties(db)?.iter().find(|c| c.id != county.id && c.host.as_deref() == Some(&bare))
+    let bare = address::read_host(host).map_err(Failure::usage)?;
+    if let Some(other) = installation::counties(db)?.iter().find(|c| c.id != county.id && address::has(c, Some(&bare)))
     {
         return Err(Failure::usage(anyhow!("{} is reached as {bare} already", other.name)));
     }
@@ -284,19 +299,24 @@ pub fn set_host(db: &Db, county: &County, host: &str) -> Result<String, Failure>
     Ok(format!("{} is reached as {bare}.\n", county.name))
 }
 
+/// The words in the operator's language.
+fn words() -> W {
+    W::new(Words::load(), crate::settings::language(None))
+}
+
 /// A refusal in the operator's language.
 fn said<R: Refuse>(refusal: &R) -> String {
-    let w = W::new(Words::load(), crate::settings::language(None));
+    let w = words();
     let today = Zone::china().day(installation::now());
     let field = refusal.field().map(|field| format!("--{field}: ")).unwrap_or_default();
     format!("{field}{}", w.refusal(refusal, &today))
 }
 
 /// The places in the operator's file, the county first. Official lists have no row for the county and no letters, so both are derived.
-fn read_places(create: &Create, code: &str) -> anyhow::Result<Vec<PlaceRow>> {
-    let (w, today) = (W::new(Words::load(), crate::settings::language(None)), Zone::china().day(installation::now()));
+fn read_places(create: &Create, code: &str, w: &W) -> anyhow::Result<Vec<PlaceRow>> {
+    let today = Zone::china().day(installation::now());
     let refused = |faults: &[RowError]| {
-        anyhow!("the file of places is not taken:\n{}", table_faults(&w, faults, &today).join("\n"))
+        anyhow!("the file of places is not taken:\n{}", table_faults(w, faults, &today).join("\n"))
     };
     let bytes = std::fs::read(&create.places)
         .with_context(|| format!("the file {} cannot be read", create.places.display()))?;
@@ -308,7 +328,7 @@ fn read_places(create: &Create, code: &str) -> anyhow::Result<Vec<PlaceRow>> {
     if hidden && !create.accept_hidden {
         bail!(
             "{}\nNothing was made. To go on with this file, add --accept-hidden",
-            sheet_notes(&w, &book, sheet).join("\n")
+            sheet_notes(w, &book, sheet).join("\n")
         );
     }
     let county = PlaceCode::parse(code).filter(|code| code.level() == Level::County);

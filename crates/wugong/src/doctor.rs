@@ -1,5 +1,6 @@
 //! `wugong doctor`: looks at everything that an installation rests on, and says of each thing what was found and what to do.
 
+mod counties;
 mod dates;
 mod sign_in;
 
@@ -86,6 +87,7 @@ pub fn examine(settings: &Settings, now: Timestamp) -> Vec<Finding> {
     rules(&mut f, settings, now);
     fonts(&mut f, settings);
     if let Some(db) = database(&mut f, settings, now) {
+        counties::examine(&mut f, settings, &db);
         for county in installation::counties(&db).unwrap_or_default() {
             let dated = dates::examine(&mut f, settings, &db, &county, now);
             if let Err(error) = dated.and(of_county(&mut f, &db, &county, now)) {
@@ -235,13 +237,8 @@ fn messages(f: &mut Findings, settings: &Settings) {
         }
     };
     let (host, port) = host_and_port(url);
-    let reached = (host.as_str(), port)
-        .to_socket_addrs()
-        .map_err(|error| error.to_string())
-        .and_then(|mut all| all.next().ok_or_else(|| "no address".to_owned()))
-        .and_then(|address| TcpStream::connect_timeout(&address, PATIENCE).map_err(|error| error.to_string()));
-    match reached {
-        Ok(_) => f.good("messages", format!("{host}:{port} answers")),
+    match call(&host, port) {
+        Ok(()) => f.good("messages", format!("{host}:{port} answers")),
         Err(error) => {
             f.wrong(
                 "messages",
@@ -250,6 +247,13 @@ fn messages(f: &mut Findings, settings: &Settings) {
             );
         }
     }
+}
+
+/// Opens a connection and sends nothing.
+fn call(host: &str, port: u16) -> Result<(), String> {
+    let mut all = (host, port).to_socket_addrs().map_err(|error| error.to_string())?;
+    let address = all.next().ok_or_else(|| "no address".to_owned())?;
+    TcpStream::connect_timeout(&address, PATIENCE).map(drop).map_err(|error| error.to_string())
 }
 
 /// Of `https://host:port/path`.

@@ -1,7 +1,9 @@
 //! The port through which messages leave: a gateway of the county, or a file for trying out.
 
+mod of_county;
+
 use crate::settings::{Messages, Settings};
-use civic::id::JobId;
+use civic::id::{CountyId, JobId};
 use civic::time::Timestamp;
 use std::io::{BufRead, Write};
 use std::path::{Path, PathBuf};
@@ -11,6 +13,8 @@ use store::messages::Message;
 
 /// How long a gateway may take.
 const PATIENCE: Duration = Duration::from_secs(5);
+/// The problem of a gateway that took longer.
+const NO_ANSWER: &str = "the gateway did not answer within five seconds";
 
 /// How long the worker tries a message, in milliseconds.
 const TRY_MS: i64 = 86_400_000;
@@ -74,10 +78,19 @@ pub trait Port: Send {
     fn reaches_phones(&self) -> bool {
         true
     }
+    /// The port that takes this one's place for a county with a gateway of its own.
+    fn of_county(&self, _app: &site::App, _county: CountyId) -> store::Result<Option<Box<dyn Port>>> {
+        Ok(None)
+    }
+}
+
+/// The way out for every county: its own gateway, or else the way that the settings name.
+pub fn port(settings: &Settings) -> Box<dyn Port> {
+    Box::new(of_county::Ports::new(usual(settings), &settings.messages_signature))
 }
 
 /// The way out that the settings name.
-pub fn port(settings: &Settings) -> Box<dyn Port> {
+fn usual(settings: &Settings) -> Box<dyn Port> {
     let signature = settings.messages_signature.clone();
     match &settings.messages {
         Messages::Log => Box::new(File { signature, ..File::new(&settings.data) }),
@@ -147,13 +160,17 @@ pub struct Gateway {
 impl Gateway {
     /// With its address and what it knows us by.
     pub fn new(url: &str, secret: &str) -> Self {
+        Self { agent: Self::agent(), url: url.to_owned(), secret: secret.to_owned(), signature: String::new() }
+    }
+
+    fn agent() -> ureq::Agent {
         let config = ureq::Agent::config_builder()
             .timeout_global(Some(PATIENCE))
             // A message that is sent on to another address would carry the secret there.
             .max_redirects(0)
             .http_status_as_error(false)
             .build();
-        Self { agent: config.into(), url: url.to_owned(), secret: secret.to_owned(), signature: String::new() }
+        config.into()
     }
 }
 
@@ -172,7 +189,7 @@ impl Port for Gateway {
                 problem: format!("the gateway answered {}", response.status().as_u16()),
                 retry_after: retry_after(response.headers()),
             }),
-            Err(ureq::Error::Timeout(_)) => Err("the gateway did not answer within five seconds".to_owned().into()),
+            Err(ureq::Error::Timeout(_)) => Err(NO_ANSWER.to_owned().into()),
             Err(error) => Err(format!("the gateway was not reached: {error}").into()),
         }
     }

@@ -26,7 +26,7 @@ pub fn examine(settings: &Settings) -> Finding {
     let unlisted: Vec<String> = receivers(settings)
         .into_iter()
         .map(|(what, host)| (what, host.trim_matches(['[', ']']).to_lowercase()))
-        .filter(|(_, host)| !this_machine(host) && !settings.data_hosts.contains(host))
+        .filter(|(_, host)| !may_receive(settings, host))
         .map(|(what, host)| format!("; the {what} at {host} gets personal data and is not in data_hosts"))
         .collect();
     let stated = "the operator states mainland China";
@@ -63,6 +63,11 @@ fn receivers(settings: &Settings) -> Vec<(&'static str, String)> {
         found.push(("gateway", host.unwrap_or_else(unreadable)));
     }
     found
+}
+
+/// Whether a host is this machine, or stands in `data_hosts`. The name is in lower case and has no brackets.
+pub(crate) fn may_receive(settings: &Settings, host: &str) -> bool {
+    this_machine(host) || settings.data_hosts.iter().any(|listed| listed == host)
 }
 
 /// A private address is another machine too: a tunnel can lead anywhere.

@@ -74,7 +74,7 @@ settings! {
     listen = "127.0.0.1:8080":
         "Address and port to listen on. Use a loopback address behind a reverse proxy that terminates TLS.";
     base_url = "http://LISTEN":
-        "Public URL of the site, such as https://wugong.example.cn. Links and QR codes use it.";
+        "Public URL of the site, such as https://wugong.example.cn. Links and QR codes use it, with the host name of a county that has one.";
     behind_proxy = "false":
         "Set to true if a reverse proxy sets X-Forwarded-For. Rate limits then use the client address from that header.";
     rules = "":
@@ -347,14 +347,12 @@ impl Settings {
         let (messages, source) = take("messages");
         let messages = match messages.as_str() {
             "log" => Messages::Log,
-            url if url.starts_with("https://") || local(url) => Messages::Gateway { url: url.to_owned(), secret },
+            url if is_gateway(url) => Messages::Gateway { url: url.to_owned(), secret },
             _ => return Err(wrong("messages", source, &messages, "log or an https:// address")),
         };
         let (signature, source) = take("messages_signature");
-        let messages_signature = signature.trim().trim_matches(['【', '】']).trim().to_owned();
-        if messages_signature.chars().count() > 20 || messages_signature.contains(['【', '】', '\n']) {
-            return Err(wrong("messages_signature", source, &signature, "one name of up to 20 characters"));
-        }
+        let messages_signature = read_signature(&signature)
+            .ok_or_else(|| wrong("messages_signature", source, &signature, "one name of up to 20 characters"))?;
         let (origins, source) = take("open311_origins");
         let open311_origins: Vec<String> = origins
             .split(',')
@@ -466,6 +464,17 @@ pub fn language(named: Option<&str>) -> Lang {
         ["LC_ALL", "LC_MESSAGES", "LANG"].iter().find_map(|name| std::env::var(name).ok().filter(|v| !v.is_empty()));
     let word = named.map(str::to_owned).or(machine).unwrap_or_default();
     if word.to_lowercase().starts_with("zh") { Lang::Zh } else { Lang::En }
+}
+
+/// Whether messages may be sent to an address: with TLS, or on this machine.
+pub(crate) fn is_gateway(url: &str) -> bool {
+    url.starts_with("https://") || local(url)
+}
+
+/// The sender's name of messages without its brackets; `None` unless it is one name of up to 20 characters.
+pub(crate) fn read_signature(typed: &str) -> Option<String> {
+    let name = typed.trim().trim_matches(['【', '】']).trim();
+    (name.chars().count() <= 20 && !name.contains(['【', '】', '\n'])).then(|| name.to_owned())
 }
 
 /// Whether an address leads to this machine, where nobody can listen in between.

@@ -168,6 +168,11 @@ impl Worker {
         {
             return Ok(None);
         }
+        let own = if message.is_some() { port.of_county(&self.0, county.id)? } else { None };
+        let port: &dyn Port = match &own {
+            Some(own) => &**own,
+            None => port,
+        };
         let (app, claimed, carried, today) = (self.0.clone(), job.clone(), message.clone(), zone.day(now));
         let mine = self.db().write_now(county.id, move |tx| {
             let mine = store::jobs::claim(tx, &claimed, now)?;

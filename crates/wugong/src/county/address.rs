@@ -1,0 +1,68 @@
+//! A county's address as the operator reads and types it.
+
+use crate::Failure;
+use crate::settings::Settings;
+use anyhow::{Result, bail};
+use site::frame::county_address;
+use store::Db;
+use store::people::county::County;
+
+/// The address of the county with that host name, without a slash at the end.
+pub(crate) fn of(settings: &Settings, host: Option<&str>) -> String {
+    let base = settings.base_url.clone().unwrap_or_else(|| format!("http://{}", settings.listen));
+    county_address(&base, host)
+}
+
+/// Whether a county has this host name. `None` is nobody's.
+pub(crate) fn has(county: &County, host: Option<&str>) -> bool {
+    county.host.as_deref().zip(host).is_some_and(|(own, host)| own.eq_ignore_ascii_case(host))
+}
+
+/// A host name as browsers send it: ASCII, in lower case.
+pub(crate) fn read_host(typed: &str) -> Result<String> {
+    let host = table::narrow(typed).to_lowercase();
+    let label =
+        |part: &str| !part.is_empty() && part.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
+    if !host.is_ascii() {
+        bail!("`{typed}` is no host name as browsers send it: write it in its ASCII form, which begins with xn--");
+    }
+    if host.len() > 253 || !host.split('.').all(label) {
+        bail!("`{typed}` is no host name: letters, digits, dashes and dots, no https:// and no port");
+    }
+    Ok(host)
+}
+
+/// The host name in a whole address or a bare name. Scheme and port must be those of `base_url`.
+pub(super) fn read(settings: &Settings, typed: &str) -> Result<String> {
+    let whole = table::narrow(typed).to_lowercase();
+    let whole = whole.trim_end_matches('/');
+    let Some((_, rest)) = whole.split_once("://") else { return read_host(whole) };
+    if rest.contains(['/', '?', '#']) {
+        bail!("`{typed}` has a path; a county needs a host name of its own");
+    }
+    let host = read_host(rest.split(':').next().unwrap_or_default())?;
+    let address = of(settings, Some(&host));
+    if address != whole {
+        bail!(
+            "all counties have the scheme and port of base_url, so `{typed}` would be {address}; write that, or set base_url"
+        );
+    }
+    Ok(host)
+}
+
+/// Gives a county another address, and says what the old one takes with it.
+pub(super) fn change(settings: &Settings, db: &Db, county: &County, typed: &str) -> Result<String, Failure> {
+    let host = read(settings, typed).map_err(Failure::usage)?;
+    let (old, new) = (of(settings, county.host.as_deref()), of(settings, Some(&host)));
+    if !has(county, Some(&host)) {
+        super::set_host(db, county, &host)?;
+    }
+    let said = format!("{} is reached at {new}.\n", county.name);
+    if old == new {
+        return Ok(said);
+    }
+    Ok(format!(
+        "{said}\n{old} no longer answers for it. Let the proxy redirect that address, because printed slips and QR codes carry it.\n\
+         Everybody signs in again, and passkeys of the old address no longer work. An identity provider needs the new redirect URI.\n"
+    ))
+}

@@ -1,0 +1,91 @@
+//! The commands of `wugong county` that an installation with many counties needs.
+
+use super::address;
+use super::create_all::CreateAll;
+use super::setting::{self, SetGateway, SetQuietHours};
+use crate::cli::say;
+use crate::settings::Settings;
+use crate::{Failure, installation, serve};
+use clap::Subcommand;
+use serde_json::{Value, json};
+use store::Db;
+use store::people::county::County;
+use store::people::county_setting;
+
+/// Counties of this installation
+#[derive(Subcommand, Debug)]
+pub enum Many {
+    /// Make every county of a list that is not there yet, and give out the links of their first officers
+    CreateAll(CreateAll),
+    /// Show or change the address that a county's links, slips and messages carry
+    Address {
+        /// For instance https://jiahe.example.cn; without one, the present address is shown
+        address: Option<String>,
+        /// Which county, by code, name or host, when there are several
+        #[arg(long)]
+        county: Option<String>,
+    },
+    /// Show or set the gateway through which a county's messages leave
+    Gateway(SetGateway),
+    /// Show or set the hours in which a county holds messages back
+    QuietHours(SetQuietHours),
+    /// List the counties
+    List {
+        /// As JSON, for machines, with each county's address and settings
+        #[arg(long)]
+        json: bool,
+    },
+}
+
+impl Many {
+    /// Runs the command and prints its answer.
+    pub(crate) fn run(&self, settings: &Settings) -> Result<(), Failure> {
+        let open = |named: Option<&str>| -> Result<(Db, County), Failure> {
+            let db = serve::ready(settings, false)?;
+            let county = installation::county(&db, named)?;
+            Ok((db, county))
+        };
+        match self {
+            Self::CreateAll(create) => create.run(settings),
+            Self::Address { address: typed, county } => {
+                let (db, county) = open(county.as_deref())?;
+                match typed {
+                    Some(typed) => say(&address::change(settings, &db, &county, typed)?),
+                    None => say(&format!("{}\n", address::of(settings, county.host.as_deref()))),
+                }
+            }
+            Self::Gateway(set) => {
+                let (db, county) = open(set.county.as_deref())?;
+                say(&set.run(settings, &db, &county)?)
+            }
+            Self::QuietHours(set) => {
+                let (db, county) = open(set.county.as_deref())?;
+                say(&set.run(&db, &county)?)
+            }
+            Self::List { json } => list(settings, *json),
+        }
+    }
+}
+
+fn list(settings: &Settings, as_json: bool) -> Result<(), Failure> {
+    let db = serve::ready(settings, false)?;
+    let counties = installation::counties(&db)?;
+    if as_json {
+        let all: store::Result<Vec<Value>> = counties.iter().map(|county| described(settings, &db, county)).collect();
+        return say(&format!("{}\n", Value::Array(all?)));
+    }
+    for county in counties {
+        say(&format!("{} {} {}\n", county.division_code, county.name, county.host.unwrap_or_default()))?;
+    }
+    Ok(())
+}
+
+fn described(settings: &Settings, db: &Db, county: &County) -> store::Result<Value> {
+    let gateway = db.read_now(county.id, county_setting::gateway)?;
+    let gateway = gateway.and_then(|own| setting::host_and_port(&own.url)).map(|(host, _)| host);
+    let (from, until) = db.read_now(county.id, county_setting::quiet_hours)?.hours();
+    Ok(json!({
+        "code": county.division_code, "name": county.name, "host": county.host, "address": address::of(settings, county.host.as_deref()),
+        "zone": county.zone, "phone": county.phone, "gateway_host": gateway, "quiet_hours": [from, until], "demo": county.demo,
+    }))
+}

@@ -1,0 +1,139 @@
+//! `wugong county create-all`: makes the counties of a list, each in a transaction of its own (decision 0446).
+
+use super::table_of_counties::{self, Checked, Missing, Source};
+use super::{New, prepare, staff_link, wait_for_servers, with_officer};
+use crate::installation::{self, Unforeseen};
+use crate::settings::Settings;
+use crate::{Failure, serve};
+use anyhow::{Context, anyhow, bail};
+use clap::Args;
+use std::fs::File;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use store::people::county::County;
+use store::{Db, Engine};
+
+/// What `wugong county create-all` asks for.
+#[derive(Args, Debug)]
+pub struct CreateAll {
+    /// A workbook or CSV file with the columns code, name, address, places, officer (and, where wanted, telephone, login, zone, sheet)
+    list: PathBuf,
+    /// Add the first links to this file, which only its owner can read; otherwise they go to standard output
+    #[arg(long, value_name = "FILE")]
+    links: Option<PathBuf>,
+    /// Check the list and make nothing
+    #[arg(long)]
+    check: bool,
+    /// The sheet to read, if several sheets of the workbook hold counties
+    #[arg(long, value_name = "NAME")]
+    sheet: Option<String>,
+    /// Read the files even if a workbook has hidden rows (which are included) or hidden sheets (which are not)
+    #[arg(long)]
+    accept_hidden: bool,
+}
+
+impl CreateAll {
+    /// Checks the whole list, then makes what is missing. Standard output holds nothing but links.
+    pub(super) fn run(&self, settings: &Settings) -> Result<(), Failure> {
+        let counties = counties(settings)?;
+        let source = Source { path: &self.list, sheet: self.sheet.as_deref(), accept_hidden: self.accept_hidden };
+        let Checked { missing, there } =
+            table_of_counties::check(settings, &source, &counties).map_err(Failure::usage)?;
+        if missing.is_empty() {
+            note(&format!("Nothing is missing: all {there} counties of the list are there.\n{LOST}"));
+            return Ok(());
+        }
+        if counties.len() + missing.len() > 1 && installation::engine_of(settings) == Engine::Sqlite {
+            return Err(Failure::usage(anyhow!("a SQLite file holds one county; several need PostgreSQL")));
+        }
+        if let Some(nameless) = counties.iter().find(|county| county.host.is_none()) {
+            let name = &nameless.name;
+            return Err(Failure::usage(anyhow!(
+                "{name} has no address yet; set it first with `wugong county address`"
+            )));
+        }
+        if self.check {
+            note(&format!(
+                "The list has no fault: {} to make, {there} there already. Nothing was made.",
+                missing.len()
+            ));
+            return Ok(());
+        }
+        let mut file = self.links.as_deref().map(open_private).transpose().map_err(Failure::usage)?;
+        let db = serve::ready(settings, true)?;
+        wait_for_servers(&counties);
+        for one in &missing {
+            let name = &one.create.name;
+            let line = make(settings, &db, one).inspect_err(|_| {
+                note(&format!("Stopped at {name}. Run the same command again to make what is missing."));
+            })?;
+            let written = match &mut file {
+                Some(file) => file.write_all(line.as_bytes()).and_then(|()| file.sync_data()),
+                // Unlike other output, a link that nobody read is a failure.
+                None => std::io::stdout().write_all(line.as_bytes()).and_then(|()| std::io::stdout().flush()),
+            };
+            written.with_context(|| format!("{name} is made, but its link could not be written. {LOST}"))?;
+            note(&format!("{name} is made, with {} places.", one.places.len()));
+        }
+        note(&format!(
+            "{} made, {there} there already. Each link works once, for seven days, and opens a county officer's account: hand it over yourself.",
+            missing.len()
+        ));
+        if there > 0 {
+            note(LOST);
+        }
+        Ok(())
+    }
+}
+
+const LOST: &str = "If a county lacks its first link, run `wugong county link LOGIN --county CODE`";
+
+fn note(text: &str) {
+    let _ = writeln!(std::io::stderr(), "{text}");
+}
+
+/// The counties that are there; none if the database is yet to be made. A list with a fault must leave no database behind.
+fn counties(settings: &Settings) -> Result<Vec<County>, Failure> {
+    let db = match installation::existing(settings) {
+        // For `existing`, this code means a database that is missing or has no schema.
+        Err(failure) if failure.code == 4 => return Ok(Vec::new()),
+        other => other?,
+    };
+    let waiting = store::migrate::waiting(&db)?;
+    if !waiting.is_empty() {
+        return Err(Failure::migrations(&waiting));
+    }
+    Ok(installation::counties(&db)?)
+}
+
+/// Opens a file to add to, so that a second run keeps the links of the first.
+fn open_private(path: &Path) -> anyhow::Result<File> {
+    let mut options = File::options();
+    options.append(true).create(true);
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    let file = options.open(path).with_context(|| format!("{} cannot be written; nothing was made", path.display()))?;
+    let found = file.metadata()?;
+    #[cfg(unix)]
+    let private = std::os::unix::fs::MetadataExt::mode(&found) & 0o077 == 0;
+    #[cfg(not(unix))]
+    let private = true;
+    if !private || !found.is_file() {
+        bail!(
+            "{} is no file that only its owner can read; name a new file, or chmod 600. Nothing was made",
+            path.display()
+        );
+    }
+    Ok(file)
+}
+
+/// Makes one county, and answers its line: code, name, login and link, with tabs between.
+fn make(settings: &Settings, db: &Db, one: &Missing) -> Result<String, Failure> {
+    let (create, now) = (&one.create, installation::now());
+    let (phone, host) = (create.phone.as_deref(), create.host.as_deref());
+    let new = New { name: &create.name, code: &create.code, zone: &create.zone, phone, host, demo: false };
+    let founding = prepare(&new, &one.places, now, &mut Unforeseen)?;
+    let name = founding.county.name.clone();
+    let token = with_officer(db, founding, create, now)?;
+    Ok(format!("{}\t{name}\t{}\t{}\n", create.code, create.login, staff_link(settings, host, &token)))
+}

@@ -1,0 +1,141 @@
+//! A county's message gateway and quiet hours, as the operator reads and sets them.
+
+use crate::Failure;
+use crate::installation::{self, Unforeseen};
+use crate::settings::{self, Settings};
+use anyhow::{Context, Result, anyhow, bail};
+use axum::http::Uri;
+use civic::people::quiet_hours::{HOURS_MAX, QuietHours};
+use clap::Args;
+use site::frame::{Sealed, county_secret};
+use std::io::Read;
+use std::path::{Path, PathBuf};
+use store::Db;
+use store::people::county::County;
+use store::people::county_setting::{self, Gateway};
+
+/// The longest secret, in bytes.
+const SECRET_MAX: u16 = 4_096;
+
+/// What `wugong county gateway` asks for.
+#[derive(Args, Debug)]
+pub struct SetGateway {
+    /// The https:// address of the gateway; without one, the present gateway is shown
+    url: Option<String>,
+    /// A file with the bearer token, or - for standard input; without it the gateway gets no token
+    #[arg(long, value_name = "FILE", requires = "url")]
+    secret_from: Option<PathBuf>,
+    /// The sender's name that this gateway's carrier approved; otherwise the installation's
+    #[arg(long, value_name = "NAME", requires = "url")]
+    signature: Option<String>,
+    /// Use the installation's gateway again
+    #[arg(long, conflicts_with = "url")]
+    reset: bool,
+    /// Which county, by code, name or host, when there are several
+    #[arg(long)]
+    pub(super) county: Option<String>,
+}
+
+/// What `wugong county quiet-hours` asks for.
+#[derive(Args, Debug)]
+pub struct SetQuietHours {
+    /// Whole hours such as 22-6, or the same hour twice for none; without them, the present hours are shown
+    hours: Option<String>,
+    /// Use the default hours again
+    #[arg(long, conflicts_with = "hours")]
+    reset: bool,
+    /// Which county, by code, name or host, when there are several
+    #[arg(long)]
+    pub(super) county: Option<String>,
+}
+
+/// Host and port of a gateway. Nothing else of its address is shown, because path and query may hold a key.
+pub(crate) fn host_and_port(url: &str) -> Option<(String, u16)> {
+    let uri: Uri = url.parse().ok()?;
+    let host = uri.host()?.trim_matches(['[', ']']).to_lowercase();
+    let usual = if uri.scheme_str() == Some("http") { 80 } else { 443 };
+    (!host.is_empty()).then(|| (host, uri.port_u16().unwrap_or(usual)))
+}
+
+/// The secret in a file or on standard input. A flag would show it in the list of processes and in the shell's history.
+fn read_secret(path: &Path) -> Result<String> {
+    let (mut text, limit) = (String::new(), u64::from(SECRET_MAX) + 1);
+    let read = if path == Path::new("-") {
+        std::io::stdin().take(limit).read_to_string(&mut text)
+    } else {
+        std::fs::File::open(path).and_then(|file| file.take(limit).read_to_string(&mut text))
+    };
+    // The path is not repeated: somebody may have typed the secret in its place.
+    read.context("the file that --secret-from names cannot be read")?;
+    let secret = text.trim();
+    if secret.is_empty() || text.len() > usize::from(SECRET_MAX) || !secret.chars().all(|c| c.is_ascii_graphic()) {
+        bail!("the secret must be one line of ASCII without spaces, of 1 to {SECRET_MAX} characters");
+    }
+    Ok(secret.to_owned())
+}
+
+impl SetGateway {
+    fn read(&self, settings: &Settings, county: &County, url: &str) -> Result<Gateway> {
+        let has_user = url.parse::<Uri>().is_ok_and(|uri| uri.authority().is_some_and(|at| at.as_str().contains('@')));
+        if !settings::is_gateway(url) || host_and_port(url).is_none() || has_user {
+            bail!("a gateway has an https:// address without user and password; give its secret with --secret-from");
+        }
+        let name =
+            |typed: &str| settings::read_signature(typed).context("--signature: one name of up to 20 characters");
+        let signature = self.signature.as_deref().map(name).transpose()?;
+        let secret = self.secret_from.as_deref().map(read_secret).transpose()?.unwrap_or_default();
+        let key = county_secret(&installation::secret(&settings.secret_file)?, county.id);
+        let sealed = Sealed::GATEWAY.seal(&key, url, &secret, &mut Unforeseen);
+        Ok(Gateway { url: url.to_owned(), sealed_secret: sealed.context("the secret cannot be encrypted")?, signature })
+    }
+
+    /// Makes the change that was asked for, if any, and says what holds now.
+    pub(super) fn run(&self, settings: &Settings, db: &Db, county: &County) -> Result<String, Failure> {
+        let new = self.url.as_deref().map(|url| self.read(settings, county, url.trim()));
+        let new = new.transpose().map_err(Failure::usage)?;
+        if new.is_some() || self.reset {
+            installation::deed(db, county, move |deed| county_setting::set_gateway(deed, new.as_ref()))?;
+        }
+        let name = &county.name;
+        let Some(own) = db.read_now(county.id, county_setting::gateway)? else {
+            return Ok(format!("{name} sends messages as the installation's setting `messages` says.\n"));
+        };
+        let (host, port) = host_and_port(&own.url).unwrap_or_default();
+        let signature = own.signature.as_deref().unwrap_or(settings.messages_signature.as_str());
+        let mut said =
+            format!("{name} sends messages through {host}:{port}, with the sender's name \"{signature}\".\n");
+        if !crate::region::may_receive(settings, &host) {
+            said.push_str(
+                "That host gets personal data. Add it to data_hosts once you know that it is in mainland China.\n",
+            );
+        }
+        Ok(said)
+    }
+}
+
+/// Reads `22-6` or `22:00-06:00`.
+fn read_hours(typed: &str) -> Option<QuietHours> {
+    let text = table::plain(typed);
+    let hour = |one: &str| one.strip_suffix(":00").unwrap_or(one).parse::<i64>().ok();
+    let (from, until) = text.split_once('-')?;
+    QuietHours::new(hour(from)?, hour(until)?).ok()
+}
+
+impl SetQuietHours {
+    /// Makes the change that was asked for, if any, and says what holds now.
+    pub(super) fn run(&self, db: &Db, county: &County) -> Result<String, Failure> {
+        let read = |typed: &str| {
+            let wanted = format!("two whole hours from 0 to 23, at most {HOURS_MAX} apart, such as 22-6");
+            read_hours(typed).ok_or_else(|| Failure::usage(anyhow!("`{typed}` are no quiet hours: {wanted}")))
+        };
+        let new = self.hours.as_deref().map(read).transpose()?;
+        if new.is_some() || self.reset {
+            installation::deed(db, county, move |deed| county_setting::set_quiet_hours(deed, new))?;
+        }
+        let hours = match db.read_now(county.id, county_setting::quiet_hours)?.hours() {
+            (from, until) if from == until => "sends messages at any hour".to_owned(),
+            (from, until) => format!("holds messages from {from:02}:00 to {until:02}:00"),
+        };
+        Ok(format!("{} {hours}, unless a person chose other hours.\n", county.name))
+    }
+}

@@ -1,0 +1,121 @@
+//! Whether people reach each county at its address, and whether its own gateway can take its messages.
+
+use super::{Findings, PATIENCE, call};
+use crate::county::{address, setting};
+use crate::settings::Settings;
+use crate::{installation, region};
+use site::frame::{Sealed, county_secret};
+use std::collections::HashMap;
+use store::Db;
+use store::people::county::County;
+use store::people::county_setting::{self, Gateway};
+
+/// Counties that are looked at side by side. One after the other, a hundred behind a closed firewall would take minutes.
+const AT_ONCE: usize = 32;
+
+pub(super) fn examine(f: &mut Findings, settings: &Settings, db: &Db) {
+    let counties = installation::counties(db).unwrap_or_default();
+    // A server gives a host name to the oldest county that has it.
+    let mut first: HashMap<String, &County> = HashMap::new();
+    let mut work = Vec::new();
+    for county in &counties {
+        let (name, mut named) = (&county.name, false);
+        let todo = format!("wugong county address ADDRESS --county {}", county.division_code);
+        match county.host.as_deref() {
+            None if counties.len() == 1 => {}
+            None => f.wrong("address", format!("{name} cannot be reached: it has no address"), &todo),
+            Some(host) if address::read_host(host).is_err() => {
+                f.wrong("address", format!("{name} cannot be reached: `{host}` is no host name"), &todo);
+            }
+            Some(host) => {
+                let other = *first.entry(host.to_ascii_lowercase()).or_insert(county);
+                named = other.id == county.id;
+                if !named {
+                    f.wrong("address", format!("{name} cannot be reached: {} answers at {host}", other.name), &todo);
+                }
+            }
+        }
+        let gateway = db.read_now(county.id, county_setting::gateway).unwrap_or_else(|error| {
+            f.wrong("county", format!("{name}: {error}"), "see what the database says");
+            None
+        });
+        if named || gateway.is_some() {
+            work.push((county, named, gateway));
+        }
+    }
+    for some in work.chunks(AT_ONCE) {
+        std::thread::scope(|scope| {
+            let mut threads = Vec::new();
+            for (county, named, own) in some {
+                threads.push(scope.spawn(move || {
+                    let mut found = Findings::default();
+                    if *named {
+                        reached(&mut found, settings, county);
+                    }
+                    if let Some(own) = own {
+                        gateway(&mut found, settings, county, own);
+                    }
+                    found
+                }));
+            }
+            for thread in threads {
+                f.0.extend(thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)).0);
+            }
+        });
+    }
+}
+
+/// Asks as a browser does, so that the name, the certificate and the proxy are tried. It is never "wrong": many networks do not let a
+/// server reach its own public address.
+fn reached(f: &mut Findings, settings: &Settings, county: &County) {
+    let (name, address) = (&county.name, address::of(settings, county.host.as_deref()));
+    let config = ureq::Agent::config_builder()
+        .timeout_global(Some(PATIENCE))
+        .max_redirects(0)
+        .proxy(None)
+        .http_status_as_error(false)
+        .build();
+    let problem = match ureq::Agent::from(config).get(format!("{address}/healthz")).call() {
+        Ok(mut response) if response.status().is_success() => {
+            if response.body_mut().read_to_string().is_ok_and(|body| body.trim() == "ok") {
+                return f.good("address", format!("{name}: {address} answers"));
+            }
+            "another site answers".to_owned()
+        }
+        Ok(response) => format!("it answers {}", response.status().as_u16()),
+        Err(error) => error.to_string(),
+    };
+    let todo = "open it on a phone; if that fails too, look at the name's DNS record, the certificate and the proxy";
+    f.look("address", format!("{name} cannot be reached from this machine at {address}: {problem}"), todo);
+}
+
+fn gateway(f: &mut Findings, settings: &Settings, county: &County, own: &Gateway) {
+    let name = &county.name;
+    let again = format!("wugong county gateway URL --secret-from FILE --county {}", county.division_code);
+    let key = std::fs::read(&settings.secret_file).ok().and_then(|bytes| <[u8; 32]>::try_from(bytes).ok());
+    let secret =
+        key.and_then(|key| Sealed::GATEWAY.open(&county_secret(&key, county.id), &own.url, &own.sealed_secret));
+    match secret.as_deref() {
+        None => f.wrong("messages", format!("{name}: the secret of its gateway cannot be decrypted"), &again),
+        Some("") => f.look("messages", format!("{name}: its gateway has no secret"), &again),
+        Some(_) => {}
+    }
+    let Some((host, port)) = setting::host_and_port(&own.url) else {
+        return f.wrong("messages", format!("{name}: the address of its gateway cannot be read"), &again);
+    };
+    if !region::may_receive(settings, &host) {
+        let found = format!("{name}: the gateway at {host} gets personal data and is not in data_hosts");
+        let todo = "find out where that host is, then list it or use another";
+        match settings.data_region {
+            Some(_) => f.wrong("data region", found, todo),
+            None => f.look("data region", found, todo),
+        }
+    }
+    match call(&host, port) {
+        Ok(()) => f.good("messages", format!("{name}: {host}:{port} answers")),
+        Err(error) => {
+            let todo = "nobody there gets a code: ask the gateway, look at the firewall";
+            f.wrong("messages", format!("{name}: {host}:{port}: {error}"), todo);
+        }
+    }
+}
