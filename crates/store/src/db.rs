@@ -2,6 +2,7 @@
 
 pub mod about;
 pub mod copy;
+mod fence;
 mod group;
 mod postgres;
 pub(crate) use postgres::conflict;
@@ -71,6 +72,8 @@ struct Unit {
     run: Box<dyn Fn(&mut Tx<'_>) -> Outcome + Send>,
     county: Option<Uuid>,
     writes: bool,
+    /// It is a write that the fence of a paused, moved or closed county refuses.
+    fenced: bool,
     result: Option<Result<Outcome>>,
     reply: oneshot::Sender<Result<Outcome>>,
 }
@@ -92,6 +95,11 @@ impl Unit {
         self.result = Some(result);
         counters.ran(tx);
         group::Ran { keep, changed, statements: tx.statements }
+    }
+    /// Ends it without a run.
+    fn refuse(&mut self, error: Error) -> group::Ran {
+        self.result = Some(Err(error));
+        group::Ran { keep: false, changed: false, statements: 0 }
     }
     /// Throws the result of a run away that was not kept and that another one follows.
     fn forget(&mut self) {
@@ -160,7 +168,14 @@ struct Inner {
 
 /// The database. Cheap to clone; the threads end when the last clone is dropped.
 #[derive(Clone)]
-pub struct Db(Arc<Inner>);
+pub struct Db(Arc<Inner>, Fences);
+
+/// What the writes of one handle do at the fence of a county.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fences {
+    Hold,
+    Pass,
+}
 
 impl Db {
     /// Opens the database and starts its threads. Migrates nothing: see [`crate::migrate`].
@@ -171,14 +186,20 @@ impl Db {
         if options.url.starts_with("postgres://") || options.url.starts_with("postgresql://") {
             let stamps = Some(postgres::start(&options.url, threads, &writes, &counters)?);
             let (url, read) = (options.url.clone(), write.clone());
-            Ok(Self(Arc::new(Inner { engine: Engine::Postgres, url, write, read, counters, stamps })))
+            Ok(Self(Arc::new(Inner { engine: Engine::Postgres, url, write, read, counters, stamps }), Fences::Hold))
         } else {
             let path = PathBuf::from(options.url.strip_prefix("sqlite:").unwrap_or(&options.url));
             let (read, reads) = crossbeam_channel::bounded(QUEUE_MAX);
             sqlite::start(&path, threads, writes, &reads, &counters)?;
             let url = options.url.clone();
-            Ok(Self(Arc::new(Inner { engine: Engine::Sqlite, url, write, read, counters, stamps: None })))
+            Ok(Self(Arc::new(Inner { engine: Engine::Sqlite, url, write, read, counters, stamps: None }), Fences::Hold))
         }
+    }
+
+    /// The same database for the operator's commands. Its writes also reach a county that is paused, moved or closed, where others end
+    /// with [`Error::Busy`].
+    pub fn unfenced(&self) -> Self {
+        Self(self.0.clone(), Fences::Pass)
     }
 
     /// Which engine this is.
@@ -348,7 +369,8 @@ impl Db {
         run: Box<dyn Fn(&mut Tx<'_>) -> Outcome + Send>,
     ) -> oneshot::Receiver<Result<Outcome>> {
         let (reply, answer) = oneshot::channel();
-        let unit = Unit { run, county: county.map(|c| c.uuid()), writes, result: None, reply };
+        let fenced = writes && self.1 == Fences::Hold;
+        let unit = Unit { run, county: county.map(|c| c.uuid()), writes, fenced, result: None, reply };
         let queue = if writes { &self.0.write } else { &self.0.read };
         // A full queue means that the disk cannot follow: callers are told so at once instead of piling up.
         if let Err(refused) = queue.try_send(unit) {

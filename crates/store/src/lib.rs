@@ -10,6 +10,7 @@
 pub mod backup;
 pub mod build;
 pub mod cash;
+pub mod custody;
 mod db;
 pub mod decide;
 mod deed;

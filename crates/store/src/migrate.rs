@@ -125,6 +125,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     391 "0391_upkeep"
     395 "0395_audit_bundle"
     400 "0400_levy_changes"
+    415 "0415_custody"
 };
 
 /// The text of a migration for one engine, and its digest.
@@ -144,6 +145,7 @@ fn refused(message: String) -> Error {
 /// Brings the schema up to date and says how many migrations were applied. Several may call it at once: each migration is applied
 /// by one of them.
 pub fn migrate(db: &Db, now: Timestamp) -> Result<usize> {
+    let db = &db.unfenced();
     begin(db)?;
     let mut applied = 0;
     for number in 0..MIGRATIONS.len() {

@@ -77,6 +77,8 @@ pub enum Quiet {
     Seal,
     /// A backup was made.
     Backup,
+    /// The operator paused, moved or closed a county. An entry would make its record differ from the one in its last archive.
+    Custody,
     /// Somebody with a post opened what is kept of persons. It is written down for these persons and changes nothing.
     Opening,
     /// The search index was brought up to date.
@@ -282,7 +284,7 @@ fn bind(statement: &mut rusqlite::Statement<'_>, args: &[&Value]) -> rusqlite::R
 }
 
 #[expect(clippy::disallowed_types, reason = "the driver types live here and in db, and nowhere else")]
-fn prepared(
+pub(crate) fn prepared(
     client: &mut postgres::Client,
     statements: &mut HashMap<&'static str, postgres::Statement>,
     sql: &'static str,

@@ -82,8 +82,9 @@ fn parse(line: &str) -> Option<(CountyId, Vec<Whom>)> {
 
 /// Whether there was something to erase.
 fn erase(db: &Db, county: &County, whom: Whom) -> Result<bool, Failure> {
-    let erased =
-        installation::deed(db, county, move |deed| again(deed, whom.clone()).map(|()| !deed.written().is_empty()));
+    let erased = installation::deed(&db.unfenced(), county, move |deed| {
+        again(deed, whom.clone()).map(|()| !deed.written().is_empty())
+    });
     match erased {
         Ok(erased) => Ok(erased),
         // Came after the backup was made, so the backup has brought nothing back.

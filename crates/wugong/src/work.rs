@@ -98,7 +98,7 @@ impl Worker {
     }
 
     fn counties(&self) -> Result<Vec<County>> {
-        Ok(self.db().shared_now(false, store::people::county::all)?)
+        Ok(self.0.open_counties()?)
     }
 
     /// Seals everything that waits in every county, and says how many entries there were.
@@ -338,6 +338,8 @@ impl Worker {
         for county in &counties {
             site::people::sweep(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
         }
+        // A paused, moved or closed county still names its files.
+        let counties = crate::installation::counties(self.db())?;
         swept.files =
             self.0.setup().files.sweep::<anyhow::Error>(now.plus_millis(-FILE_MS), SWEEP_FILES, |digest| {
                 for county in &counties {

@@ -1,6 +1,7 @@
 //! The application: what handlers share.
 
 use super::cache::Cache;
+use super::custody::{self, Custodies};
 use super::error::{Error, Result};
 use super::measure::Measures;
 use super::opened::Openings;
@@ -99,6 +100,7 @@ struct Inner {
     measures: Measures,
     openings: Openings,
     notices: Notices,
+    custodies: Custodies,
     reminded: Reminded,
 }
 
@@ -123,6 +125,7 @@ impl App {
             measures: Measures::default(),
             openings: Openings::default(),
             notices: Notices::default(),
+            custodies: Custodies::default(),
             reminded: Reminded::default(),
         }))
     }
@@ -149,6 +152,10 @@ impl App {
     /// The notices of retirement that pages show.
     pub(crate) fn notices(&self) -> &Notices {
         &self.0.notices
+    }
+    /// What this process knows of the custody of counties.
+    pub(super) fn custodies(&self) -> &Custodies {
+        &self.0.custodies
     }
     /// What this process counts of its work.
     pub fn measures(&self) -> &Measures {
@@ -205,7 +212,7 @@ impl App {
     }
     /// The secret with which a county's codes are hashed.
     pub fn code_secret(&self, county: CountyId) -> Secret {
-        county_secret(&self.0.setup.secret, county)
+        custody::county_key(&self.0.setup.secret, county, self.custodies().wrapped_key(county))
     }
     /// The words of one language.
     pub fn words(&self, lang: Lang) -> W {
@@ -216,13 +223,16 @@ impl App {
     /// known yet and the database is away.
     pub async fn county(&self, host: &str) -> store::Result<Option<Arc<County>>> {
         let now = self.now();
-        if let Some(county) = self.known(host, Some(now)) {
+        if let Some(county) = self.known(host, Some(now))
+            && self.custodies().unchanged(self, county.id, now).await
+        {
             return Ok(Some(county));
         }
         // Not known yet, or another one may have been made by a command while the server runs.
-        match self.db().shared(store::people::county::all).await {
-            Ok(rows) => {
+        match self.db().shared(custody::with_counties).await {
+            Ok((rows, custodies)) => {
                 if let Ok(mut counties) = self.0.counties.write() {
+                    self.custodies().keep(self, now, custodies);
                     *counties = (now, rows.into_iter().map(Arc::new).collect());
                 }
                 Ok(self.known(host, Some(now)))

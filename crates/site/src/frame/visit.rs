@@ -418,7 +418,13 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
     }
     let peer = request.extensions().get::<axum::extract::ConnectInfo<std::net::SocketAddr>>().map(|info| info.0.ip());
     let client = origin::client(headers, app.setup().behind_proxy, peer);
-    let county = match app.county(&host).await {
+    let found = app.county(&host).await;
+    if let Ok(county) = &found
+        && let Some(answer) = super::custody::gone(app, county.as_deref(), &host, headers, request.uri())
+    {
+        return answered(app, answer, (request_id, method, route, started));
+    }
+    let county = match found {
         Ok(Some(county)) => county,
         Ok(None) => return (StatusCode::NOT_FOUND, "no county answers under this name").into_response(),
         Err(error) => {
@@ -448,6 +454,10 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
     let from = if reads { From::Here } else { origin::from(headers, &host, &app.setup().base_url) };
     let here = request.uri().path_and_query().map_or_else(|| path.clone(), |p| p.as_str().to_owned());
     let loaded = match &token {
+        // A paused county shows only public pages: it could not note who opened anything else.
+        _ if (!reads || token.is_some()) && !path.starts_with("/assets/") && !app.custodies().is_open(county.id) => {
+            Err(Error::Store(store::Error::Busy))
+        }
         Some(token) if !path.starts_with("/assets/") => session::load(app, county.id, token, started, today).await,
         _ => Ok(None),
     };

@@ -77,6 +77,7 @@ error-clash-title = Somebody else has just changed it
 error-clash-text = The page you saw is out of date. Look at how it is now before you send it again.
 error-busy-title = Busy, please wait
 error-busy-text = The system is busy. Send it again in a moment; it will not be counted twice.
+custody-closed = This site has closed. Its notice said where to turn now:
 error-full-title = There is no room left to save it
 error-full-text = The machine of this site is full, so nothing was saved. Those who run it see this too. What you wrote stands below: please send it again later, it will not be counted twice.
 error-no-font-title = No PDF can be made at the moment

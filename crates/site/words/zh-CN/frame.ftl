@@ -77,6 +77,7 @@ error-clash-title = 别人刚改过
 error-clash-text = 您看的这一页已经变了。请先看看现在是什么样，再决定还交不交。
 error-busy-title = 正忙，请稍等
 error-busy-text = 系统现在接不过来。等一会儿再交一次，不会重复。
+custody-closed = 这个网站已经停用了。以后有事怎么办，停用公告是这样说的：
 error-full-title = 机器存满了，没有存上
 error-full-text = 网站的机器没有地方存了，这次没有存上，管机器的人也看到了。您写的在下面，过一会儿再发一次，不会算两次。
 error-no-font-title = 现在做不出 PDF

@@ -7,6 +7,8 @@
 
 #![expect(clippy::disallowed_types, reason = "whole tables are copied by the driver, outside of any unit of work")]
 
+pub mod county;
+
 use super::postgres::Address;
 use super::sqlite;
 use crate::{Error, Value};
@@ -177,6 +179,10 @@ impl Conn {
     /// Every table of the database that is copied. What one engine alone has (an index for searching) is no table in this sense: it is
     /// made again from the others.
     fn tables(&mut self) -> Outcome<Vec<Keyed>> {
+        self.tables_but(LEFT)
+    }
+
+    fn tables_but(&mut self, left: &[(&str, &str)]) -> Outcome<Vec<Keyed>> {
         let mut tables: Vec<Found> = Vec::new();
         match self {
             Self::Sqlite(conn) => {
@@ -227,7 +233,7 @@ impl Conn {
         }
         let mut found = Vec::new();
         for (name, columns, key) in tables {
-            if LEFT.iter().any(|(left, _)| *left == name) {
+            if left.iter().any(|(left, _)| *left == name) {
                 continue;
             }
             let mut known = Vec::new();
@@ -274,6 +280,14 @@ impl Conn {
         }
     }
 
+    /// Begins a transaction that sees one moment.
+    fn begin_reading(&mut self) -> Outcome<()> {
+        match self {
+            Self::Sqlite(_) => self.batch("PRAGMA query_only = ON; BEGIN"),
+            Self::Postgres(_) => self.batch("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"),
+        }
+    }
+
     fn batch(&mut self, text: &str) -> Outcome<()> {
         match self {
             Self::Sqlite(conn) => conn.execute_batch(text)?,
@@ -301,10 +315,7 @@ impl Conn {
 /// Copies every row of the database at that address out, all of them as they were at one moment. Writers go on meanwhile.
 pub fn out(url: &str, sink: &mut dyn Sink) -> Outcome<Origin> {
     let mut conn = connect(url)?;
-    match &mut conn {
-        Conn::Sqlite(conn) => conn.execute_batch("PRAGMA query_only = ON; BEGIN")?,
-        Conn::Postgres(client) => client.batch_execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")?,
-    }
+    conn.begin_reading()?;
     let mut origin = Origin { schema: conn.schema()?, rows: 0 };
     for keyed in conn.tables()? {
         let table = &keyed.table;

@@ -261,6 +261,8 @@ struct Running<'c> {
     client: &'c mut postgres::Client,
     statements: &'c mut HashMap<&'static str, postgres::Statement>,
     counters: &'c Counters,
+    /// The county is paused, moved or closed.
+    fence: bool,
 }
 
 impl Open for Running<'_> {
@@ -272,6 +274,9 @@ impl Open for Running<'_> {
     }
 
     fn run(&mut self, unit: &mut Unit) -> std::result::Result<Ran, Failed> {
+        if self.fence && unit.fenced {
+            return Ok(unit.refuse(Error::Busy));
+        }
         let mut tx = Tx::new(Conn::Postgres(self.client, self.statements), unit.county, unit.writes);
         let ran = unit.run(&mut tx, self.counters);
         if !ran.keep && tx.retry { Err(Failed::Nothing) } else { Ok(ran) }
@@ -293,8 +298,12 @@ fn one_try(
         client.execute(limits::LOCK, &[&key]).map_err(again)?;
         *held = Some(key);
     }
+    let fence = match units.first().and_then(|unit| unit.county) {
+        Some(county) if writes => super::fence::on_postgres(client, statements, county).map_err(again)?,
+        _ => false,
+    };
     client.batch_execute(if writes { Running::BEGIN } else { limits::BEGIN_READ }).map_err(again)?;
-    let mut open = Running { client, statements, counters };
+    let mut open = Running { client, statements, counters, fence };
     let ran = match units.as_mut_slice() {
         [read] if !writes => open.run(read).map(|ran| ran.keep),
         _ => group::run(&mut open, units, more),

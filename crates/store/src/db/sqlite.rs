@@ -139,7 +139,12 @@ impl Open for Writing<'_> {
     }
 
     fn run(&mut self, unit: &mut Unit) -> Result<Ran> {
-        let ran = unit.run(&mut Tx::new(Conn::Sqlite(self.conn), unit.county, true), self.counters);
+        let fence = unit.county.filter(|_| unit.fenced).map(|county| super::fence::on_sqlite(self.conn, county));
+        let ran = match fence {
+            Some(Ok(true)) => unit.refuse(Error::Busy),
+            Some(Err(error)) => unit.refuse(error),
+            Some(Ok(false)) | None => unit.run(&mut Tx::new(Conn::Sqlite(self.conn), unit.county, true), self.counters),
+        };
         // A full disk makes SQLite roll the whole transaction back by itself. Nothing of the group is kept then, and
         // nothing more may run as if it still stood in a transaction.
         if self.conn.is_autocommit() { Err(Error::Busy) } else { Ok(ran) }

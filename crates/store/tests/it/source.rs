@@ -174,7 +174,7 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
             && [".query_one(", "client.execute(", "client.prepare("].iter().any(|call| literal.before.ends_with(call));
         let driver = driver || literal.file == "db/postgres/limits.rs";
         // A copy of whole tables, of every county, for backup and restore.
-        let copy = matches!(literal.file.as_str(), "db/copy.rs" | "db/about.rs");
+        let copy = matches!(literal.file.as_str(), "db/copy.rs" | "db/copy/county.rs" | "db/about.rs");
         if in_macro(literal).is_none() && !checked && !driver && !copy && (runs || begins && words.next().is_some()) {
             found.push(format!("{place}: {}", literal.text));
         }
