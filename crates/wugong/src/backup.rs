@@ -2,6 +2,7 @@
 //! files that its rows name, which are never changed once they are there. So nothing in the archive speaks of what it lacks.
 
 use crate::archive::{self, CountyOf, FORMAT, Manifest, TableOf, Writer};
+use crate::custody::excerpt::Excerpt;
 use crate::days::Days;
 use crate::settings::Settings;
 use crate::{erase_again, installation};
@@ -42,6 +43,11 @@ pub struct Made {
 
 /// Makes a backup of what the settings name, into a new file or, with a name of the moment, into a folder.
 pub fn run(settings: &Settings, target: &Path, now: Timestamp) -> Result<Made> {
+    make(settings, target, now, None)
+}
+
+/// As [`run`]. With an excerpt the archive holds that county alone, and is not noted as a backup of the installation.
+pub(crate) fn make(settings: &Settings, target: &Path, now: Timestamp, excerpt: Option<&Excerpt>) -> Result<Made> {
     let path = if target.is_dir() { target.join(name_of(now)) } else { target.to_owned() };
     if path.symlink_metadata().is_ok() {
         bail!("{} is there already; a backup overwrites nothing", path.display());
@@ -53,7 +59,7 @@ pub fn run(settings: &Settings, target: &Path, now: Timestamp) -> Result<Made> {
     let file_name = path.file_name().and_then(|name| name.to_str()).context("the file needs a name")?;
     // Under this name until it is whole and on the disk: what bears the name of a backup is one.
     let part = path.with_file_name(format!(".{file_name}.{}.part", std::process::id()));
-    let made = write(settings, &part, now).and_then(|made| {
+    let made = write(settings, &part, now, excerpt).and_then(|made| {
         if path.symlink_metadata().is_ok() {
             bail!("{} has come to be meanwhile", path.display());
         }
@@ -65,7 +71,9 @@ pub fn run(settings: &Settings, target: &Path, now: Timestamp) -> Result<Made> {
         Ok(made) => {
             let made = Made { path, ..made };
             // The backup is there whatever comes of its note.
-            if let Err(error) = note(settings, &made, now) {
+            if excerpt.is_none()
+                && let Err(error) = note(settings, &made, now)
+            {
                 tracing::warn!("the backup is whole and could not be noted: {error:#}");
             }
             Ok(made)
@@ -79,7 +87,7 @@ pub fn run(settings: &Settings, target: &Path, now: Timestamp) -> Result<Made> {
 
 /// Notes the backup in every county's own table, where the operator's page and `wugong doctor` look for it.
 fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<()> {
-    let db = installation::connect(settings)?;
+    let db = installation::connect(settings)?.unfenced();
     // One that is older than the program may lack the table; the backup before a migration is not noted.
     if !store::migrate::waiting(&db)?.is_empty() {
         return Ok(());
@@ -102,7 +110,7 @@ fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<()> {
 }
 
 /// `wugong-2026-04-12-013000Z.zip`, in UTC: names sort by time, whatever zone the machine is in.
-fn name_of(now: Timestamp) -> String {
+pub(crate) fn name_of(now: Timestamp) -> String {
     let day = Zone::named("UTC").unwrap_or_else(Zone::china).day(now);
     let seconds = now.millis().rem_euclid(86_400_000) / 1000;
     format!("wugong-{day}-{:02}{:02}{:02}Z.zip", seconds / 3600, seconds / 60 % 60, seconds % 60)
@@ -114,7 +122,7 @@ pub(crate) fn sync_folder(path: &Path) -> io::Result<()> {
     File::open(folder)?.sync_all()
 }
 
-fn write(settings: &Settings, part: &Path, now: Timestamp) -> Result<Made> {
+fn write(settings: &Settings, part: &Path, now: Timestamp, excerpt: Option<&Excerpt>) -> Result<Made> {
     let mut options = std::fs::OpenOptions::new();
     options.write(true).create_new(true);
     // Names, numbers and the secret stand in it: its owner's alone.
@@ -124,7 +132,11 @@ fn write(settings: &Settings, part: &Path, now: Timestamp) -> Result<Made> {
     let full = || format!("{} cannot be written", part.display());
     let mut out =
         Out { writer: Writer::new(file), tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new() };
-    let origin = copy::out(&settings.database, &mut out).context("the rows of the database")?;
+    let origin = match excerpt {
+        Some(one) => copy::county::out(&settings.database, one.county, one.wrapped_key, &mut out),
+        None => copy::out(&settings.database, &mut out),
+    };
+    let origin = origin.context("the rows of the database")?;
     if out.counties.is_empty() {
         bail!(installation::NO_COUNTY);
     }
@@ -147,12 +159,15 @@ fn write(settings: &Settings, part: &Path, now: Timestamp) -> Result<Made> {
         (settings.data.join(erase_again::NAME), erase_again::NAME),
         (settings.data.join(Days::NAME), Days::NAME),
     ];
-    for (path, name) in beside {
+    for (name, bytes) in excerpt.iter().flat_map(|one| &one.parts) {
+        writer.part(name, true, bytes).with_context(full)?;
+    }
+    for (path, name) in beside.into_iter().filter(|_| excerpt.is_none()) {
         if let Some(bytes) = there(&path)? {
             writer.part(&format!("beside/{name}"), true, &bytes).with_context(full)?;
         }
     }
-    for path in packs(settings.rules.as_deref())? {
+    for path in packs(settings.rules.as_deref().filter(|_| excerpt.is_none()))? {
         let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default().to_owned();
         if let Some(bytes) = there(&path)? {
             writer.part(&format!("rules/{name}"), true, &bytes).with_context(full)?;
@@ -175,7 +190,7 @@ fn write(settings: &Settings, part: &Path, now: Timestamp) -> Result<Made> {
 }
 
 /// The rule packs of the installation's own.
-fn packs(folder: Option<&Path>) -> Result<Vec<PathBuf>> {
+pub(crate) fn packs(folder: Option<&Path>) -> Result<Vec<PathBuf>> {
     let Some(folder) = folder else { return Ok(Vec::new()) };
     let listing = std::fs::read_dir(folder).with_context(|| format!("folder of rule packs {}", folder.display()))?;
     let mut paths: Vec<_> = listing.map(|entry| entry.map(|e| e.path())).collect::<io::Result<_>>()?;
@@ -185,7 +200,7 @@ fn packs(folder: Option<&Path>) -> Result<Vec<PathBuf>> {
 }
 
 /// The bytes of a small file, if it is there.
-fn there(path: &Path) -> Result<Option<Vec<u8>>> {
+pub(crate) fn there(path: &Path) -> Result<Option<Vec<u8>>> {
     match std::fs::read(path) {
         Ok(bytes) => Ok(Some(bytes)),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),

@@ -12,6 +12,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use store::Db;
+use store::custody::State;
 use store::people::county::County;
 
 /// Wugong 五共: a community settles its own matters.
@@ -156,6 +157,8 @@ enum CountyCommand {
         #[arg(long)]
         county: Option<String>,
     },
+    #[command(flatten)]
+    Custody(crate::custody::Command),
     /// Remove the second factors and the provider link of a staff account: the way back in when the only officer has lost the phone
     ResetFactors {
         /// What they type to sign in
@@ -351,6 +354,7 @@ fn run(cli: Cli) -> Result<(), Failure> {
             let county = installation::county(&db, county.as_deref())?;
             say(&crate::county::link(&settings, &db, &county, &login)?)
         }
+        Command::County(CountyCommand::Custody(command)) => crate::custody::run(&settings, &command),
         Command::County(CountyCommand::ResetFactors { login, county }) => {
             let db = serve::ready(&settings, false)?;
             let county = installation::county(&db, county.as_deref())?;
@@ -509,6 +513,10 @@ fn export_all(settings: &Settings, folder: &Path) -> Result<(), Failure> {
     for county in counties {
         let code = &county.division_code;
         export(settings, &folder.join(format!("record-{code}.jsonl")), Some(code))?;
+        if matches!(crate::custody::state(&db, county.id)?, State::Moved | State::Closed) {
+            say(&format!("{} has moved or closed, so it has no public pages here.\n", county.name))?;
+            continue;
+        }
         let pages = folder.join(format!("public-{code}"));
         // One log line for each copied page would bury what the command says.
         let silent = tracing::subscriber::NoSubscriber::default();
@@ -536,7 +544,7 @@ fn backup(settings: &Settings, target: &Path) -> Result<(), Failure> {
     Err(Failure::from(anyhow::anyhow!("{} files were not to be had", made.missing.len())))
 }
 
-fn export(settings: &Settings, path: &Path, county: Option<&str>) -> Result<(), Failure> {
+pub(crate) fn export(settings: &Settings, path: &Path, county: Option<&str>) -> Result<(), Failure> {
     let db = serve::ready(settings, false)?;
     let county = installation::county(&db, county)?;
     let head = db.read_now(county.id, store::record::export::head)?;

@@ -14,6 +14,7 @@ use std::fmt::Write as _;
 use std::net::{TcpStream, ToSocketAddrs};
 use std::path::Path;
 use std::time::Duration;
+use store::custody::State;
 use store::people::county::County;
 use store::{Db, Engine};
 
@@ -87,6 +88,12 @@ pub fn examine(settings: &Settings, now: Timestamp) -> Vec<Finding> {
     fonts(&mut f, settings);
     if let Some(db) = database(&mut f, settings, now) {
         for county in installation::counties(&db).unwrap_or_default() {
+            if let Some(state) = crate::custody::state(&db, county.id).ok().filter(|state| *state != State::Open) {
+                let todo =
+                    "`wugong county resume` ends a pause; `wugong county forget` deletes what a move or a closing left";
+                f.look("county", format!("{} is {}", county.name, state.as_str()), todo);
+                continue;
+            }
             let dated = dates::examine(&mut f, settings, &db, &county, now);
             if let Err(error) = dated.and(of_county(&mut f, &db, &county, now)) {
                 f.wrong("county", format!("{}: {error}", county.name), "see what the database says");

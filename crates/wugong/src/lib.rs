@@ -8,6 +8,7 @@ pub mod bench;
 pub mod cli;
 pub mod counting;
 pub mod county;
+pub mod custody;
 pub mod days;
 pub mod demo;
 pub mod doctor;

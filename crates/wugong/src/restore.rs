@@ -50,7 +50,7 @@ pub fn run(settings: &Settings, options: &Restore, w: &W) -> Result<String, Fail
 }
 
 /// Every migration that the backup had seen must be one of ours.
-fn known_schema(manifest: &Manifest) -> Result<()> {
+pub(crate) fn known_schema(manifest: &Manifest) -> Result<()> {
     let known = store::migrate::known();
     for (number, name) in &manifest.schema {
         if !known.iter().any(|(ours, called)| ours == number && called == name) {
@@ -189,16 +189,10 @@ fn fill(
         }
     }
 
-    let db = Db::open(&Options { url: place.database.clone(), threads: 2 }).context("the database")?;
+    let db = Db::open(&Options { url: place.database.clone(), threads: 2 }).context("the database")?.unfenced();
     let numbers: Vec<i64> = reader.manifest.schema.iter().map(|(number, _)| *number).collect();
     store::migrate::only(&db, &numbers, installation::now()).context("the schema of the backup")?;
-    let rows = copy::into(&place.database, reader).map_err(|failed| match failed {
-        copy::Failed::Unfit(why) => Failure::unfit(anyhow!(why)),
-        copy::Failed::Database(store::Error::Clash) => {
-            Failure::unfit(anyhow!("two rows of the backup have the same key, or a value is missing"))
-        }
-        failed => Failure::from(anyhow!(failed).context("the rows of the backup")),
-    })?;
+    let rows = copy::into(&place.database, reader).map_err(unfit_rows)?;
     let promised: u64 = reader.manifest.tables.iter().map(|table| table.rows).sum();
     if rows != promised {
         return Err(Failure::unfit(anyhow!("the backup holds {rows} rows, its manifest speaks of {promised}")));
@@ -250,8 +244,19 @@ fn fill(
     Ok(said)
 }
 
+/// Tells a damaged archive from a failure of this machine.
+pub(crate) fn unfit_rows(failed: copy::Failed) -> Failure {
+    match failed {
+        copy::Failed::Unfit(why) => Failure::unfit(anyhow!(why)),
+        copy::Failed::Database(store::Error::Clash) => {
+            Failure::unfit(anyhow!("two rows of the backup have the same key, or a value is missing"))
+        }
+        failed => Failure::from(anyhow!(failed).context("the rows of the backup")),
+    }
+}
+
 /// Whether the record ends where the manifest says; whoever takes entries off the end of both makes a whole chain.
-fn as_promised(manifest: &Manifest, county: &str, head: Option<(i64, civic::record::Hash)>) -> bool {
+pub(crate) fn as_promised(manifest: &Manifest, county: &str, head: Option<(i64, civic::record::Hash)>) -> bool {
     let (sealed, head) = head.map(|(seq, hash)| (seq, hash.hex())).unwrap_or_default();
     manifest.counties.iter().any(|of| of.id == county && of.sealed == sealed && of.head == head)
 }

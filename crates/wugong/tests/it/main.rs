@@ -33,6 +33,7 @@ mod contribution;
 mod conversation;
 mod crawl;
 mod crowd;
+mod custody;
 mod danger;
 mod demo;
 mod disclosure;

@@ -1,0 +1,255 @@
+//! One county is restored, moved and closed by the program itself, beside a running server.
+
+use crate::kill::{Outside, Program, at_need, every_acknowledged_need_is_there_once, person, verifies};
+use civic::id::NeedId;
+use civic::record::Verb;
+use civic::retirement::{Function, announce};
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+use store::people::county::County;
+use store::{Db, Options, Quiet};
+use uuid::Uuid;
+use wugong::archive::Reader;
+use wugong::bench::http::{Connection, get, post};
+use wugong::installation;
+
+/// An empty database. Its owner is no superuser, unless `mighty`.
+fn postgres(name: &str, mighty: bool) -> String {
+    let server = std::env::var("WUGONG_TEST_POSTGRES").expect("WUGONG_TEST_POSTGRES is not set: run ./x test");
+    let name = format!("custody_{name}_{}", std::process::id());
+    let mut client = postgres::Client::connect(&server, postgres::NoTls).unwrap();
+    let might = if mighty { "SUPERUSER" } else { "" };
+    client.batch_execute(&format!("CREATE ROLE {name} LOGIN PASSWORD 'test' {might}")).unwrap();
+    client.batch_execute(&format!("CREATE DATABASE {name} OWNER {name}")).unwrap();
+    let place = server.rsplit_once('/').unwrap().0.rsplit_once('@').unwrap().1;
+    format!("postgres://{name}:test@{place}/{name}")
+}
+
+/// Runs a command that must end with `code`, and answers all that it said.
+fn run(program: &Program, code: i32, arguments: &[&str]) -> String {
+    let ended = program.command(arguments).output().unwrap();
+    let said = String::from_utf8_lossy(&ended.stdout).into_owned() + &String::from_utf8_lossy(&ended.stderr);
+    assert_eq!(ended.status.code(), Some(code), "{arguments:?}: {said}");
+    said
+}
+
+fn file(program: &Program, name: &str) -> String {
+    program.data.join(name).display().to_string()
+}
+
+fn open(program: &Program, code: &str) -> (Db, County) {
+    let db = Db::open(&Options { url: program.database.clone(), threads: 1 }).unwrap();
+    let county = installation::county(&db, Some(code)).unwrap();
+    (db, county)
+}
+
+fn count(db: &Db, county: &County, sql: &'static str) -> i64 {
+    db.read_now(county.id, move |tx| tx.number(sql, &[])).unwrap()
+}
+
+/// Status, location and body.
+fn ask(program: &Program, request: &[u8]) -> (u16, String, String) {
+    tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(async {
+        let mut connection = Connection::open(program.address).await.unwrap();
+        let answer = connection.send(request).await.unwrap();
+        let to = answer.header("location").unwrap_or_default().to_owned();
+        (answer.status, to, String::from_utf8_lossy(&answer.body()).into_owned())
+    })
+}
+
+/// The form of the need number `n`.
+fn need(host: &str, village: &str, n: u8) -> Vec<u8> {
+    let (key, what) = (Uuid::from_u64_pair(900, n.into()).to_string(), format!("路灯不亮，第{n}回说了"));
+    let fields =
+        [("form", key.as_str()), ("for", ""), ("at", village), ("what", &what), ("where", "村口"), ("reply", "slip")];
+    post("/need", host, &format!("10.200.0.{n}"), &fields)
+}
+
+fn wait_for(what: &str, mut ready: impl FnMut() -> bool) {
+    let began = Instant::now();
+    while !ready() {
+        assert!(began.elapsed() < Duration::from_secs(120), "never: {what}");
+        std::thread::sleep(Duration::from_millis(50));
+    }
+}
+
+fn rows(archive: &Reader, table: &str) -> u64 {
+    archive.manifest.tables.iter().find(|one| one.name == table).unwrap().rows
+}
+
+const FIRST: &str = "429990000000";
+const VILLAGE: &str = "429990101201";
+const NEEDS: &str = "SELECT COUNT(*) FROM need WHERE county_id = $1";
+
+/// Backs up with `backup`, lets the county go on, and restores it. `meanwhile` begins just before the restore.
+fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&str], meanwhile: impl FnOnce()) {
+    let (village, archive) = (format!("{}101201", &code[..6]), file(program, "yesterday.zip"));
+    let (db, county) = open(program, code);
+    let (status, slip, _) = ask(program, &need(host, &village, 1));
+    assert_eq!(status, 303);
+    let (first,): (NeedId,) =
+        db.read_now(county.id, |tx| tx.one("SELECT id FROM need WHERE county_id = $1", &[])).unwrap();
+    run(program, 0, &[backup, &[archive.as_str()]].concat());
+    assert_eq!(ask(program, &need(host, &village, 2)).0, 303);
+    installation::deed(&db, &county, move |deed| {
+        let need = deed.get(first)?;
+        assert!(need.erased() != need);
+        store::people::erasure::need(deed, &need)
+    })
+    .unwrap();
+
+    let (bytes, cut) = (std::fs::read(&archive).unwrap(), file(program, "cut.zip"));
+    std::fs::write(&cut, &bytes[..bytes.len() / 2]).unwrap();
+    run(program, 5, &["county", "restore", &cut, "--county", code]);
+    run(program, 2, &["county", "move-in", &archive, "--county", code]);
+    assert_eq!(count(&db, &county, NEEDS), 2);
+
+    meanwhile();
+    let safety = file(program, "safety.zip");
+    run(program, 0, &["county", "restore", &archive, "--county", code, "--safety", &safety]);
+    assert_eq!(count(&db, &county, NEEDS), 1);
+    let back = db.read_now(county.id, move |tx| tx.get(first)).unwrap();
+    assert!(back.erased() == back, "the erasure was repeated");
+    assert_eq!(ask(program, &need(host, &village, 1)).1, slip, "the key is the same");
+    assert_eq!(ask(program, &need(host, &village, 3)).0, 303, "it takes writes at once");
+    let mut kept = Reader::open(Path::new(&safety)).unwrap();
+    assert_eq!((kept.manifest.counties.len(), rows(&kept, "county"), rows(&kept, "need")), (1, 1, 2));
+    assert_ne!(kept.bytes("beside/secret").unwrap(), std::fs::read(file(program, "secret")).unwrap());
+}
+
+#[test]
+fn one_county_goes_back_to_a_backup_of_all_while_another_writes() {
+    let mut program = Program::install("custody-two", Some(postgres("two", false)));
+    run(&program, 0, &["county", "host", "127.0.0.1"]);
+    let places = file(&program, "places.csv");
+    std::fs::write(&places, include_str!("../../../../docs/places-example.csv").replace("429990", "429991")).unwrap();
+    let second =
+        ["--name", "嘉禾县", "--code", "429991", "--officer", "何平", "--host", "b.example.cn", "--places", &places];
+    run(&program, 0, &[&["county", "create"][..], &second[..]].concat());
+    program.start();
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
+    let (outside, mut writer) = (Arc::new(Outside::default()), None);
+    back_to_yesterday(&program, ("429991000000", "b.example.cn"), &["backup"], || {
+        writer = Some(runtime.spawn(person(program.address, 0, outside.clone())));
+    });
+    outside.stop.store(true, Ordering::SeqCst);
+    runtime.block_on(writer.unwrap()).unwrap();
+    assert!(outside.count.load(Ordering::SeqCst) > 0);
+    assert_eq!(outside.again.load(Ordering::SeqCst), 0, "the other county was never refused");
+    every_acknowledged_need_is_there_once(&program, &outside);
+    program.kill();
+    verifies(&program);
+}
+
+#[test]
+fn the_only_county_goes_back_to_its_own_archive_while_its_server_runs() {
+    let mut program = Program::install("custody-one", None);
+    program.start();
+    back_to_yesterday(&program, (FIRST, "a.example.cn"), &["county", "backup"], || {});
+    program.kill();
+    verifies(&program);
+}
+
+fn moves(name: &str, from: Option<String>, to: Option<String>) {
+    let mut old = Program::install(name, from);
+    old.start();
+    let (db, county) = open(&old, FIRST);
+    let (status, slip, _) = ask(&old, &need("old.example.cn", VILLAGE, 1));
+    assert_eq!(status, 303);
+    run(&old, 2, &["county", "redirect", "https://new.example.cn"]);
+
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
+    let outside = Arc::new(Outside::default());
+    runtime.spawn(person(old.address, 0, outside.clone()));
+    wait_for("a need", || outside.count.load(Ordering::SeqCst) > 0);
+    let archive = file(&old, "move.zip");
+    run(&old, 0, &["county", "move-out", &archive]);
+    wait_for("a refusal", || outside.again.load(Ordering::SeqCst) > 0);
+    drop(runtime);
+    let late = db.write_now(county.id, |tx| Ok::<_, store::Error>(tx.commit_quiet(Quiet::Nothing, ())));
+    assert_eq!(late, Err(store::Error::Busy), "the store itself refuses");
+    assert_eq!(ask(&old, &get("/", "old.example.cn")).0, 200, "public pages stay until the redirect");
+
+    let data = old.data.join("new");
+    let database = to.unwrap_or_else(|| data.join("wugong.db").display().to_string());
+    let mut new = Program { data, database, address: crate::program::free_address(), child: None };
+    run(&new, 0, &["county", "move-in", &archive]);
+    assert_ne!(std::fs::read(file(&new, "secret")).unwrap(), std::fs::read(file(&old, "secret")).unwrap());
+    verifies(&new);
+    let (there, _) = open(&new, FIRST);
+    let forms: Vec<(Uuid,)> =
+        there.read_now(county.id, |tx| tx.all("SELECT form FROM form_key WHERE county_id = $1", &[])).unwrap();
+    for form in outside.acknowledged.lock().unwrap().keys() {
+        assert!(forms.contains(&(at_need(*form).0,)), "an acknowledged need was lost");
+    }
+    assert_eq!(count(&there, &county, NEEDS), count(&db, &county, NEEDS));
+    new.start();
+    // Only the county's old key opens the answer that the form got at the old installation.
+    assert_eq!(ask(&new, &need("new.example.cn", VILLAGE, 1)).1, slip);
+    assert_eq!(ask(&new, &get(&slip, "new.example.cn")).0, 200);
+    new.kill();
+
+    run(&old, 2, &["county", "forget", &archive]);
+    run(&old, 2, &["county", "resume"]);
+    run(&old, 0, &["county", "redirect", "https://new.example.cn"]);
+    let leads_on = || {
+        let (status, to, _) = ask(&old, &get(&slip, "old.example.cn"));
+        assert_eq!((status, to), (308, format!("https://new.example.cn{slip}")));
+    };
+    leads_on();
+    run(&old, 0, &["county", "forget", &archive]);
+    assert!(installation::counties(&db).unwrap().is_empty());
+    assert_eq!(count(&db, &county, NEEDS), 0);
+    old.kill();
+    old.start();
+    assert_eq!(ask(&old, &get("/m/1?a=b", "old.example.cn")).1, "https://new.example.cn/m/1?a=b");
+}
+
+#[test]
+fn a_county_moves_from_sqlite_to_postgresql_and_its_links_lead_on() {
+    moves("custody-up", None, Some(postgres("up", true)));
+}
+
+#[test]
+fn a_county_moves_from_postgresql_to_sqlite_and_its_links_lead_on() {
+    moves("custody-down", Some(postgres("down", true)), None);
+}
+
+fn closes(name: &str, database: Option<String>) {
+    let mut program = Program::install(name, database);
+    program.start();
+    assert_eq!(ask(&program, &get("/", "a.example.cn")).0, 200);
+    let folder = file(&program, "handed");
+    assert!(run(&program, 2, &["county", "close", &folder]).contains("/operator/retirements"));
+    let (db, county) = open(&program, FIRST);
+    installation::deed(&db, &county, |deed| {
+        let (ids, texts) = ((deed.id(), store::people::place::root(deed.tx)?.id), ("并入省里的平台", "请到镇便民中心"));
+        let notice = announce(ids, Function::Installation, deed.today.plus(-2), texts, &[], deed.today.plus(-90));
+        deed.put(&notice.unwrap(), Verb::Post)
+    })
+    .unwrap();
+    run(&program, 0, &["county", "close", &folder]);
+    let gone = || ask(&program, &get("/", "a.example.cn"));
+    assert!(gone().0 == 410 && gone().2.contains("镇便民中心"));
+    assert!(Path::new(&folder).join(format!("public-{FIRST}/index.html")).exists());
+    run(&program, 0, &["verify", &format!("{folder}/record-{FIRST}.jsonl")]);
+    // The archive of one county is a backup like any other.
+    let data = program.data.join("later");
+    let later =
+        Program { database: data.join("wugong.db").display().to_string(), data, address: program.address, child: None };
+    run(&later, 0, &["restore", &format!("{folder}/backup.zip")]);
+    let (restored, _) = open(&later, FIRST);
+    assert_eq!(wugong::custody::state(&restored, county.id), Ok(store::custody::State::Open));
+    run(&program, 0, &["county", "resume", "--take-back"]);
+    assert_eq!(wugong::custody::state(&db, county.id), Ok(store::custody::State::Open));
+}
+
+#[test]
+fn a_county_closes_after_its_notice_and_hands_everything_over() {
+    std::thread::scope(|scope| {
+        scope.spawn(|| closes("custody-close-sqlite", None));
+        closes("custody-close-postgres", Some(postgres("close", false)));
+    });
+}
