@@ -39,6 +39,7 @@ mod county_list;
 mod county_setting;
 mod crawl;
 mod crowd;
+mod custody;
 mod danger;
 mod demo;
 mod disclosure;
