@@ -2,6 +2,7 @@
 
 mod dates;
 mod sign_in;
+mod standby;
 
 use crate::settings::{LogForm, Messages, Settings};
 use crate::{Failure, installation, machine, packs};
@@ -85,6 +86,7 @@ pub fn examine(settings: &Settings, now: Timestamp) -> Vec<Finding> {
     sign_in::provider(&mut f, settings);
     rules(&mut f, settings, now);
     fonts(&mut f, settings);
+    standby::examine(&mut f, settings);
     if let Some(db) = database(&mut f, settings, now) {
         for county in installation::counties(&db).unwrap_or_default() {
             let dated = dates::examine(&mut f, settings, &db, &county, now);

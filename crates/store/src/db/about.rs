@@ -22,6 +22,64 @@ pub fn hosts(url: &str) -> crate::Result<Vec<String>> {
     Ok(Address::parse(url)?.hosts())
 }
 
+/// What one PostgreSQL server is to the program.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Role {
+    /// It takes writes.
+    pub primary: bool,
+    /// When it started, in its own words. Two hosts that say the same are one server.
+    pub started: String,
+    /// Its settings make our commits wait until a standby has them on its disk.
+    pub synchronous: bool,
+    /// Some other server receives its write-ahead log.
+    pub followed: bool,
+}
+
+/// Asks each host in the address of a PostgreSQL database by itself, and answers with `host:port`.
+/// An address of one host gives an empty list and connects to nothing.
+pub fn roles(url: &str) -> crate::Result<Vec<(String, Outcome<Role>)>> {
+    let ask = |address: &Address| -> Outcome<Role> {
+        let row = address.connect()?.query_one(
+            "SELECT current_setting('transaction_read_only') = 'off', pg_postmaster_start_time()::TEXT,
+                 current_setting('synchronous_standby_names') <> '' AND current_setting('synchronous_commit') IN ('on', 'remote_apply'),
+                 EXISTS (SELECT 1 FROM pg_stat_replication)",
+            &[],
+        )?;
+        Ok(Role {
+            primary: row.try_get(0)?,
+            started: row.try_get(1)?,
+            synchronous: row.try_get(2)?,
+            followed: row.try_get(3)?,
+        })
+    };
+    let each = Address::parse(url)?.each();
+    if each.len() < 2 {
+        return Ok(Vec::new());
+    }
+    Ok(each.into_iter().map(|(name, address)| (name, ask(&address))).collect())
+}
+
+/// The process of a PostgreSQL server that serves one connection.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Backend {
+    /// Its id on the server's machine.
+    pub process: i32,
+    /// The name of the database.
+    pub database: String,
+    /// The database has the extension Citus.
+    pub citus: bool,
+}
+
+/// Connects to a PostgreSQL database and calls `look` while the process of that connection lives.
+pub fn backend<T>(url: &str, look: impl FnOnce(&Backend) -> T) -> Outcome<T> {
+    let mut client = Address::parse(url)?.connect()?;
+    let row = client.query_one(
+        "SELECT pg_backend_pid(), current_database()::TEXT, EXISTS (SELECT 1 FROM pg_extension WHERE extname = 'citus')",
+        &[],
+    )?;
+    Ok(look(&Backend { process: row.try_get(0)?, database: row.try_get(1)?, citus: row.try_get(2)? }))
+}
+
 /// Asks the database at that address.
 pub fn about(url: &str) -> Outcome<About> {
     if url.starts_with("postgres://") || url.starts_with("postgresql://") {

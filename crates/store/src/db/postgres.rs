@@ -4,6 +4,7 @@
 
 #![expect(clippy::disallowed_types, reason = "this is the one place that opens connections")]
 
+mod hosts;
 pub(super) mod limits;
 mod stamps;
 
@@ -16,7 +17,7 @@ use postgres::config::{Host, SslMode, TargetSessionAttrs};
 pub(super) use stamps::Stamps;
 use std::collections::{HashMap, VecDeque};
 use std::path::Path;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio_postgres_rustls::MakeRustlsConnect;
@@ -36,6 +37,8 @@ struct Pool {
     counters: Arc<Counters>,
     /// The last try to connect failed. Units that come now get one try instead of all, so that callers are told soon.
     away: AtomicBool,
+    /// How often a write found its server read-only and another one writable. Older connections are then made anew, also for reads.
+    moves: AtomicU64,
     /// The writes that wait, by county. A county stands here while one of the threads works its line off.
     lines: Mutex<HashMap<Option<Uuid>, Line>>,
 }
@@ -51,6 +54,7 @@ pub(super) fn start(url: &str, threads: usize, queue: &Receiver<Unit>, counters:
         address: address.clone(),
         counters: counters.clone(),
         away: AtomicBool::new(false),
+        moves: AtomicU64::new(0),
         lines: Mutex::new(HashMap::new()),
     };
     let pool = Arc::new(pool);
@@ -67,10 +71,11 @@ struct Connection {
     statements: HashMap<&'static str, postgres::Statement>,
     /// The county whose writes this connection holds back elsewhere.
     held: Option<i64>,
+    server: hosts::Known,
 }
 
 fn thread(pool: &Pool, client: Option<postgres::Client>, queue: &Receiver<Unit>) {
-    let mut connection = Connection { client, statements: HashMap::new(), held: None };
+    let mut connection = Connection { client, statements: HashMap::new(), held: None, server: hosts::Known::default() };
     while let Ok(unit) = queue.recv() {
         if unit.abandoned() {
             continue;
@@ -213,7 +218,9 @@ fn several_tries(
         if units.len() > 1 && attempt >= GROUP_TRIES_MAX {
             break;
         }
-        if connection.client.as_ref().is_none_or(postgres::Client::is_closed) {
+        let moves = pool.moves.load(Ordering::SeqCst);
+        if connection.client.as_ref().is_none_or(postgres::Client::is_closed) || connection.server.moves != moves {
+            connection.server.moves = moves;
             connection.statements.clear();
             connection.held = None;
             connection.client = reconnected(pool);
@@ -229,6 +236,11 @@ fn several_tries(
             Ok(()) => return Ok(()),
             Err(Failed::Nothing) => {
                 units.iter_mut().for_each(|unit| unit.forget());
+                if std::mem::take(&mut connection.server.read_only) {
+                    // While no server takes writes, the connections stay and go on reading.
+                    pool.address.connect().map_err(|_| Failed::Nothing)?;
+                    pool.moves.fetch_add(1, Ordering::SeqCst);
+                }
                 std::thread::sleep(Duration::from_millis(1 << attempt));
             }
             // The commit was sent and its answer did not come: it may have happened. Running it again could do it twice, so
@@ -284,14 +296,18 @@ fn one_try(
     more: &mut dyn FnMut() -> Option<Unit>,
     counters: &Counters,
 ) -> std::result::Result<(), Failed> {
-    let Connection { client: Some(client), statements, held } = connection else { return Err(Failed::Nothing) };
+    let Connection { client: Some(client), statements, held, server } = connection else { return Err(Failed::Nothing) };
     let writes = units.first().is_some_and(|unit| unit.writes);
     let again = |_: postgres::Error| Failed::Nothing;
     if writes && held.is_none() {
         let key = key(units.first().and_then(|unit| unit.county));
         // Before the transaction begins: it must see what the one before it wrote.
-        client.execute(limits::LOCK, &[&key]).map_err(again)?;
+        let Some(locked) = client.query_opt(limits::LOCK, &[&key]).map_err(again)? else {
+            server.read_only = true;
+            return Err(Failed::Nothing);
+        };
         *held = Some(key);
+        server.mirrored = locked.try_get(2).map_err(again)?;
     }
     client.batch_execute(if writes { Running::BEGIN } else { limits::BEGIN_READ }).map_err(again)?;
     let mut open = Running { client, statements, counters };
@@ -308,7 +324,7 @@ fn one_try(
     if writes {
         counters.commits.fetch_add(1, Ordering::SeqCst);
     }
-    match client.batch_execute("COMMIT") {
+    match client.batch_execute(if writes && server.mirrored { limits::COMMIT_MIRRORED } else { "COMMIT" }) {
         Ok(()) => Ok(()),
         // What was only read can be read again.
         Err(_) if !writes => Err(Failed::Nothing),

@@ -9,7 +9,15 @@ pub const SESSION: &str = "SET lock_timeout = '10s'; SET idle_in_transaction_ses
 pub const WATCH: &str = "SET client_connection_check_interval = '2s'";
 
 /// Takes the write lock `$1`. The lock outlasts its transaction, so the session may not idle outside one either.
-pub const LOCK: &str = "SELECT pg_advisory_lock($1), set_config('idle_session_timeout', '20s', false)";
+/// The third column says whether the server has a synchronous standby. A read-only server answers no row and takes no lock.
+pub const LOCK: &str = "SELECT pg_advisory_lock($1), set_config('idle_session_timeout', '20s', false),
+    current_setting('synchronous_standby_names') <> '' WHERE current_setting('transaction_read_only') = 'off'";
+
+/// Commits a write on a server with a synchronous standby. A form that comes again changes nothing, so its commit would not wait
+/// for the standby. Yet the first one may stand on the primary alone, if a restart ended its wait. An empty message in the
+/// write-ahead log makes this commit wait until the standby has both.
+pub const COMMIT_MIRRORED: &str =
+    "SELECT pg_logical_emit_message(TRUE, 'wugong', '') WHERE pg_current_xact_id_if_assigned() IS NULL; COMMIT";
 
 /// Undoes [`LOCK`].
 pub const UNLOCK: &str = "SELECT pg_advisory_unlock($1), set_config('idle_session_timeout', '0', false)";

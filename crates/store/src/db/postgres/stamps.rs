@@ -40,7 +40,13 @@ impl Asker {
         let mut client = address.connect().ok()?;
         let sharded = client.query_one("SELECT COUNT(*) FROM pg_extension WHERE extname = 'citus'", &[]).ok()?;
         let whole = sharded.try_get::<_, i64>(0).ok()? == 0;
-        let snapshot = client.prepare("SELECT pg_current_snapshot()::TEXT").ok()?;
+        // Another server, or this one after a crash, can give the same numbers to other transactions: hence the time of its start.
+        // A server that has become read-only answers no row, and the next question looks for the primary.
+        let snapshot = client.prepare(
+            "SELECT pg_postmaster_start_time()::TEXT || ' ' || pg_current_snapshot()::TEXT
+             WHERE current_setting('transaction_read_only') = 'off'",
+        );
+        let snapshot = snapshot.ok()?;
         Some(Self { client, snapshot, whole })
     }
 

@@ -1,0 +1,87 @@
+//! An address with several hosts: a primary and its standbys.
+
+use super::Address;
+use postgres::config::Host;
+
+/// What a connection of the pool knows of its server.
+#[derive(Default)]
+pub(super) struct Known {
+    /// The pool's count of moves when the connection was made.
+    pub moves: u64,
+    /// It had a synchronous standby when the write lock was taken.
+    pub mirrored: bool,
+    /// It has just refused the write lock, because it is read-only.
+    pub read_only: bool,
+}
+
+impl Address {
+    /// One address for each host, beside `host:port`. Each takes a read-only server too. The driver itself tells only why the last host failed.
+    pub(in crate::db) fn each(&self) -> Vec<(String, Self)> {
+        let all = &self.config;
+        let (hosts, numbers, ports) = (all.get_hosts(), all.get_hostaddrs(), all.get_ports());
+        let single = |at: usize| {
+            // The driver cannot take a host out of its settings, so they are made anew.
+            let mut config = postgres::Config::new();
+            let port = ports.get(at).or(ports.first()).copied().unwrap_or(5432);
+            config
+                .port(port)
+                .ssl_mode(all.get_ssl_mode())
+                .ssl_negotiation(all.get_ssl_negotiation())
+                .channel_binding(all.get_channel_binding());
+            if let Some(user) = all.get_user() {
+                config.user(user);
+            }
+            if let Some(password) = all.get_password() {
+                config.password(password);
+            }
+            if let Some(name) = all.get_dbname() {
+                config.dbname(name);
+            }
+            if let Some(options) = all.get_options() {
+                config.options(options);
+            }
+            if let Some(patience) = all.get_connect_timeout() {
+                config.connect_timeout(*patience);
+            }
+            if let Some(number) = numbers.get(at) {
+                config.hostaddr(*number);
+            }
+            let name = match hosts.get(at) {
+                Some(Host::Tcp(name)) => {
+                    config.host(name);
+                    name.clone()
+                }
+                #[cfg(unix)]
+                Some(Host::Unix(folder)) => {
+                    config.host_path(folder);
+                    folder.display().to_string()
+                }
+                None => numbers.get(at).map(ToString::to_string).unwrap_or_default(),
+            };
+            (format!("{name}:{port}"), Self { config, tls: self.tls.clone() })
+        };
+        (0..hosts.len().max(numbers.len())).map(single).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use postgres::config::{SslMode, TargetSessionAttrs};
+
+    /// Nothing connects here.
+    #[test]
+    fn each_host_keeps_the_account_and_the_encryption_of_the_whole_address() {
+        let url =
+            "postgres://w:hush@one.invalid:6432,two.invalid/name?sslmode=verify-full&target_session_attrs=read-write";
+        let each = Address::parse(url).unwrap().each();
+        let names: Vec<&str> = each.iter().map(|(name, _)| name.as_str()).collect();
+        assert_eq!(names, ["one.invalid:6432", "two.invalid:5432"]);
+        for (_, Address { config, tls }) in &each {
+            assert_eq!((config.get_user(), config.get_dbname()), (Some("w"), Some("name")));
+            assert_eq!(config.get_password(), Some(b"hush".as_slice()));
+            assert_eq!((config.get_hosts().len(), config.get_ssl_mode(), tls.is_some()), (1, SslMode::Require, true));
+            assert_eq!(config.get_target_session_attrs(), TargetSessionAttrs::Any);
+        }
+    }
+}
