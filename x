@@ -18,6 +18,7 @@ help() {
 ./x check            what needs no running: formatting, lints, licences, types, the rules of the house
 ./x shots [URL..]    pictures of the ten main pages of a demo, or of these: phone, desk, dark, large type, printed, into e2e/out
 ./x bench [ARGS]     a release build and the measurements, on the disk of /var/tmp; a part of them: ./x bench --only pages
+                     with WUGONG_TEST_CITUS=postgres://.. (an empty database of a Citus cluster), the part province also fills and measures that
 ./x bench count      only how long counting takes, beside the programs of others, which this installs into ~/.cache/wugong/rivals
 ./x bench scan [N]   only how well photos of sheets are read, on 2,000 synthetic photos or on N
 ./x package          a Debian package of a release build, in target/package
@@ -243,9 +244,10 @@ bench() {
   start_postgres
   say "Building wugong for release (this takes some minutes)"
   cargo build --locked --release -p wugong
+  local province=(--province-postgres "$(x.d/postgres more "$scratch/postgres")")
   # All of it runs, whatever is missed: the figures are what one comes for.
   step "What is promised, measured (docs/measurements.md)" "$target/release/wugong" bench \
-    --postgres "$(x.d/postgres more "$scratch/postgres")" "$(x.d/postgres more "$scratch/postgres")" "$@"
+    --postgres "$(x.d/postgres more "$scratch/postgres")" "$(x.d/postgres more "$scratch/postgres")" "${province[@]}" "$@"
   if [ $# = 0 ]; then
     export WUGONG_TEST_KILLS=${WUGONG_TEST_KILLS:-100}
     tests "$WUGONG_TEST_KILLS kills on each engine" cargo test --locked -p wugong --test it kill

@@ -9,6 +9,7 @@
 //! - A county of 370,000 residents: the same pages, needs against the small county's, and start, memory, backup.
 //! - The cash book: durable movements out of one purse, and a county's year that closes, exports and verifies.
 //! - The cost of an uncached page: a public one from 1,000 to 20,000 matters, one behind a sign-in up to 400,000.
+//! - A province: the same load in an installation of 1, 10 and 100 counties, and what idle counties cost.
 
 mod book;
 pub mod child;
@@ -18,6 +19,7 @@ pub mod http;
 pub mod load;
 mod need;
 mod pages;
+pub mod province;
 mod signed;
 mod table;
 mod write;
@@ -65,6 +67,8 @@ pub struct Bench {
     /// The movements of the county's year in the part `book`
     #[arg(long, default_value_t = 1_000_000, value_parser = clap::value_parser!(u32).range(1_000..=100_000_000))]
     pub movements: u32,
+    #[command(flatten)]
+    pub province: province::Province,
     /// Answer every request with this file and measure nothing: the baseline's own process
     #[arg(long, value_name = "FILE", hide = true)]
     pub bare: Option<PathBuf>,
@@ -85,6 +89,8 @@ pub enum Part {
     Signed,
     /// The cash book: one hot purse, and a county's year
     Book,
+    /// The cost of a county among 1, 10 and 100
+    Province,
 }
 
 /// How long a load lasts, and how often it takes turns with its baseline.
@@ -99,6 +105,7 @@ pub fn run(settings: &Settings, bench: &Bench) -> Result<(), Failure> {
     if let Some(file) = &bench.bare {
         return Ok(bare(settings.listen, file)?);
     }
+    bench.province.check().map_err(Failure::usage)?;
     let folder = std::env::temp_dir().join(format!("wugong-bench-{}", std::process::id()));
     std::fs::create_dir_all(&folder)?;
     let result = measure(bench, &folder);
@@ -170,6 +177,9 @@ fn measure(bench: &Bench, folder: &Path) -> Result<Vec<String>> {
     if asked(Part::Signed) {
         let done = signed::curve(&mut table, &folder.join("signed"));
         table.ended("pages behind a sign-in", done);
+    }
+    if asked(Part::Province) {
+        province::measure(&mut table, &bench.province, times, &folder.join("province"));
     }
     Ok(table.end())
 }

@@ -76,7 +76,7 @@ pub struct Founding {
     pub county: County,
     /// Its own place, the root of all others.
     pub root: PlaceId,
-    places: Vec<Place>,
+    pub(crate) places: Vec<Place>,
 }
 
 /// Gets a county ready with its places. The first row is the county itself, as [`parse_places`] gives it.

@@ -48,7 +48,7 @@ fn one(deed: &mut Deed<'_, '_>, code: PlaceCode, what: &str, client: &str) -> st
 }
 
 /// Writes an unnamed need that is due today, and its matter. Answers the code of its slip.
-fn raise(deed: &mut Deed<'_, '_>, place: PlaceId, what: &str) -> store::Result<String> {
+pub fn raise(deed: &mut Deed<'_, '_>, place: PlaceId, what: &str) -> store::Result<String> {
     let (now, today) = (deed.now, deed.today);
     let fresh = matter_law::raise(deed.id(), place, today);
     let slip = need::fresh_code(deed.tx, deed.chance)?;
