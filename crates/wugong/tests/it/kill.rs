@@ -99,17 +99,29 @@ pub struct Server {
 
 impl Server {
     pub fn start() -> Self {
+        let mut server = Self::unmade();
+        server.url = server.control("start");
+        server
+    }
+    /// A synchronous standby of this server.
+    pub fn standby(&self) -> Self {
+        let mut standby = Self::unmade();
+        standby.url = standby.script("standby", &[self.folder.as_path()]);
+        standby
+    }
+    fn unmade() -> Self {
         let variable = |name: &str| std::env::var(name).unwrap_or_else(|_| panic!("{name} is not set: run ./x test"));
         static NEXT: AtomicUsize = AtomicUsize::new(0);
         let name = format!("kill_{}_{}", std::process::id(), NEXT.fetch_add(1, Ordering::SeqCst));
         let folder = PathBuf::from(variable("WUGONG_TEST_DIR")).join(name);
-        let mut server = Self { folder, url: String::new() };
-        server.url = server.control("start");
-        server
+        Self { folder, url: String::new() }
     }
     pub fn control(&self, command: &str) -> String {
+        self.script(command, &[])
+    }
+    fn script(&self, command: &str, more: &[&Path]) -> String {
         let script = std::env::var("WUGONG_TEST_PG_CTL").unwrap();
-        let output = Command::new(script).arg(command).arg(&self.folder).output().unwrap();
+        let output = Command::new(script).arg(command).arg(&self.folder).args(more).output().unwrap();
         assert!(output.status.success(), "{command}: {}", String::from_utf8_lossy(&output.stderr));
         String::from_utf8(output.stdout).unwrap().trim().to_owned()
     }
