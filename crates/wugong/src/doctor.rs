@@ -3,6 +3,7 @@
 mod counties;
 mod dates;
 mod sign_in;
+mod standby;
 
 use crate::settings::{LogForm, Messages, Settings};
 use crate::{Failure, installation, machine, packs};
@@ -87,6 +88,7 @@ pub fn examine(settings: &Settings, now: Timestamp) -> Vec<Finding> {
     sign_in::provider(&mut f, settings);
     rules(&mut f, settings, now);
     fonts(&mut f, settings);
+    standby::examine(&mut f, settings);
     if let Some(db) = database(&mut f, settings, now) {
         counties::examine(&mut f, settings, &db);
         for county in installation::counties(&db).unwrap_or_default() {
