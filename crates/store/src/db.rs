@@ -1,8 +1,10 @@
 //! The driver switch: connection threads, group commit on SQLite, retries on PostgreSQL. No driver type leaves this room.
 
 pub mod about;
+pub(crate) mod analysis;
 pub mod copy;
 mod group;
+pub(crate) mod hints;
 mod postgres;
 pub(crate) use postgres::conflict;
 mod sqlite;
@@ -72,6 +74,9 @@ struct Unit {
     county: Option<Uuid>,
     writes: bool,
     result: Option<Result<Outcome>>,
+    /// What its last run left for the worker, and where that is told after the commit.
+    left: hints::Left,
+    hints: Arc<hints::Hints>,
     reply: oneshot::Sender<Result<Outcome>>,
 }
 
@@ -90,6 +95,7 @@ impl Unit {
         };
         let keep = matches!(result, Ok(Ok(_)));
         self.result = Some(result);
+        self.left = tx.left;
         counters.ran(tx);
         group::Ran { keep, changed, statements: tx.statements }
     }
@@ -110,6 +116,9 @@ impl Unit {
             (Err(error), _) => Err(error),
             (Ok(()), None) => Err(Error::Busy),
         };
+        if let (Ok(Ok(_)), Some(county), true) = (&result, self.county, self.writes) {
+            self.hints.committed(CountyId::from(county), self.left);
+        }
         let _ = self.reply.send(result);
     }
 }
@@ -156,6 +165,7 @@ struct Inner {
     counters: Arc<Counters>,
     /// Where a server answers stamps.
     stamps: Option<postgres::Stamps>,
+    hints: Arc<hints::Hints>,
 }
 
 /// The database. Cheap to clone; the threads end when the last clone is dropped.
@@ -166,18 +176,19 @@ impl Db {
     /// Opens the database and starts its threads. Migrates nothing: see [`crate::migrate`].
     pub fn open(options: &Options) -> Result<Self> {
         let counters = Arc::new(Counters::default());
+        let hints: Arc<hints::Hints> = Arc::default();
         let threads = options.threads.clamp(1, 64);
         let (write, writes) = crossbeam_channel::bounded(QUEUE_MAX);
         if options.url.starts_with("postgres://") || options.url.starts_with("postgresql://") {
             let stamps = Some(postgres::start(&options.url, threads, &writes, &counters)?);
             let (url, read) = (options.url.clone(), write.clone());
-            Ok(Self(Arc::new(Inner { engine: Engine::Postgres, url, write, read, counters, stamps })))
+            Ok(Self(Arc::new(Inner { engine: Engine::Postgres, url, write, read, counters, stamps, hints })))
         } else {
             let path = PathBuf::from(options.url.strip_prefix("sqlite:").unwrap_or(&options.url));
             let (read, reads) = crossbeam_channel::bounded(QUEUE_MAX);
             sqlite::start(&path, threads, writes, &reads, &counters)?;
             let url = options.url.clone();
-            Ok(Self(Arc::new(Inner { engine: Engine::Sqlite, url, write, read, counters, stamps: None })))
+            Ok(Self(Arc::new(Inner { engine: Engine::Sqlite, url, write, read, counters, stamps: None, hints })))
         }
     }
 
@@ -348,7 +359,8 @@ impl Db {
         run: Box<dyn Fn(&mut Tx<'_>) -> Outcome + Send>,
     ) -> oneshot::Receiver<Result<Outcome>> {
         let (reply, answer) = oneshot::channel();
-        let unit = Unit { run, county: county.map(|c| c.uuid()), writes, result: None, reply };
+        let (left, hints) = (hints::Left::default(), self.0.hints.clone());
+        let unit = Unit { run, county: county.map(|c| c.uuid()), writes, result: None, left, hints, reply };
         let queue = if writes { &self.0.write } else { &self.0.read };
         // A full queue means that the disk cannot follow: callers are told so at once instead of piling up.
         if let Err(refused) = queue.try_send(unit) {

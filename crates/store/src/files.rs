@@ -246,6 +246,14 @@ pub fn named(tx: &mut Tx<'_>, digest: [u8; 32]) -> Result<bool> {
     )? == 1)
 }
 
+/// Whether a row of any county names these bytes. For a shared unit of work.
+pub fn named_anywhere(tx: &mut Tx<'_>, digest: [u8; 32]) -> Result<bool> {
+    Ok(tx.number(
+        sql!("SELECT CAST(1 AS BIGINT) FROM county c JOIN file f ON f.county_id = c.id AND f.digest = $1 LIMIT 1"),
+        args![digest],
+    )? == 1)
+}
+
 /// A file by its id.
 pub fn get(tx: &mut Tx<'_>, id: FileId) -> Result<File> {
     tx.optional(

@@ -7,6 +7,7 @@
 //! Every statement is one literal inside `sql!`, runs unchanged on both engines and says `county_id = $1`. To add a noun, follow
 //! `docs/adding-a-noun.md`.
 
+pub mod agenda;
 pub mod backup;
 pub mod build;
 pub mod cash;
@@ -24,6 +25,7 @@ pub mod limit;
 pub mod manage;
 pub mod map;
 pub mod messages;
+pub mod metrics;
 pub mod migrate;
 mod occasion;
 pub mod overview;
@@ -47,6 +49,8 @@ mod value;
 pub mod wait;
 pub mod wording;
 
+pub use db::analysis::analyse;
+pub use db::hints::{Bell, Heard, Listener};
 pub use db::{Db, Engine, Options, Stamp, about, copy};
 pub use deed::Deed;
 pub use error::Error;

@@ -125,6 +125,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     391 "0391_upkeep"
     395 "0395_audit_bundle"
     400 "0400_levy_changes"
+    420 "0420_open_jobs"
 };
 
 /// The text of a migration for one engine, and its digest.

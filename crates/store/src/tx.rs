@@ -23,6 +23,8 @@ pub struct Tx<'c> {
     pub(crate) statements: u64,
     /// A statement ran that may have written something.
     pub(crate) changed: bool,
+    /// What its statements leave for the worker.
+    pub(crate) left: crate::db::hints::Left,
     /// What a reading ran, and how often; only a debug build looks.
     ran: Vec<(&'static str, u32)>,
     /// A statement met a conflict that a fresh run of the whole closure can resolve.
@@ -97,6 +99,7 @@ impl<'c> Tx<'c> {
             writes,
             statements: 0,
             changed: false,
+            left: crate::db::hints::Left::default(),
             ran: Vec::new(),
             retry: false,
             broken: None,
@@ -121,6 +124,7 @@ impl<'c> Tx<'c> {
         self.statements += 1;
         // A statement that answers rows can also write: `RETURNING`.
         self.changed |= !sql.starts_with("SELECT");
+        self.left.note(sql, 1);
         if cfg!(debug_assertions) && !self.writes {
             match self.ran.iter_mut().find(|(known, _)| std::ptr::eq(*known, sql)) {
                 Some((_, times)) => *times += 1,
@@ -185,7 +189,7 @@ impl<'c> Tx<'c> {
         self.changed = true;
         let county = self.county.map(Value::Id);
         let args: Vec<&Value> = county.iter().chain(args).collect();
-        match &mut self.conn {
+        let rows = match &mut self.conn {
             Conn::Sqlite(conn) => {
                 let run = || -> rusqlite::Result<usize> {
                     let mut statement = conn.prepare_cached(sql)?;
@@ -193,16 +197,18 @@ impl<'c> Tx<'c> {
                     statement.raw_execute()
                 };
                 let rows = run().map_err(|e| broken(&mut self.broken, Error::sqlite(&e)))?;
-                Ok(u64::try_from(rows).unwrap_or(u64::MAX))
+                u64::try_from(rows).unwrap_or(u64::MAX)
             }
             Conn::Postgres(client, statements) => {
                 let mut run = || -> std::result::Result<u64, postgres::Error> {
                     let statement = prepared(client, statements, sql)?;
                     client.execute(&statement, &params(&args))
                 };
-                run().map_err(|e| broken(&mut self.broken, failed(&mut self.retry, &e)))
+                run().map_err(|e| broken(&mut self.broken, failed(&mut self.retry, &e)))?
             }
-        }
+        };
+        self.left.note(sql, rows);
+        Ok(rows)
     }
 
     /// Runs a compare-and-set that must touch exactly one row; [`Error::Clash`] when it touches none.

@@ -428,7 +428,7 @@ pub fn into(url: &str, source: &mut dyn Source) -> Outcome<u64> {
     conn.batch("COMMIT")?;
     match &mut conn {
         Conn::Sqlite(conn) => conn.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?,
-        Conn::Postgres(client) => client.batch_execute("ANALYZE (SKIP_LOCKED)")?,
+        Conn::Postgres(client) => super::analysis::grown(client)?,
     }
     Ok(rows)
 }

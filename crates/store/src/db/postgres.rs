@@ -5,6 +5,7 @@
 #![expect(clippy::disallowed_types, reason = "this is the one place that opens connections")]
 
 pub(super) mod limits;
+pub(super) mod notify;
 mod stamps;
 
 use super::group::{self, GROUP_MAX, Open, Ran};

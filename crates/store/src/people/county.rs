@@ -93,12 +93,14 @@ pub(crate) const UNRECORDED: &str = sql!(
          (SELECT 1 FROM entry e WHERE e.county_id = $1 AND e.noun = $2 AND e.noun_id = c.id) LIMIT 1"
 );
 
+/// The county of this unit of work.
+pub fn row(tx: &mut Tx<'_>) -> Result<County> {
+    tx.one(sql!("SELECT id, name, division_code, zone, host, phone, demo, created_at FROM county WHERE id = $1"), &[])
+}
+
 /// The county of this unit of work, as the record knows it.
 pub fn get(tx: &mut Tx<'_>, id: CountyId) -> Result<law::County> {
-    let row: County = tx.one(
-        sql!("SELECT id, name, division_code, zone, host, phone, demo, created_at FROM county WHERE id = $1"),
-        &[],
-    )?;
+    let row = row(tx)?;
     if row.id != id {
         return Err(Error::Missing);
     }

@@ -10,6 +10,7 @@
     reason = "tests, with connections and clocks of their own"
 )]
 
+mod analysis;
 mod away;
 mod cut;
 mod files;

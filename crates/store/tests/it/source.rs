@@ -173,6 +173,8 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let driver = matches!(literal.file.as_str(), "db/postgres.rs" | "db/postgres/stamps.rs")
             && [".query_one(", "client.execute(", "client.prepare("].iter().any(|call| literal.before.ends_with(call));
         let driver = driver || literal.file == "db/postgres/limits.rs";
+        // Hints and the analysis have connections of their own.
+        let driver = driver || matches!(literal.file.as_str(), "db/postgres/notify.rs" | "db/analysis.rs");
         // A copy of whole tables, of every county, for backup and restore.
         let copy = matches!(literal.file.as_str(), "db/copy.rs" | "db/about.rs");
         if in_macro(literal).is_none() && !checked && !driver && !copy && (runs || begins && words.next().is_some()) {

@@ -20,6 +20,12 @@ const SHARED: &[(&str, &str)] = &[
     ("SELECT number, name, digest FROM schema_version ", "migrations belong to the database"),
     ("SELECT id FROM county ORDER BY id ", "a migration goes through every county"),
     ("INSERT INTO schema_version ", "migrations belong to the database"),
+    ("SELECT county_id, MIN(", "the worker's survey: when each county has work"),
+    ("SELECT county_id, seq FROM entry_head ", "the same"),
+    ("SELECT county_id, COUNT(CASE WHEN state = 'waiting' ", "metrics: one row of figures for each county"),
+    ("SELECT county_id, MAX(at) FROM backup ", "the same"),
+    ("SELECT h.county_id, (SELECT e.at ", "the same"),
+    ("SELECT CAST(1 AS BIGINT) FROM county c JOIN file f ", "all counties share one folder of files"),
     ("INSERT INTO search_word ", "SQLite's index of words; its rows come from one county"),
 ];
 

@@ -115,7 +115,7 @@ pub(super) fn drop_unqueued(tx: &mut Tx<'_>, danger: DangerId, now: Timestamp) -
     .map(drop)
 }
 
-/// Whether the worker has anything to do for dangers. It asks twice a second, so this is one statement on two small indexes.
+/// Whether the worker has anything to do for dangers. This is one statement on two small indexes.
 pub fn pending(tx: &mut Tx<'_>, now: Timestamp) -> Result<bool> {
     let found = tx.number(
         sql!(
