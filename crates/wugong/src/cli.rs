@@ -324,6 +324,7 @@ fn run(cli: Cli) -> Result<(), Failure> {
             let named = settings.names_database();
             let db = if named { installation::open(&settings)? } else { installation::existing(&settings)? };
             let applied = store::migrate::migrate(&db, installation::now())?;
+            store::analyse(&db);
             say(&match applied {
                 0 => "The database was up to date already.\n".to_owned(),
                 n => format!("The database was brought up to date ({n} steps).\n"),

@@ -150,6 +150,7 @@ pub fn create(settings: &Settings, create: &Create) -> Result<String, Failure> {
     let founding = prepare(&new, &rows, now, &mut Unforeseen).map_err(Failure::usage)?;
     let name = founding.county.name.clone();
     let token = with_officer(&db, founding, create, now)?;
+    store::analyse(&db);
     Ok(format!(
         "{} is made, with {} places.\n\n\
          Start it:            wugong serve, or with the package: systemctl start wugong\n\

@@ -74,7 +74,9 @@ pub fn database_name(settings: &Settings) -> String {
 /// Opens the database without making the folder of data.
 pub(crate) fn connect(settings: &Settings) -> Result<Db> {
     let options = Options { url: settings.database.clone(), threads: settings.database_threads };
-    Db::open(&options).map_err(|error| anyhow!("the database cannot be opened: {error}"))
+    let db = Db::open(&options).map_err(|error| anyhow!("the database cannot be opened: {error}"))?;
+    db.send_hints();
+    Ok(db)
 }
 
 /// Which engine the settings name.

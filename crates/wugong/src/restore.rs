@@ -241,6 +241,7 @@ fn fill(
         store::search::fill(&db, county.id).context("the search index")?;
         store::wait::fill(&db, county.id).context("the work lists")?;
     }
+    store::analyse(&db);
     settle(&db, place)?;
     drop(db);
     put_in_place(place, reader)?;

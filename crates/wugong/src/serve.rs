@@ -28,6 +28,7 @@ pub fn ready(settings: &Settings, migrate: bool) -> std::result::Result<Db, Fail
             return Err(Failure::migrations(&waiting));
         }
         store::migrate::migrate(&db, installation::now()).context("the database cannot be brought up to date")?;
+        store::analyse(&db);
     }
     Ok(db)
 }

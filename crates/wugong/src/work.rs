@@ -1,30 +1,30 @@
 //! The worker: seals entries, does jobs, sweeps what is old. It runs beside the pages in the same process; several processes on
 //! one database do not stand in each other's way, since entries are sealed and jobs are claimed by compare-and-set.
 
+mod agenda;
+mod rounds;
+mod threads;
+
+pub use agenda::{Agenda, SURVEY_MS, Steady};
+pub use rounds::Last;
+pub use threads::Running;
+
 use crate::messages::Port;
 use anyhow::Result;
 use civic::decide::danger::AlertState;
-use civic::id::Chance;
+use civic::id::{Chance, CountyId};
 use civic::people::opening;
 use civic::record::Actor;
 use civic::time::{Day, Timestamp, Zone};
 use site::App;
 use site::frame::AGAIN_MS;
-use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
-use std::thread::JoinHandle;
-use std::time::Duration;
+use store::agenda::Work;
 use store::decide::danger::alert;
 use store::jobs::Job;
 use store::messages::{Message, SEND};
 use store::people::county::County;
 use store::{Db, Deed, Done, Error, Quiet, Tx};
 
-/// Between two looks at what waits for its seal.
-const SEAL_EVERY: Duration = Duration::from_millis(300);
-/// Between two looks at the jobs.
-const JOBS_EVERY: Duration = Duration::from_millis(500);
-/// Between two looks at the requests to partners.
-const EXCHANGE_EVERY: Duration = Duration::from_secs(2);
 /// Jobs taken at one look.
 const JOBS_MAX: u32 = 20;
 /// While other jobs run, the worker looks at the dangers again after so many milliseconds.
@@ -68,16 +68,6 @@ impl Round {
     }
 }
 
-/// How often postings are looked at whose days are over. They end at midnight; who looks in the morning finds it done.
-const DISCLOSE_MS: u64 = 10 * 60_000;
-
-/// When a worker did last what it does once a while. A worker that begins does everything.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Last {
-    disclosed: Option<Timestamp>,
-    swept: Option<Day>,
-}
-
 /// What a sweep took away.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Swept {
@@ -104,20 +94,27 @@ impl Worker {
     /// Seals everything that waits in every county, and says how many entries there were.
     pub fn seal(&self) -> Result<usize> {
         let mut sealed = 0;
-        for county in self.counties()?.iter().map(|county| county.id) {
-            while self.db().read_now(county, store::record::seal::any)? {
-                match self.db().write_now(county, store::record::seal::waiting) {
-                    Ok(n) => sealed += n,
-                    // Another process sealed them first.
-                    Err(Error::Clash) => break,
-                    Err(error) => return Err(error.into()),
-                }
+        for county in self.db().shared_now(false, |tx| store::agenda::survey(tx, Work::Seal))?.into_keys() {
+            while let n @ 1.. = self.seal_batch(county)? {
+                sealed += n;
             }
         }
         Ok(sealed)
     }
 
-    /// Does the jobs that are due, once.
+    /// Seals the oldest entries that wait in a county, and says how many.
+    fn seal_batch(&self, county: CountyId) -> Result<usize> {
+        if !self.db().read_now(county, store::record::seal::any)? {
+            return Ok(0);
+        }
+        match self.db().write_now(county, store::record::seal::waiting) {
+            // Another process sealed them first.
+            Err(Error::Clash) => Ok(0),
+            sealed => Ok(sealed?),
+        }
+    }
+
+    /// Does the jobs that are due, once. It asks every county; the threads use [`Worker::next_jobs`].
     pub fn jobs(&self, port: &dyn Port) -> Result<Round> {
         let (mut round, counties) = (Round::default(), self.counties()?);
         let mut alerted = self.alerts(&counties, port, &mut round);
@@ -138,23 +135,24 @@ impl Worker {
     /// Answers when it ended. A failure here keeps no other job back.
     fn alerts(&self, counties: &[County], port: &dyn Port, round: &mut Round) -> Timestamp {
         for county in counties {
-            let mut send = || -> Result<()> {
-                let now = self.0.now();
-                if !self.db().read_now(county.id, move |tx| alert::pending(tx, now))? {
-                    return Ok(());
-                }
-                site::decide::danger::watch(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
-                let now = self.0.now();
-                for job in self.db().read_now(county.id, move |tx| alert::jobs(tx, now))? {
-                    round.count(self.job(county, job, port)?);
-                }
-                Ok(())
-            };
-            if let Err(error) = send() {
+            if let Err(error) = self.alerts_in(county, port, round) {
                 tracing::error!(%error, "the alerts about dangers could not be sent");
             }
         }
         self.0.now()
+    }
+
+    fn alerts_in(&self, county: &County, port: &dyn Port, round: &mut Round) -> Result<()> {
+        let now = self.0.now();
+        if !self.db().read_now(county.id, move |tx| alert::pending(tx, now))? {
+            return Ok(());
+        }
+        site::decide::danger::watch(&self.0, county).map_err(told)?;
+        let now = self.0.now();
+        for job in self.db().read_now(county.id, move |tx| alert::jobs(tx, now))? {
+            round.count(self.job(county, job, port)?);
+        }
+        Ok(())
     }
 
     /// Claims a job, does it and notes how it went; `None` when another worker has it or quiet hours hold it. The claim is a write of
@@ -298,74 +296,75 @@ impl Worker {
 
     /// Takes away what is kept for a time only and whose time is over.
     pub fn sweep(&self) -> Result<Swept> {
-        let mut swept = Swept::default();
-        let now = self.0.now();
-        let counties = self.counties()?;
-        for county in &counties {
-            let today = Zone::named(&county.zone).unwrap_or_else(Zone::china).day(now);
-            let county = county.id;
-            // Bounded units, one after the other, so that nobody waits behind a large one.
-            loop {
-                let gone = self.db().write_now(county, move |tx| {
-                    let mut gone = store::form_key::forget(tx, now.plus_millis(-FORM_KEY_MS).whole_day(), SWEEP_ROWS)?;
-                    gone += store::form_key::forget_told(tx, now.plus_millis(-AGAIN_MS), SWEEP_ROWS)?;
-                    gone += store::people::session::forget(tx, now)?;
-                    gone +=
-                        store::people::phone_code::forget(tx, now.plus_seconds(-civic::people::sign_in::CODE_SECONDS))?;
-                    gone += store::people::password_link::forget(tx, now.plus_millis(-LINK_MS))?;
-                    gone += store::limit::forget(tx, now.plus_millis(-DAY_MS))?;
-                    gone += store::people::notification::forget(tx, today, SWEEP_ROWS)?;
-                    gone += store::backup::forget(tx, now.plus_millis(-BACKUP_MS))?;
-                    gone += store::share::honour_pause::forget(tx, today)?;
-                    gone += store::decide::we_too::forget(tx, today)?;
-                    gone += store::decide::kit::forget(tx, today)?;
-                    gone += store::decide::talk::forget(tx, today)?;
-                    gone += store::people::visit_note::forget(tx, today)?;
-                    gone += store::people::opening::forget(tx, today.plus(-opening::KEPT_DAYS), SWEEP_ROWS)?;
-                    gone +=
-                        store::manage::roster::forget(tx, today.plus(-civic::manage::roster::KEPT_DAYS), SWEEP_ROWS)?;
-                    gone += store::manage::booking::forget(tx, now, SWEEP_ROWS)?;
-                    gone += store::messages::forget(tx, now.plus_millis(-JOB_MS), SWEEP_ROWS)?;
-                    gone += store::jobs::forget(tx, now.plus_millis(-JOB_MS), SWEEP_ROWS)?;
-                    Ok::<_, Error>(tx.commit_quiet(Quiet::Session, gone))
-                })?;
-                swept.rows += gone;
-                if gone < u64::from(SWEEP_ROWS) {
-                    break;
-                }
+        let mut rows = 0;
+        for county in &self.counties()? {
+            rows += self.sweep_in(county)?;
+        }
+        Ok(Swept { rows, files: self.sweep_files()? })
+    }
+
+    /// Sweeps the rows of one county, and says how many went.
+    fn sweep_in(&self, county: &County) -> Result<u64> {
+        let (now, mut rows) = (self.0.now(), 0);
+        let today = App::zone(county).day(now);
+        // Bounded units, one after the other, so that nobody waits behind a large one.
+        loop {
+            let gone = self.db().write_now(county.id, move |tx| {
+                let mut gone = store::form_key::forget(tx, now.plus_millis(-FORM_KEY_MS).whole_day(), SWEEP_ROWS)?;
+                gone += store::form_key::forget_told(tx, now.plus_millis(-AGAIN_MS), SWEEP_ROWS)?;
+                gone += store::people::session::forget(tx, now)?;
+                gone += store::people::phone_code::forget(tx, now.plus_seconds(-civic::people::sign_in::CODE_SECONDS))?;
+                gone += store::people::password_link::forget(tx, now.plus_millis(-LINK_MS))?;
+                gone += store::limit::forget(tx, now.plus_millis(-DAY_MS))?;
+                gone += store::people::notification::forget(tx, today, SWEEP_ROWS)?;
+                gone += store::backup::forget(tx, now.plus_millis(-BACKUP_MS))?;
+                gone += store::share::honour_pause::forget(tx, today)?;
+                gone += store::decide::we_too::forget(tx, today)?;
+                gone += store::decide::kit::forget(tx, today)?;
+                gone += store::decide::talk::forget(tx, today)?;
+                gone += store::people::visit_note::forget(tx, today)?;
+                gone += store::people::opening::forget(tx, today.plus(-opening::KEPT_DAYS), SWEEP_ROWS)?;
+                gone += store::manage::roster::forget(tx, today.plus(-civic::manage::roster::KEPT_DAYS), SWEEP_ROWS)?;
+                gone += store::manage::booking::forget(tx, now, SWEEP_ROWS)?;
+                gone += store::messages::forget(tx, now.plus_millis(-JOB_MS), SWEEP_ROWS)?;
+                gone += store::jobs::forget(tx, now.plus_millis(-JOB_MS), SWEEP_ROWS)?;
+                Ok::<_, Error>(tx.commit_quiet(Quiet::Session, gone))
+            })?;
+            rows += gone;
+            if gone < u64::from(SWEEP_ROWS) {
+                break;
             }
         }
-        for county in &counties {
-            site::people::sweep(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
-        }
-        swept.files =
-            self.0.setup().files.sweep::<anyhow::Error>(now.plus_millis(-FILE_MS), SWEEP_FILES, |digest| {
-                for county in &counties {
-                    if self.db().read_now(county.id, move |tx| store::files::named(tx, digest))? {
-                        return Ok(true);
-                    }
-                }
-                Ok(false)
-            })?;
-        Ok(swept)
+        site::people::sweep(&self.0, county).map_err(told)?;
+        Ok(rows)
+    }
+
+    /// Sweeps the files that no county names, and says how many went.
+    fn sweep_files(&self) -> Result<usize> {
+        self.0.setup().files.sweep::<anyhow::Error>(self.0.now().plus_millis(-FILE_MS), SWEEP_FILES, |digest| {
+            Ok(self.db().shared_now(false, move |tx| store::files::named_anywhere(tx, digest))?)
+        })
     }
 
     /// Does what a day ends: matters whose postings ran their days, with every objection answered, stand disclosed; priority votes that nobody
     /// counted are counted, conversations end; the single answers of surveys and who said yes to panels of long ago are deleted; thanks end
     /// whose day has come. Says how many of all these. What cannot be done keeps nothing else back, and is an error in the end.
     pub fn disclose(&self) -> Result<usize> {
+        let each: Vec<Result<usize>> = self.counties()?.iter().map(|county| self.disclose_in(county)).collect();
+        each.into_iter().sum()
+    }
+
+    fn disclose_in(&self, county: &County) -> Result<usize> {
         use site::decide::{conversation, panel, poll, posting};
         type Sweep = fn(&App, &County) -> site::frame::Result<usize>;
         let sweeps: [Sweep; 6] =
             [posting::sweep, poll::sweep, conversation::sweep, panel::sweep, site::evaluate::sweep, site::share::sweep];
         let (mut done, mut failed) = (0, Ok(()));
-        for county in &self.counties()? {
-            let more: [Sweep; 3] = [site::decide::talk::sweep, site::week::send_weekly, site::pile::sweep];
-            for sweep in sweeps.into_iter().chain(more) {
-                match sweep(&self.0, county) {
-                    Ok(n) => done += n,
-                    Err(error) => failed = Err(anyhow::anyhow!("{error:?}")),
-                }
+        let more: [Sweep; 3] = [site::decide::talk::sweep, site::week::send_weekly, site::pile::sweep];
+        for sweep in sweeps.into_iter().chain(more) {
+            match sweep(&self.0, county) {
+                Ok(n) => done += n,
+                Err(error) => failed = Err(told(error)),
             }
         }
         failed.map(|()| done)
@@ -407,77 +406,32 @@ impl Worker {
 
     /// Posts and polls the Open311 requests that are due, and answers how many it tried.
     pub fn exchange(&self) -> Result<usize> {
-        let mut tried = 0;
-        for county in &self.counties()? {
-            tried += site::decide::open311::exchange(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
-        }
-        Ok(tried)
+        self.counties()?.iter().map(|county| self.exchange_in(county)).sum()
+    }
+
+    fn exchange_in(&self, county: &County) -> Result<usize> {
+        site::decide::open311::exchange(&self.0, county).map_err(told)
     }
 
     /// Reckons the sums of the overviews anew; says how many changed.
     pub fn summarise(&self) -> Result<usize> {
-        let mut changed = 0;
-        for county in &self.counties()? {
-            let today = Zone::named(&county.zone).unwrap_or_else(Zone::china).day(self.0.now());
-            changed += store::overview::refresh(self.db(), county.id, today)?;
-        }
-        Ok(changed)
+        self.counties()?.iter().map(|county| self.summarise_in(county)).sum()
     }
 
-    /// Seals, and does what its moment has come for since the `last` time: every ten minutes what ends with a day, and once a day, soon
-    /// after midnight, what is kept for a time only. What failed is tried again with the next turn. A clock that went back counts as one
-    /// that went on: otherwise nothing would be done until it is where it was.
+    fn summarise_in(&self, county: &County) -> Result<usize> {
+        Ok(store::overview::refresh(self.db(), county.id, App::zone(county).day(self.0.now()))?)
+    }
+
+    /// Seals, and then does the [`Worker::rounds`] that are due since the `last` time.
     pub fn turn(&self, last: &mut Last) -> Result<()> {
         self.seal()?;
-        let now = self.0.now();
-        let today = Zone::china().day(now);
-        let mut failed = Ok(());
-        if last.disclosed.is_none_or(|at| now.millis().abs_diff(at.millis()) >= DISCLOSE_MS) {
-            match self.disclose() {
-                Ok(ended) => {
-                    last.disclosed = Some(now);
-                    tracing::info!(ended, "disclosed");
-                    let sums = self.summarise()?;
-                    tracing::info!(sums, "summarised");
-                }
-                // What is to be deleted today does not wait for it.
-                Err(error) => failed = Err(error),
-            }
-        }
-        if last.swept != Some(today) {
-            let swept = self.sweep()?;
-            let owing = self.open_disclosures()?;
-            self.escalate()?;
-            self.send_digests()?;
-            self.follow_up()?;
-            last.swept = Some(today);
-            tracing::info!(owing, rows = swept.rows, files = swept.files, "swept");
-        }
-        failed
+        self.rounds(last, &|| false)
     }
+}
 
-    /// Starts the worker's threads.
-    pub fn start(self, port: Box<dyn Port>) -> Running {
-        let (stop_sealing, sealing) = channel();
-        let (stop_jobs, jobs) = channel();
-        let (stop_exchange, exchange) = channel();
-        let (sealer, exchanger) = (self.clone(), self.clone());
-        let threads = vec![
-            // A slow partner must not hold up sign-in codes, so this is not the thread of the other jobs.
-            std::thread::spawn(move || turns(&exchange, EXCHANGE_EVERY, || exchanger.exchange().map(drop))),
-            std::thread::spawn(move || {
-                let mut last = Last::default();
-                turns(&sealing, SEAL_EVERY, || sealer.turn(&mut last));
-            }),
-            std::thread::spawn(move || {
-                turns(&jobs, JOBS_EVERY, || {
-                    self.jobs(&*port)?;
-                    Ok(())
-                });
-            }),
-        ];
-        Running { stop: vec![stop_sealing, stop_jobs, stop_exchange], threads }
-    }
+/// An error of `site`, for the log.
+fn told(error: impl std::fmt::Debug) -> anyhow::Error {
+    anyhow::anyhow!("{error:?}")
 }
 
 /// Ends the unit of work of a job. If its message has ended, an answer notes that, and a failed notification goes to print.
@@ -497,40 +451,4 @@ fn end(
         store::decide::answer::message_ended(&mut deed, id, taken)?;
     }
     Ok(deed.done_or(Quiet::Job, ()))
-}
-
-/// Runs `turn` again and again until told to stop. A turn that fails is told in the log and tried again, each time after a longer
-/// while, up to half a minute: the database may be away.
-fn turns(stop: &Receiver<()>, every: Duration, mut turn: impl FnMut() -> Result<()>) {
-    let mut failures: u32 = 0;
-    loop {
-        match turn() {
-            Ok(()) => failures = 0,
-            Err(error) => {
-                failures = failures.saturating_add(1);
-                tracing::error!(%error, failures, "the worker could not do its work");
-            }
-        }
-        let wait = every.saturating_mul(1 << failures.min(6)).min(Duration::from_secs(30));
-        match stop.recv_timeout(wait) {
-            Err(RecvTimeoutError::Timeout) => {}
-            Ok(()) | Err(RecvTimeoutError::Disconnected) => return,
-        }
-    }
-}
-
-/// A worker at work.
-pub struct Running {
-    stop: Vec<Sender<()>>,
-    threads: Vec<JoinHandle<()>>,
-}
-
-impl Running {
-    /// Lets it end the turn that it is in, and waits for that.
-    pub fn stop(self) {
-        drop(self.stop);
-        for thread in self.threads {
-            let _ = thread.join();
-        }
-    }
 }

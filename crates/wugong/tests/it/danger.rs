@@ -162,6 +162,24 @@ fn a_danger_stands_on_top_of_every_list_and_climbs_when_its_hours_run_out() {
 }
 
 #[test]
+fn a_danger_wakes_the_worker_and_climbs_by_its_time() {
+    on_both(|town| {
+        desks(town);
+        let mut threads = crate::wake::Threads::new(town);
+        wire(town, &town.visitor());
+        assert_eq!(threads.run(), [VILLAGE]);
+        town.wait_minutes(119);
+        assert!(threads.run().is_empty());
+        town.wait_minutes(1);
+        assert_eq!(threads.run(), [TOWNSHIP]);
+        // The next worker knows the time from its survey alone.
+        let mut threads = crate::wake::Threads::new(town);
+        town.wait_minutes(120);
+        assert_eq!(threads.run(), [COUNTY]);
+    });
+}
+
+#[test]
 fn the_slip_tells_the_truth_about_missing_phones_and_gateways() {
     on_both(|town| {
         power(town);
