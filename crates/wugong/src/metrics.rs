@@ -1,6 +1,8 @@
 //! Numbers for Prometheus, as text, on a listener of their own. Few families, and nothing of persons: routes stand there as templates.
 //! The format: <https://prometheus.io/docs/instrumenting/exposition_formats/>.
 
+mod county;
+
 use crate::{installation, machine};
 use anyhow::{Context, Result};
 use axum::extract::State;
@@ -10,8 +12,6 @@ use site::App;
 use site::frame::measure::{BOUNDS_MS, OfRoute};
 use std::fmt::Write as _;
 use std::net::SocketAddr;
-use store::Error;
-use store::jobs::Open;
 
 /// Serves `/metrics` at that address, on the runtime that this is called in. Answers the address.
 pub async fn listen(address: SocketAddr, app: App) -> Result<SocketAddr> {
@@ -38,31 +38,8 @@ pub async fn listen(address: SocketAddr, app: App) -> Result<SocketAddr> {
     Ok(address)
 }
 
-/// What the database knows.
-#[derive(Default)]
-struct Asked {
-    open: Open,
-    backup: Option<i64>,
-}
-
-async fn asked(app: &App) -> Result<Asked, Error> {
-    let mut asked = Asked::default();
-    for county in app.db().shared(store::people::county::all).await? {
-        let now = app.now();
-        let (open, backups) = app
-            .db()
-            .read(county.id, move |tx| Ok::<_, Error>((store::jobs::open(tx, now)?, store::backup::last(tx, 1)?)))
-            .await?;
-        asked.open.waiting += open.waiting;
-        asked.open.failed += open.failed;
-        let at = backups.first().map(|backup| backup.at.millis() / 1000);
-        // Of several counties the one whose backup is oldest.
-        asked.backup = asked.backup.map_or(at, |known| at.map(|at| at.min(known)));
-    }
-    Ok(asked)
-}
-
-async fn text(app: &App, began: i64) -> String {
+/// The text of one scrape. `began` is when the process began, in seconds.
+pub async fn text(app: &App, began: i64) -> String {
     let mut out = String::new();
     let mut family = |name: &str, kind: &str, help: &str, lines: &[(String, String)]| {
         let _ = writeln!(out, "# HELP {name} {help}\n# TYPE {name} {kind}");
@@ -92,13 +69,19 @@ async fn text(app: &App, began: i64) -> String {
     family("wugong_database_waiting", "gauge", "Units of work that wait for a connection.", &waiting);
     family("wugong_statements_total", "counter", "Statements run.", &one(app.db().statements().to_string()));
     family("wugong_commits_total", "counter", "Commits of writes.", &one(app.db().commits().to_string()));
-    match asked(app).await {
-        Ok(asked) => {
+    let now = app.now();
+    let asked = app.db().shared(move |tx| store::metrics::counties(tx, now)).await;
+    match &asked {
+        Ok(counties) => {
             family("wugong_database_up", "gauge", "Whether the database answers.", &one("1".to_owned()));
-            let jobs = [("{state=\"waiting\"}", asked.open.waiting), ("{state=\"failed\"}", asked.open.failed)];
+            let waiting: i64 = counties.values().map(|of| of.jobs.waiting).sum();
+            let failed: i64 = counties.values().map(|of| of.jobs.failed).sum();
+            let jobs = [("{state=\"waiting\"}", waiting), ("{state=\"failed\"}", failed)];
             let jobs = jobs.map(|(labels, n)| (labels.to_owned(), n.to_string()));
             family("wugong_jobs", "gauge", "Jobs that wait and jobs that were given up.", &jobs);
-            let backup = asked.backup.map(|at| one(at.to_string())).unwrap_or_default();
+            // Of several counties the one whose backup is oldest; no number while one has none.
+            let backup = counties.values().map(|of| of.backup).min().flatten();
+            let backup = backup.map(|at| one((at.millis() / 1000).to_string())).unwrap_or_default();
             family("wugong_backup_timestamp_seconds", "gauge", "When the last backup was made.", &backup);
         }
         Err(_) => family("wugong_database_up", "gauge", "Whether the database answers.", &one("0".to_owned())),
@@ -108,6 +91,9 @@ async fn text(app: &App, began: i64) -> String {
     let memory = machine::memory().map(|bytes| one(bytes.to_string())).unwrap_or_default();
     family("process_resident_memory_bytes", "gauge", "Memory that the process holds.", &memory);
     family("process_start_time_seconds", "gauge", "When the process began.", &one(began.to_string()));
+    if let Ok(counties) = &asked {
+        county::write(&mut out, counties, &app.measures().counties(), now);
+    }
     out
 }
 

@@ -19,7 +19,7 @@ use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use civic::hex::hex;
-use civic::id::{AccountId, Chance, OrganisationId, PlaceId, ResidentId};
+use civic::id::{AccountId, Chance, CountyId, OrganisationId, PlaceId, ResidentId};
 use civic::people::organisation::Organisation;
 use civic::people::sign_in::keyed;
 use civic::people::standing::{Action, Asker, Permit, Post, Visibility, permit};
@@ -384,7 +384,8 @@ pub(super) async fn enter(State((app, kept)): State<(App, KeptPaths)>, request: 
     let has = request.headers().get(header::IF_NONE_MATCH).cloned();
     let outbox = request.headers().get(super::outbox::HEADER).filter(|_| method == "POST").cloned();
     let (request, unread) = super::unread::lend(request);
-    let mut response = answer(&app, &kept, request, next).await;
+    let mut county = None;
+    let mut response = answer(&app, &kept, request, next, &mut county).await;
     unread.come_in().await;
     if let Some(has) = has {
         unchanged(&has, &mut response);
@@ -394,12 +395,24 @@ pub(super) async fn enter(State((app, kept)): State<(App, KeptPaths)>, request: 
     }
     secure(&app, &mut response);
     let micros = u64::try_from(began.elapsed().as_micros()).unwrap_or(u64::MAX);
-    app.measures().note(method, route.as_ref().map_or("-", MatchedPath::as_str), response.status().as_u16(), micros);
+    app.measures().note(
+        county,
+        method,
+        route.as_ref().map_or("-", MatchedPath::as_str),
+        response.status().as_u16(),
+        micros,
+    );
     response
 }
 
 /// Finds out everything about a request, lets its handler answer, and renders what went wrong in the reader's language.
-async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -> Response {
+async fn answer(
+    app: &App,
+    kept: &KeptPaths,
+    mut request: Request,
+    next: Next,
+    reached: &mut Option<CountyId>,
+) -> Response {
     let started = app.now();
     let headers = request.headers();
     let host = origin::host(headers, request.uri());
@@ -429,6 +442,7 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
             return (error.status(), app.words(lang).t(&format!("{}-text", error.words()))).into_response();
         }
     };
+    *reached = Some(county.id);
     let zone = App::zone(&county);
     let today = zone.day(started);
     let lang = cookie(headers, "lang").and_then(Lang::parse).unwrap_or_default();
@@ -468,7 +482,7 @@ async fn answer(app: &App, kept: &KeptPaths, mut request: Request, next: Next) -
     });
     if let Some((key, stamp)) = &keep {
         let found = app.cache().get(key, stamp);
-        app.measures().page(found.is_some());
+        app.measures().page(county.id, found.is_some());
         // It was asked for when it was made; only such pages are kept.
         if let Some(page) = found {
             return answered(app, page, (request_id, method, route, started));

@@ -1,4 +1,5 @@
-//! The page for whoever keeps the county's installation running: jobs, backups, room, what is slow. Nothing of persons stands on it.
+//! The page for whoever keeps the county's installation running: jobs, backups, room, what is slow. Nothing of persons stands on it,
+//! and no figure of another county.
 
 mod messages;
 
@@ -89,9 +90,9 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
     let (delayed, unsent) = messages::load(&visit).await?;
     let w = visit.w();
     let measures = visit.app.measures();
-    let mut routes = measures.routes();
+    let mut routes = measures.routes_of(visit.county.id);
     // What people wait for longest comes first: slow answers, then slow on the whole.
-    routes.sort_by_key(|of| std::cmp::Reverse((of.slow(), of.mean_ms())));
+    routes.sort_by_key(|(_, of)| std::cmp::Reverse((of.slow, of.mean_ms())));
     let engine = match visit.app.db().engine() {
         store::Engine::Sqlite => "SQLite",
         store::Engine::Postgres => "PostgreSQL",
@@ -100,7 +101,7 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
     let late = |at: Option<civic::time::Timestamp>| {
         at.filter(|at| now.millis().saturating_sub(at.millis()) > 60_000).map(|at| moment(&visit, at))
     };
-    let (kept, fresh) = measures.pages();
+    let (kept, fresh) = measures.pages_of(visit.county.id);
     let page = OperatorPage {
         f: Fields::empty(&visit.app),
         done: ["again", "gone"]
@@ -138,15 +139,9 @@ async fn show(visit: Visit, fields: Fields) -> Result<Response> {
         fresh,
         slow_ms: crate::frame::measure::SLOW_MS,
         routes: routes
-            .iter()
+            .into_iter()
             .take(ROUTES_MAX)
-            .map(|of| RouteView {
-                name: format!("{} {}", of.method, of.route),
-                count: of.count(),
-                slow: of.slow(),
-                mean: of.mean_ms(),
-                broken: of.classes.last().copied().unwrap_or_default(),
-            })
+            .map(|(name, of)| RouteView { name, count: of.count, slow: of.slow, mean: of.mean_ms(), broken: of.broken })
             .collect(),
         v: View::new(&visit).dense(),
     };

@@ -150,7 +150,7 @@ fn the_operator_sees_jobs_backups_and_slow_pages_and_lets_a_job_be_done_again() 
             store::backup::put(tx, &row)?;
             Ok(tx.commit_quiet(store::Quiet::Backup, ()))
         });
-        town.app.measures().note("GET", "/p/{code}", 200, 900_000);
+        town.app.measures().note(Some(town.county), "GET", "/p/{code}", 200, 900_000);
         town.app.measures().machine(Some((5 << 30, 9 << 30)), Some(90 << 20));
         let page = town.staff(Post::County, town.root).get("/operator").ok();
         page.says("7168 KiB").says("有2个文件没有备上").says("GET /p/{code}").says("900 ms").says("90 MiB");
