@@ -127,6 +127,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     400 "0400_levy_changes"
     410 "0410_county_setting"
     415 "0415_custody"
+    420 "0420_open_jobs"
 };
 
 /// The text of a migration for one engine, and its digest.

@@ -112,6 +112,16 @@ impl App {
         counties.retain(|county| !stopped.contains(&county.id));
         Ok(counties)
     }
+
+    /// One county as [`Self::open_counties`] would list it. `None` also for a county that has been forgotten.
+    pub fn open_county(&self, id: CountyId) -> store::Result<Option<County>> {
+        let (county, custody) = match self.db().read_now(id, |tx| Ok((county::own(tx)?, custody::get(tx)?))) {
+            Err(store::Error::Missing) => return Ok(None),
+            read => read?,
+        };
+        self.custodies().learn_keys(std::slice::from_ref(&custody));
+        Ok((custody.state == State::Open).then_some(county))
+    }
 }
 
 /// The answer for a county that has moved or closed. `county` is the one that answers under `host`; a forgotten one has only its custody.

@@ -6,6 +6,7 @@
 
 mod hosts;
 pub(super) mod limits;
+pub(super) mod notify;
 mod stamps;
 
 use super::group::{self, GROUP_MAX, Open, Ran};
