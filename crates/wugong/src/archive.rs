@@ -106,9 +106,37 @@ pub struct Manifest {
     pub parts: Vec<Part>,
 }
 
+/// Where the parts of a backup go: a zip file, or a folder of pieces.
+pub(crate) trait Target {
+    /// Ends the part before, and begins the next.
+    fn begin(&mut self, name: &str, compress: bool) -> io::Result<()>;
+    /// More of the part.
+    fn more(&mut self, bytes: &[u8]) -> io::Result<()>;
+    /// Adds the manifest and brings everything to the disk. Answers the backup's length in bytes.
+    fn seal(self: Box<Self>, manifest: Manifest) -> io::Result<u64>;
+}
+
+impl Target for ZipWriter<BufWriter<File>> {
+    fn begin(&mut self, name: &str, compress: bool) -> io::Result<()> {
+        let method = if compress { CompressionMethod::Deflated } else { CompressionMethod::Stored };
+        let options = SimpleFileOptions::default().compression_method(method).large_file(true).unix_permissions(0o600);
+        self.start_file(name, options).map_err(io::Error::from)
+    }
+    fn more(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.write_all(bytes)
+    }
+    fn seal(mut self: Box<Self>, manifest: Manifest) -> io::Result<u64> {
+        self.begin(MANIFEST, true)?;
+        self.more(&serde_json::to_vec_pretty(&manifest)?)?;
+        let file = (*self).finish().map_err(io::Error::from)?.into_inner().map_err(io::IntoInnerError::into_error)?;
+        file.sync_all()?;
+        Ok(file.metadata()?.len())
+    }
+}
+
 /// An archive that is being written.
 pub struct Writer {
-    zip: ZipWriter<BufWriter<File>>,
+    target: Box<dyn Target>,
     parts: Vec<Part>,
     hash: Sha256,
     bytes: u64,
@@ -117,15 +145,17 @@ pub struct Writer {
 impl Writer {
     /// Into that file.
     pub fn new(file: File) -> Self {
-        let zip = ZipWriter::new(BufWriter::with_capacity(1 << 18, file));
-        Self { zip, parts: Vec::new(), hash: Sha256::new(), bytes: 0 }
+        Self::onto(Box::new(ZipWriter::new(BufWriter::with_capacity(1 << 18, file))))
+    }
+
+    /// Into any target.
+    pub(crate) fn onto(target: Box<dyn Target>) -> Self {
+        Self { target, parts: Vec::new(), hash: Sha256::new(), bytes: 0 }
     }
 
     /// Begins a part. Pictures and recordings are compressed already.
     pub fn begin(&mut self, name: &str, compress: bool) -> io::Result<()> {
-        let method = if compress { CompressionMethod::Deflated } else { CompressionMethod::Stored };
-        let options = SimpleFileOptions::default().compression_method(method).large_file(true).unix_permissions(0o600);
-        self.zip.start_file(name, options).map_err(io::Error::from)?;
+        self.target.begin(name, compress)?;
         self.parts.push(Part { name: name.to_owned(), bytes: 0, sha256: String::new() });
         self.hash = Sha256::new();
         self.bytes = 0;
@@ -134,7 +164,7 @@ impl Writer {
 
     /// More of the part.
     pub fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
-        self.zip.write_all(bytes)?;
+        self.target.more(bytes)?;
         self.hash.update(bytes);
         self.bytes += u64::try_from(bytes.len()).unwrap_or(u64::MAX);
         Ok(())
@@ -165,12 +195,7 @@ impl Writer {
     /// Puts the manifest behind the parts and brings everything to the disk. Answers the length of the file.
     pub fn finish(mut self, mut manifest: Manifest) -> io::Result<u64> {
         manifest.parts = std::mem::take(&mut self.parts);
-        let text = serde_json::to_vec_pretty(&manifest)?;
-        self.begin(MANIFEST, true)?;
-        self.write(&text)?;
-        let file = self.zip.finish().map_err(io::Error::from)?.into_inner().map_err(io::IntoInnerError::into_error)?;
-        file.sync_all()?;
-        Ok(file.metadata()?.len())
+        self.target.seal(manifest)
     }
 }
 

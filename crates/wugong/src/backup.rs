@@ -78,7 +78,7 @@ pub fn run(settings: &Settings, target: &Path, now: Timestamp) -> Result<Made> {
 }
 
 /// Notes the backup in every county's own table, where the operator's page and `wugong doctor` look for it.
-fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<()> {
+pub(crate) fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<()> {
     let db = installation::connect(settings)?;
     // One that is older than the program may lack the table; the backup before a migration is not noted.
     if !store::migrate::waiting(&db)?.is_empty() {
@@ -102,7 +102,7 @@ fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<()> {
 }
 
 /// `wugong-2026-04-12-013000Z.zip`, in UTC: names sort by time, whatever zone the machine is in.
-fn name_of(now: Timestamp) -> String {
+pub(crate) fn name_of(now: Timestamp) -> String {
     let day = Zone::named("UTC").unwrap_or_else(Zone::china).day(now);
     let seconds = now.millis().rem_euclid(86_400_000) / 1000;
     format!("wugong-{day}-{:02}{:02}{:02}Z.zip", seconds / 3600, seconds / 60 % 60, seconds % 60)
@@ -121,9 +121,13 @@ fn write(settings: &Settings, part: &Path, now: Timestamp) -> Result<Made> {
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let file = options.open(part).with_context(|| format!("{} cannot be written", part.display()))?;
+    fill(settings, Writer::new(file), part, now)
+}
+
+/// Gives every part to the writer. Errors name `part` as the place that cannot be written.
+pub(crate) fn fill(settings: &Settings, writer: Writer, part: &Path, now: Timestamp) -> Result<Made> {
     let full = || format!("{} cannot be written", part.display());
-    let mut out =
-        Out { writer: Writer::new(file), tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new() };
+    let mut out = Out { writer, tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new() };
     let origin = copy::out(&settings.database, &mut out).context("the rows of the database")?;
     if out.counties.is_empty() {
         bail!(installation::NO_COUNTY);
