@@ -159,6 +159,7 @@ test_some() {
   need_rust
   need_postgres
   need_nginx
+  have python3 || install python3
   open_scratch
   start_postgres
   find_references || true

@@ -95,8 +95,14 @@ enum Command {
     Backup {
         /// A new file, or a folder in which it gets a name of the moment
         target: PathBuf,
+        /// Store a night in that folder instead: only the pieces that it does not hold yet
+        #[arg(long)]
+        pieces: bool,
     },
-    /// Delete old archives from a folder of backups; the newest always stays
+    /// The nights that a folder of backups holds as pieces
+    #[command(subcommand)]
+    Nights(crate::nights::Command),
+    /// Delete old archives and nights from a folder of backups; the newest always stays
     PruneBackups(crate::prune::Prune),
     /// Hand everything over before the installation closes: a backup, each county's record, and its public pages as plain files
     Export {
@@ -395,10 +401,15 @@ fn run(cli: Cli) -> Result<(), Failure> {
         Command::Count { command, lang } => counting::run(&command, lang.as_deref()),
         Command::Recount(recount) => counting::run(&count::command::Command::Recount(recount), None),
         Command::Jobs { county } => jobs(&settings, county.as_deref()),
-        Command::Backup { target } => backup(&settings, &target),
+        Command::Backup { target, pieces: false } => backup(&settings, &target),
+        Command::Backup { target, pieces: true } => night(&settings, &target),
+        Command::Nights(command) => crate::nights::run(&command),
         Command::PruneBackups(prune) => say(&crate::prune::run(&prune, installation::now())?),
         Command::Export { folder } => export_all(&settings, &folder),
-        Command::Restore(restore) => say(&crate::restore::run(&settings, &restore, &words(restore.lang.as_deref()))?),
+        Command::Restore(restore) => {
+            let words = words(restore.lang.as_deref());
+            say(&crate::nights::restore(&settings, restore, &words)?)
+        }
         Command::EraseAgain { file } => {
             let db = serve::ready(&settings, false)?;
             installation::some_counties(&db)?;
@@ -526,6 +537,20 @@ fn export_all(settings: &Settings, folder: &Path) -> Result<(), Failure> {
 fn backup(settings: &Settings, target: &Path) -> Result<(), Failure> {
     let made = crate::backup::run(settings, target, installation::now())?;
     say(&crate::backup::words(&made))?;
+    all_files(settings, &made)
+}
+
+fn night(settings: &Settings, folder: &Path) -> Result<(), Failure> {
+    let stored = crate::nights::write::run(settings, folder, installation::now())?;
+    say(&(crate::backup::words(&stored.made) + &stored.words()))?;
+    all_files(settings, &stored.made)?;
+    if stored.spoiled.is_empty() {
+        return Ok(());
+    }
+    Err(Failure::from(anyhow::anyhow!("this night is whole, but older ones are spoiled; run `wugong nights check`")))
+}
+
+fn all_files(settings: &Settings, made: &crate::backup::Made) -> Result<(), Failure> {
     if made.missing.is_empty() {
         return Ok(());
     }

@@ -20,6 +20,7 @@ pub mod look_alikes;
 pub mod machine;
 pub mod messages;
 pub mod metrics;
+pub mod nights;
 pub mod open311;
 mod owner;
 pub mod packs;

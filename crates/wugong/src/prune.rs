@@ -1,4 +1,4 @@
-//! `wugong prune-backups`: deletes old archives. It needs no database, so it works after a backup that failed.
+//! `wugong prune-backups`: deletes old archives and nights. It needs no database, so it works after a backup that failed.
 
 use crate::archive::Reader;
 use anyhow::{Context, Result, bail};
@@ -12,12 +12,13 @@ use std::time::{Duration, UNIX_EPOCH};
 pub struct Prune {
     /// The folder that `wugong backup` writes into
     pub folder: PathBuf,
-    /// Delete archives named wugong-*.zip that are older than so many days
+    /// Delete nights, and archives named wugong-*.zip, that are older than so many days
     #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u32).range(1..))]
     pub days: u32,
 }
 
-/// Deletes old archives and the old parts of killed backups, and says how many. The newest readable archive always stays.
+/// Deletes old nights, old archives and the old parts of killed backups, and says how many. The newest whole night always stays.
+/// So does the newest readable archive, unless that night is newer.
 ///
 /// # Errors
 /// When the folder cannot be read, or a file cannot be deleted. The other files are deleted first.
@@ -34,18 +35,23 @@ pub fn run(prune: &Prune, now: Timestamp) -> Result<String> {
         }
     }
     found.sort();
-    if let Some(newest) = found.iter().rposition(|(_, path, archive)| *archive && Reader::open(path).is_ok()) {
+    let instant = |millis: i64| UNIX_EPOCH + Duration::from_millis(u64::try_from(millis).unwrap_or_default());
+    let limit = now.plus_seconds(-86_400 * i64::from(prune.days));
+    let nights = crate::nights::prune::run(&prune.folder, limit, now);
+    if let Some(newest) = found.iter().rposition(|(_, path, archive)| *archive && Reader::open(path).is_ok())
+        && found.get(newest).is_some_and(|(written, ..)| nights.whole_at.is_none_or(|at| instant(at) < *written))
+    {
         found.remove(newest);
     }
-    let limit = now.plus_seconds(-86_400 * i64::from(prune.days)).millis();
-    let limit = UNIX_EPOCH + Duration::from_millis(u64::try_from(limit).unwrap_or_default());
+    let limit = instant(limit.millis());
     found.retain(|(written, ..)| *written < limit);
     let failed: Vec<String> = found
         .iter()
         .filter_map(|(_, path, _)| std::fs::remove_file(path).err().map(|error| format!("{}: {error}", path.display())))
+        .chain(nights.problems)
         .collect();
     if !failed.is_empty() {
         bail!("some old backups cannot be deleted: {}", failed.join("; "));
     }
-    Ok(format!("Old backups deleted from {shown}: {}.\n", found.len()))
+    Ok(format!("Old backups deleted from {shown}: {}.\n{}", found.len(), nights.said))
 }

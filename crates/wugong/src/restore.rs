@@ -21,7 +21,7 @@ use store::{Db, Options};
 /// What `wugong restore` asks for.
 #[derive(Args, Debug)]
 pub struct Restore {
-    /// The archive that `wugong backup` made
+    /// The archive that `wugong backup` made, or a night as `wugong nights list` prints it
     pub file: PathBuf,
     /// The newest erased.log, from the machine that failed or from where it is copied to
     #[arg(long, value_name = "FILE")]
@@ -127,7 +127,7 @@ fn remove_database(path: &Path) {
 }
 
 /// Whether there is nothing that a restore would overwrite.
-fn empty(settings: &Settings, manifest: &Manifest) -> Result<()> {
+pub(crate) fn empty(settings: &Settings, manifest: &Manifest) -> Result<()> {
     let files = settings.data.join("files");
     if files.is_dir() && std::fs::read_dir(&files)?.next().is_some() {
         bail!("{} is not empty; restore into a folder of data that is", files.display());

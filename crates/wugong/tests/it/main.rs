@@ -79,6 +79,7 @@ mod months;
 mod need;
 mod need_work;
 mod newcomer;
+mod nights;
 mod nonsense;
 mod office;
 mod open;

@@ -125,6 +125,12 @@ fn no_command_of_root_leaves_a_file_that_the_service_cannot_use() {
         well(place.run(args));
         private_to_the_owner(&place);
     }
+    well(place.run(&["backup", &place.file("data"), "--pieces"]));
+    fs::remove_file(place.file("data/lock")).unwrap();
+    well(place.run(&["prune-backups", &place.file("data")]));
+    let night = below(&place.0.join("data/nights")).remove(0);
+    well(place.run(&["nights", "archive", night.to_str().unwrap(), &place.file("data/night.zip")]));
+    private_to_the_owner(&place);
     std::os::unix::fs::chown(place.file("data/secret"), Some(0), None).unwrap();
     assert!(place.run(&["doctor", "--listen", "127.0.0.1:0"]).out.contains("secret belongs to root"));
 }
@@ -150,7 +156,8 @@ fn old_backups_go_although_a_photo_is_damaged_and_the_last_one_stays() {
         assert_eq!(place.run(&line.split(' ').skip(1).collect::<Vec<_>>()).code, code, "{line}");
     }
     assert!(!nights.0.join("wugong-b.zip").exists());
-    assert_eq!(below(&nights.0).len(), 3);
+    assert_eq!(below(&nights.0.join("nights")).len(), 1);
+    assert!(nights.0.join("before.zip").exists() && nights.0.join("wugong-broken.zip").exists());
     assert_eq!(place.run(&["prune-backups", &folder, "--days", "0"]).code, 2);
 }
 

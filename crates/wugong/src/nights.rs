@@ -1,0 +1,164 @@
+//! Backups that store only what changed: a folder of pieces, and one index for each night (docs/formats/nights.md).
+//!
+//! A night holds the same parts and manifest as an archive. This file has the commands that read nights.
+
+mod check;
+mod folder;
+mod intake;
+mod night;
+pub mod prune;
+mod tier;
+pub mod write;
+
+use crate::archive::Writer;
+use crate::cli::say;
+use crate::restore::Restore;
+use crate::settings::Settings;
+use crate::{Failure, backup, installation, owner};
+use anyhow::{Context, Result, anyhow};
+use clap::Subcommand;
+use folder::{Damaged, Folder};
+use night::Night;
+use site::frame::W;
+use std::path::{Path, PathBuf};
+
+/// The commands below `wugong nights`. None needs a database.
+#[derive(Subcommand, Debug)]
+pub enum Command {
+    /// List the nights of a folder, oldest first
+    List {
+        /// The folder that holds the nights
+        folder: PathBuf,
+    },
+    /// Verify every piece of every night; ends with 5 when one is damaged
+    Check {
+        /// The folder that holds the nights
+        folder: PathBuf,
+    },
+    /// Write one night as an ordinary zip archive
+    Archive {
+        /// The night, as `wugong nights list` prints it
+        night: PathBuf,
+        /// Where to; must not be there yet
+        file: PathBuf,
+    },
+}
+
+/// Runs one of the commands.
+///
+/// # Errors
+/// Code 2 for a folder without nights or a target that exists, 5 for damage, 1 for anything else.
+pub fn run(command: &Command) -> Result<(), Failure> {
+    match command {
+        Command::List { folder } => list(&Folder::reading(folder)?),
+        Command::Check { folder } => check::run(&Folder::reading(folder)?),
+        Command::Archive { night, file } => archive(night, file),
+    }
+}
+
+fn list(folder: &Folder) -> Result<(), Failure> {
+    let nights = folder.nights()?;
+    if nights.is_empty() {
+        return say("The folder holds no night yet.\n");
+    }
+    for path in nights {
+        let holds = match Night::open(folder, &path) {
+            Ok(night) => {
+                let manifest = &night.contents.manifest;
+                let rows: u64 = manifest.tables.iter().map(|table| table.rows).sum();
+                let files = manifest.parts.iter().filter(|part| part.name.starts_with("files/")).count();
+                format!("{rows} rows, {files} files, version {}", manifest.program)
+            }
+            Err(damaged) => format!("unreadable: {damaged}"),
+        };
+        say(&format!("{}  {holds}\n", path.display()))?;
+    }
+    Ok(())
+}
+
+fn archive(index: &Path, target: &Path) -> Result<(), Failure> {
+    let taken = || Failure::usage(anyhow!("{} is there already; nothing is overwritten", target.display()));
+    if target.symlink_metadata().is_ok() {
+        return Err(taken());
+    }
+    let name = target.file_name().context("the archive needs a file name").map_err(Failure::usage)?;
+    let (folder, night) = open(index)?;
+    if let Err(error) = owner::adopt(folder.root()) {
+        tracing::warn!(%error, "the archive will belong to root, not to the owner of the backups");
+    }
+    let part = target.with_file_name(format!(".{}.{}.part", name.to_string_lossy(), std::process::id()));
+    let named = write_archive(&folder, &night, &part).and_then(|()| {
+        if target.symlink_metadata().is_ok() {
+            return Err(taken());
+        }
+        let named = std::fs::rename(&part, target).and_then(|()| backup::sync_folder(target));
+        Ok(named.with_context(|| format!("{} cannot be named", target.display()))?)
+    });
+    if named.is_err() {
+        let _ = std::fs::remove_file(&part);
+    }
+    named?;
+    say(&format!("{} holds that night. People's names and the secret are in it.\n", target.display()))
+}
+
+/// Restores an archive, or the night whose index `options.file` names.
+///
+/// # Errors
+/// As [`crate::restore::run`]. A damaged night gives code 5.
+pub fn restore(settings: &Settings, options: Restore, w: &W) -> Result<String, Failure> {
+    let file = &options.file;
+    if Folder::exists(file) {
+        let shown = file.display();
+        return Err(Failure::unfit(anyhow!("{shown} is a folder; name one night of `wugong nights list {shown}`")));
+    }
+    if !folder::is_index(file) || crate::verify::dossier::is_archive(file).unwrap_or(false) {
+        return crate::restore::run(settings, &options, w);
+    }
+    let (folder, night) = open(file)?;
+    crate::restore::empty(settings, &night.contents.manifest).map_err(Failure::usage)?;
+    installation::make_private(&settings.data)?;
+    // The data folder is private and on a disk, which the folder of temporary files need not be.
+    let archive = settings.data.join("night.restoring");
+    // A restore that was killed leaves this file.
+    let _ = std::fs::remove_file(&archive);
+    let written = write_archive(&folder, &night, &archive);
+    // Backups need not wait for the rest of the restore.
+    drop((folder, night));
+    let options = Restore { file: archive.clone(), ..options };
+    let restored = written.and_then(|()| crate::restore::run(settings, &options, w));
+    let _ = std::fs::remove_file(&archive);
+    restored
+}
+
+/// The night of an index, with its folder locked against a prune.
+fn open(index: &Path) -> Result<(Folder, Night), Failure> {
+    let shown = index.display();
+    let path = index.canonicalize().with_context(|| format!("{shown} cannot be opened")).map_err(Failure::unfit)?;
+    let Some(root) = path.ancestors().nth(2).filter(|root| path.is_file() && Folder::exists(root)) else {
+        return Err(Failure::unfit(anyhow!("{shown} is no night in a folder of pieces; see `wugong nights list`")));
+    };
+    let folder = Folder::reading(root)?;
+    let night = Night::open(&folder, &path).map_err(|damaged| spoiled(&folder, &damaged))?;
+    Ok((folder, night))
+}
+
+fn spoiled(folder: &Folder, damaged: &Damaged) -> Failure {
+    Failure::unfit(anyhow!("{damaged}. `wugong nights check {}` says which nights are whole", folder.root().display()))
+}
+
+fn write_archive(folder: &Folder, night: &Night, path: &Path) -> Result<(), Failure> {
+    let write = || -> Result<()> {
+        let mut writer = Writer::new(folder::create(path)?);
+        for part in &night.contents.manifest.parts {
+            writer.begin(&part.name, !part.name.starts_with("files/"))?;
+            night.contents.read(folder, part, &mut |bytes| writer.write(bytes))?;
+            writer.end();
+        }
+        writer.finish(night.contents.manifest.clone())?;
+        Ok(())
+    };
+    write().map_err(|error| match error.downcast::<Damaged>() {
+        Ok(damaged) => spoiled(folder, &damaged),
+        Err(error) => Failure::from(error.context(format!("{} cannot be written", path.display()))),
+    })
+}
