@@ -238,14 +238,6 @@ pub fn remove(tx: &mut Tx<'_>, id: FileId) -> Result<()> {
     Ok(())
 }
 
-/// Whether any row of the county names these bytes.
-pub fn named(tx: &mut Tx<'_>, digest: [u8; 32]) -> Result<bool> {
-    Ok(tx.number(
-        sql!("SELECT CAST(1 AS BIGINT) FROM file WHERE county_id = $1 AND digest = $2 LIMIT 1"),
-        args![digest],
-    )? == 1)
-}
-
 /// Whether a row of any county names these bytes. For a shared unit of work.
 pub fn named_anywhere(tx: &mut Tx<'_>, digest: [u8; 32]) -> Result<bool> {
     Ok(tx.number(

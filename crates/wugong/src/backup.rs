@@ -86,7 +86,7 @@ pub(crate) fn make(settings: &Settings, target: &Path, now: Timestamp, excerpt: 
 }
 
 /// Notes the backup in every county's own table, where the operator's page and `wugong doctor` look for it.
-fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<()> {
+pub(crate) fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<()> {
     let db = installation::connect(settings)?.unfenced();
     // One that is older than the program may lack the table; the backup before a migration is not noted.
     if !store::migrate::waiting(&db)?.is_empty() {
@@ -129,9 +129,14 @@ fn write(settings: &Settings, part: &Path, now: Timestamp, excerpt: Option<&Exce
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let file = options.open(part).with_context(|| format!("{} cannot be written", part.display()))?;
+    fill(settings, Writer::new(file), part, now, excerpt)
+}
+
+/// Gives every part to the writer. Errors name `part` as the place that cannot be written.
+pub(crate) fn fill(settings: &Settings, writer: Writer, part: &Path, now: Timestamp, excerpt: Option<&Excerpt>) -> Result<Made> {
     let full = || format!("{} cannot be written", part.display());
     let mut out =
-        Out { writer: Writer::new(file), tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new() };
+        Out { writer, tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new() };
     let origin = match excerpt {
         Some(one) => copy::county::out(&settings.database, one.county, one.wrapped_key, &mut out),
         None => copy::out(&settings.database, &mut out),

@@ -196,5 +196,6 @@ fn swap(settings: &Settings, db: &Db, stage: &mut Stage, secret: &[u8; 32]) -> R
     })?;
     let rows =
         store::copy::county::replace(&settings.database, id, stage.db.url()).context("the rows of the county")?;
+    store::analyse(db);
     Ok(format!("{}{rows} rows are in place; {} erased again.\n", stage.said, stage.erased))
 }
