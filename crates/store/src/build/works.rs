@@ -5,6 +5,7 @@ use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::build::works::Works;
 use civic::id::{FileId, MatterId, ProjectId, WorksId};
 use civic::time::Timestamp;
+use uuid::Uuid;
 
 impl FromRow for Works {
     const TABLE: &'static str = "works";
@@ -78,12 +79,18 @@ fn put_photos(tx: &mut Tx<'_>, note: &Works) -> Result<()> {
 
 /// The latest `rows_max` notes of a project before (day, note), latest first, with their photos.
 pub fn of_project(tx: &mut Tx<'_>, project: ProjectId, before: Option<WorksId>, rows_max: u32) -> Result<Vec<Works>> {
+    let from: Option<(String, Uuid)> = match before {
+        Some(id) => tx.optional(sql!("SELECT worked_on, id FROM works WHERE county_id = $1 AND id = $2"), args![id])?,
+        None => None,
+    };
+    let (day, id) = from.unwrap_or_else(|| ("9999-12-31".to_owned(), Uuid::from_u128(u128::MAX)));
     let mut notes: Vec<Works> = tx.all(
-        sql!(Works, "SELECT {w} FROM works w LEFT JOIN works b ON b.county_id = w.county_id AND b.id = $3
-             WHERE w.county_id = $1 AND w.project_id = $2 AND (b.id IS NULL OR (w.worked_on, w.id) < (b.worked_on, b.id))
-             ORDER BY w.worked_on DESC, w.id DESC LIMIT $4"
+        sql!(
+            Works,
+            "SELECT {w} FROM works w WHERE w.county_id = $1 AND w.project_id = $2 AND (w.worked_on, w.id) < ($3, $4)
+             ORDER BY w.worked_on DESC, w.id DESC LIMIT $5"
         ),
-        args![project, before, i64::from(rows_max)],
+        args![project, day.as_str(), id, i64::from(rows_max)],
     )?;
     let (Some(first), Some(last)) = (notes.first().map(|one| one.on), notes.last().map(|one| one.on)) else {
         return Ok(notes);

@@ -45,9 +45,15 @@ fn expected(tx: &mut Tx<'_>, noun: Option<Noun>, id: Uuid) -> Result<Vec<Vec<Val
 }
 
 fn differs(tx: &mut Tx<'_>, noun: Option<Noun>, id: Uuid) -> Result<bool> {
-    let held: Vec<Raw> =
-        tx.all(sql!("SELECT * FROM wait WHERE county_id = $1 AND noun_id = $2 ORDER BY nth LIMIT 1000"), args![id])?;
-    let held = held.into_iter().map(|Raw(row)| row.into_iter().skip(1).collect::<Vec<_>>());
+    let held: Vec<Raw> = tx.all(
+        sql!(
+            "SELECT noun_id, nth, noun, kind, bearing, audience, post, whom_id, barred_id, origin_id, place_id, township_id, village_id,
+                 matter_id, page_id, title, about, amount_fen, urgent, since_on, from_on, due_on, until_on
+             FROM wait WHERE county_id = $1 AND noun_id = $2 ORDER BY nth LIMIT 1000"
+        ),
+        args![id],
+    )?;
+    let held = held.into_iter().map(|Raw(row)| row);
     Ok(held.ne(expected(tx, noun, id)?.into_iter().map(|row| row.into_iter().map(Value::plain).collect::<Vec<_>>())))
 }
 
