@@ -103,6 +103,13 @@ compare_with_references() {
   fi
 }
 
+# No registry that the tests use has Citus. The stories run on a cluster only where somebody names one (docs/growing.md).
+say_what_ran_on_citus() {
+  if [ -n "${WUGONG_TEST_CITUS:-}" ]; then step "Stories on Citus: run among the tests in Rust" true
+  else step "Stories on Citus: not run, the distribution was checked only as text and on a stand-in (WUGONG_TEST_CITUS names a cluster)" true
+  fi
+}
+
 package_tests() {
   local name="The Debian package, in a container" cache=${XDG_CACHE_HOME:-$HOME/.cache}/wugong
   if [ "${CI:-}" != true ] && ! can_boot_container; then
@@ -144,6 +151,7 @@ test_all() {
   beside+=($!)
   tests "Tests in Rust" env -u WUGONG_TEST_REFERENCES cargo test --locked --workspace --no-fail-fast -- --skip the_references
   compare_with_references
+  say_what_ran_on_citus
   wait "${beside[1]}" || looked=$?
   since=$began step "Lints (clippy), beside those" told "$scratch/lints" "$looked"
   wait "${beside[0]}" || clicked=$?
@@ -162,6 +170,7 @@ test_some() {
   open_scratch
   start_postgres
   find_references || true
+  [ -n "${WUGONG_TEST_CITUS:-}" ] || say "Nothing runs on Citus (WUGONG_TEST_CITUS names a cluster)"
   cargo test --locked "$@"
 }
 

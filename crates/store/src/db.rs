@@ -1,9 +1,12 @@
 //! The driver switch: connection threads, group commit on SQLite, retries on PostgreSQL. No driver type leaves this room.
 
 pub mod about;
+pub(crate) mod citus;
 pub mod copy;
 mod group;
+pub(crate) mod migrator;
 mod postgres;
+pub(crate) mod presence;
 pub(crate) use postgres::conflict;
 mod sqlite;
 
@@ -71,6 +74,8 @@ struct Unit {
     run: Box<dyn Fn(&mut Tx<'_>) -> Outcome + Send>,
     county: Option<Uuid>,
     writes: bool,
+    /// Runs that ended with an internal error of the server.
+    internal: u8,
     result: Option<Result<Outcome>>,
     reply: oneshot::Sender<Result<Outcome>>,
 }
@@ -81,6 +86,11 @@ impl Unit {
         let run = &self.run;
         let result = catch_unwind(AssertUnwindSafe(|| run(tx)))
             .map_err(|_| Error::Engine { code: "panic".to_owned(), message: "a unit of work panicked".to_owned() });
+        // Citus gives XX000 for passing troubles too. Nothing is committed yet, so a new run is safe; an error that stays is reported.
+        if matches!(&tx.broken, Some(Error::Engine { code, .. }) if code == "XX000") && self.internal < 2 {
+            self.internal += 1;
+            tx.retry = true;
+        }
         // PostgreSQL keeps nothing of a transaction after a statement failed in it, whatever the closure made of the error.
         // So that both engines do the same, such a unit is refused on SQLite as well.
         let changed = tx.changed || tx.broken.is_some();
@@ -348,7 +358,7 @@ impl Db {
         run: Box<dyn Fn(&mut Tx<'_>) -> Outcome + Send>,
     ) -> oneshot::Receiver<Result<Outcome>> {
         let (reply, answer) = oneshot::channel();
-        let unit = Unit { run, county: county.map(|c| c.uuid()), writes, result: None, reply };
+        let unit = Unit { run, county: county.map(|c| c.uuid()), writes, internal: 0, result: None, reply };
         let queue = if writes { &self.0.write } else { &self.0.read };
         // A full queue means that the disk cannot follow: callers are told so at once instead of piling up.
         if let Err(refused) = queue.try_send(unit) {

@@ -34,6 +34,9 @@ pub enum Error {
     },
 }
 
+/// How Citus reports a lost worker where it has no code for that. It does not translate its messages.
+const WORKER_LOST: &str = "failure on connection marked as essential";
+
 impl Error {
     pub(crate) fn sqlite(error: &rusqlite::Error) -> Self {
         use rusqlite::ErrorCode;
@@ -61,6 +64,9 @@ impl Error {
                 "40001" | "40P01" | "53200" | "57P01" | "57P02" | "57P03" | "53300" | "55P03" | "25006" => Self::Busy,
                 // The server ended a session that stalled.
                 "25P03" | "57P05" => Self::Busy,
+                // Citus cannot reach a worker.
+                "08000" | "08001" | "08003" | "08004" | "08006" | "08007" => Self::Busy,
+                "XX000" if error.as_db_error().is_some_and(|e| e.message().starts_with(WORKER_LOST)) => Self::Busy,
                 "53100" => Self::Full,
                 code => Self::Engine {
                     code: code.to_owned(),

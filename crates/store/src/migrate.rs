@@ -1,9 +1,17 @@
 //! Migrations: one numbered list, applied in order, each once, each checked by its digest ever after.
+//!
+//! A program may use a database if every migration that it does not know only adds (decision 0466).
 
+mod migration;
+
+pub use crate::db::citus::statements as distribution;
+pub use crate::db::presence::Presence;
+pub use migration::{Migration, ONLY_ADDS, STOP};
+
+use crate::db::migrator::Migrator;
 use crate::{Db, Engine, Error, Result, args, sql};
-use civic::hex::hex;
 use civic::time::Timestamp;
-use sha2::{Digest, Sha256};
+use std::time::Duration;
 
 /// A migration's text: the same for both engines, or one for each where they must differ.
 #[derive(Clone, Copy)]
@@ -125,16 +133,20 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     391 "0391_upkeep"
     395 "0395_audit_bundle"
     400 "0400_levy_changes"
+    425 "0425_only_adds"
 };
 
-/// The text of a migration for one engine, and its digest.
-fn text_of(text: &Text, engine: Engine) -> (&'static str, String) {
-    let text = match (text, engine) {
-        (Text::Both(text), _) => text,
-        (Text::Each { sqlite, .. }, Engine::Sqlite) => sqlite,
-        (Text::Each { postgres, .. }, Engine::Postgres) => postgres,
+/// Every migration with its text for one engine.
+fn all(engine: Engine) -> Vec<Migration> {
+    let one = |&(number, name, text): &(i64, &'static str, Text)| {
+        let text = match (text, engine) {
+            (Text::Both(text), _) => text,
+            (Text::Each { sqlite, .. }, Engine::Sqlite) => sqlite,
+            (Text::Each { postgres, .. }, Engine::Postgres) => postgres,
+        };
+        Migration { number, name, text }
     };
-    (text, hex(&Sha256::digest(text.as_bytes())))
+    MIGRATIONS.iter().map(one).collect()
 }
 
 fn refused(message: String) -> Error {
@@ -142,17 +154,77 @@ fn refused(message: String) -> Error {
 }
 
 /// Brings the schema up to date and says how many migrations were applied. Several may call it at once: each migration is applied
-/// by one of them.
+/// by one of them. Where Citus is in the database, it also distributes the tables.
+///
+/// While a server runs, it refuses and changes nothing, unless every waiting migration only adds.
 pub fn migrate(db: &Db, now: Timestamp) -> Result<usize> {
-    begin(db)?;
-    let mut applied = 0;
-    for number in 0..MIGRATIONS.len() {
-        applied += usize::from(patiently(|| step(db, number, now))?);
+    with_later(db, &[], now)
+}
+
+/// As [`migrate`] in a program whose list goes on with `later`. Tests play the next release with it.
+#[doc(hidden)]
+pub fn with_later(db: &Db, later: &[Migration], now: Timestamp) -> Result<usize> {
+    let mut migrator = migrator(db)?;
+    let new = unseen(db, [all(db.engine()).as_slice(), later].concat())?;
+    let distributes = migrator.as_ref().is_some_and(|migrator| migrator.must_distribute);
+    let stops = new.iter().find(|one| !one.only_adds()).map(|one| format!("migration {}", one.name));
+    let stops = stops.or_else(|| distributes.then(|| "distributing the tables".to_owned()));
+    let _alone = stops.map(|what| alone(db, migrator.as_mut(), &what)).transpose()?;
+    let applied = apply(db, migrator.as_mut(), &new, now)?;
+    if distributes && let Some(migrator) = &mut migrator {
+        migrator.distribute()?;
+        tracing::info!("the tables are distributed by county");
     }
-    waiting(db)?;
     patiently(|| crate::record::upgrade::run(db, now))?;
     for county in crate::wait::unfilled(db)? {
         patiently(|| crate::wait::fill(db, county))?;
+    }
+    Ok(applied)
+}
+
+/// On PostgreSQL: the connection that migrates.
+fn migrator(db: &Db) -> Result<Option<Migrator>> {
+    (db.engine() == Engine::Postgres).then(|| Migrator::connect(db.url())).transpose()
+}
+
+/// Makes sure that no server runs. None starts while the answer and the migrator live.
+fn alone(db: &Db, mut migrator: Option<&mut Migrator>, what: &str) -> Result<Presence> {
+    // The lock of a server that has just ended takes a moment to go.
+    for _ in 0..20 {
+        let taken = match &mut migrator {
+            Some(migrator) => migrator.alone()?.then(Presence::default),
+            None => Presence::sole(db),
+        };
+        if let Some(taken) = taken {
+            return Ok(taken);
+        }
+        std::thread::sleep(Duration::from_millis(50));
+    }
+    Err(refused(format!(
+        "{what} cannot run beside a server, so nothing was changed. Stop all servers and workers of this database, \
+         then run `wugong migrate` again"
+    )))
+}
+
+/// Marks this process as a running server until the answer is dropped. An error if the database is too new for this program.
+pub fn attend(db: &Db) -> Result<Presence> {
+    let presence = Presence::shared(db)?;
+    // A migration may have ended between the server's first look and the lock.
+    unseen(db, all(db.engine()))?;
+    Ok(presence)
+}
+
+/// Applies these migrations in order, and counts those that no other program applied meanwhile.
+fn apply(db: &Db, mut migrator: Option<&mut Migrator>, new: &[Migration], now: Timestamp) -> Result<usize> {
+    if !new.is_empty() {
+        begin(db)?;
+    }
+    let mut applied = 0;
+    for migration in new {
+        applied += usize::from(match &mut migrator {
+            Some(migrator) => migrator.apply(migration, now).map(|()| true)?,
+            None => patiently(|| on_sqlite(db, *migration, now))?,
+        });
     }
     Ok(applied)
 }
@@ -171,13 +243,10 @@ fn begin(db: &Db) -> Result<()> {
 /// Applies the migrations of these numbers and no others: the schema under which a backup was made, before its rows come in. Those that
 /// are still missing follow with [`migrate`].
 pub fn only(db: &Db, numbers: &[i64], now: Timestamp) -> Result<()> {
-    begin(db)?;
-    for at in 0..MIGRATIONS.len() {
-        if MIGRATIONS.get(at).is_some_and(|(number, ..)| numbers.contains(number)) {
-            patiently(|| step(db, at, now))?;
-        }
-    }
-    Ok(())
+    let mut migrator = migrator(db)?;
+    let mut new = unseen(db, all(db.engine()))?;
+    new.retain(|one| numbers.contains(&one.number));
+    apply(db, migrator.as_mut(), &new, now).map(drop)
 }
 
 /// Number and name of every migration, in order.
@@ -197,27 +266,26 @@ fn patiently<T>(f: impl Fn() -> Result<T>) -> Result<T> {
     result
 }
 
-/// Applies one migration of the list; `false` when it had been applied.
-fn step(db: &Db, at: usize, now: Timestamp) -> Result<bool> {
-    let Some((number, name, text)) = MIGRATIONS.get(at) else { return Ok(false) };
-    let engine = db.engine();
-    let (text, digest) = text_of(text, engine);
+/// Applies one migration on SQLite; `false` when another process had applied it.
+fn on_sqlite(db: &Db, migration: Migration, now: Timestamp) -> Result<bool> {
+    let Migration { number, name, text } = migration;
+    let digest = migration.digest();
     db.shared_now(true, move |tx| {
         let known =
-            tx.optional::<(String,)>(sql!("SELECT digest FROM schema_version WHERE number = $1"), args![*number])?;
+            tx.optional::<(String,)>(sql!("SELECT digest FROM schema_version WHERE number = $1"), args![number])?;
         match known {
             Some((known,)) if known == digest => Ok(false),
             Some(_) => Err(refused(format!("migration {name} was changed after it had been applied"))),
             None => {
-                // The row comes first: another process that does the same waits here instead of meeting half a schema.
                 tx.run(
                     sql!("INSERT INTO schema_version (number, name, digest, applied_at) VALUES ($1, $2, $3, $4)"),
-                    args![*number, *name, digest.as_str(), now],
+                    args![number, name, digest.as_str(), now],
                 )?;
-                tx.batch(text)?;
-                if engine == Engine::Sqlite {
-                    crate::sizes::tell(tx)?;
+                if migration.only_adds() {
+                    tx.run(sql!("UPDATE schema_version SET only_adds = TRUE WHERE number = $1"), args![number])?;
                 }
+                tx.batch(text)?;
+                crate::sizes::tell(tx)?;
                 Ok(true)
             }
         }
@@ -229,33 +297,45 @@ pub fn total() -> usize {
     MIGRATIONS.len()
 }
 
-/// Migrations that the database has not seen yet. A server refuses to start when there are any. An error when the database
-/// was made by a newer program or a migration was changed after it had been applied.
-pub fn waiting(db: &Db) -> Result<Vec<&'static str>> {
-    let engine = db.engine();
-    let read = db.shared_now(false, |tx| {
-        tx.all::<(i64, String, String)>(
-            sql!("SELECT number, name, digest FROM schema_version ORDER BY number LIMIT 10000"),
-            &[],
-        )
-    });
-    let known = match read {
-        Ok(known) => known,
-        // A database without the table has seen nothing; 42P01 is PostgreSQL's word for it, 1 SQLite's.
-        Err(Error::Engine { code, .. }) if code == "42P01" || code == "1" => Vec::new(),
-        Err(error) => return Err(error),
-    };
-    for (number, name, digest) in &known {
-        match MIGRATIONS.iter().find(|(ours, ..)| ours == number) {
-            None => return Err(refused(format!("the database was made by a newer program: it knows {name}"))),
-            Some((.., text)) if text_of(text, engine).1 != *digest => {
+/// No rows where the table or the column is not there yet. 42P01 and 42703 are PostgreSQL's words for that, 1 is SQLite's.
+fn or_none<T>(read: Result<Vec<T>>) -> Result<Vec<T>> {
+    match read {
+        Err(Error::Engine { code, .. }) if ["42P01", "42703", "1"].contains(&code.as_str()) => Ok(Vec::new()),
+        read => read,
+    }
+}
+
+/// Those of `ours` that the database has not seen. An error if it has seen a changed one, or an unknown one that does more than add.
+fn unseen(db: &Db, mut ours: Vec<Migration>) -> Result<Vec<Migration>> {
+    let seen: Vec<(i64, String, String)> = or_none(db.shared_now(false, |tx| {
+        tx.all(sql!("SELECT number, name, digest FROM schema_version ORDER BY number LIMIT 10000"), &[])
+    }))?;
+    let mut unknown = Vec::new();
+    for (number, name, digest) in &seen {
+        match ours.iter().find(|one| one.number == *number) {
+            None => unknown.push((*number, name)),
+            Some(one) if one.digest() != *digest => {
                 return Err(refused(format!("migration {name} was changed after it had been applied")));
             }
             Some(_) => {}
         }
     }
-    let new = MIGRATIONS.iter().filter(|(number, ..)| !known.iter().any(|(seen, ..)| seen == number));
-    let new: Vec<&'static str> = new.map(|(_, name, _)| *name).collect();
+    if !unknown.is_empty() {
+        let adding: Vec<(i64,)> = or_none(db.shared_now(false, |tx| {
+            tx.all(sql!("SELECT number FROM schema_version WHERE only_adds LIMIT 10000"), &[])
+        }))?;
+        if let Some((_, name)) = unknown.iter().find(|(number, _)| !adding.contains(&(*number,))) {
+            return Err(refused(format!("the database was made by a newer program: it knows {name}")));
+        }
+    }
+    ours.retain(|one| !seen.iter().any(|(number, ..)| *number == one.number));
+    Ok(ours)
+}
+
+/// Migrations that the database has not seen yet. A server refuses to start when there are any. An error when a newer program
+/// did more than add to the database, or a migration was changed after it had been applied.
+pub fn waiting(db: &Db) -> Result<Vec<&'static str>> {
+    let new: Vec<&'static str> = unseen(db, all(db.engine()))?.iter().map(|one| one.name).collect();
     // A run that was stopped after the last migration has not upgraded the record yet.
     if new.is_empty() && !crate::record::upgrade::waiting(db)?.is_empty() {
         return Ok(vec!["0140_withheld"]);

@@ -75,6 +75,7 @@ pub(crate) fn assemble(settings: &Settings, db: &Db, days: Option<Arc<Days>>, ba
 /// Does the jobs and seals the record without serving pages, until the program is told to stop. Any number of these and of servers
 /// may share one database: jobs are claimed, and each is done by one of them.
 pub fn work(settings: &Settings, db: &Db) -> Result<()> {
+    let _running = store::migrate::attend(db)?;
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
     let mut stop = runtime.block_on(async { Stop::listen() })?;
     let app = assemble(settings, db, None, settings.base_url.clone().unwrap_or_default())?;
@@ -98,6 +99,7 @@ pub fn work(settings: &Settings, db: &Db) -> Result<()> {
 /// Serves until the program is told to stop (SIGTERM, SIGINT).
 /// `days` is the passage of time of a demo; without it this is a real county. Without `worker` jobs are left to [`work`].
 pub fn serve(settings: &Settings, db: Db, days: Option<Arc<Days>>, worker: bool, greeting: Greeting<'_>) -> Result<()> {
+    let _running = store::migrate::attend(&db)?;
     let demo = days.is_some();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let listener = std::net::TcpListener::bind(settings.listen)

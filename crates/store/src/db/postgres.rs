@@ -4,6 +4,7 @@
 
 #![expect(clippy::disallowed_types, reason = "this is the one place that opens connections")]
 
+mod commit;
 pub(super) mod limits;
 mod stamps;
 
@@ -308,16 +309,7 @@ fn one_try(
     if writes {
         counters.commits.fetch_add(1, Ordering::SeqCst);
     }
-    match client.batch_execute("COMMIT") {
-        Ok(()) => Ok(()),
-        // What was only read can be read again.
-        Err(_) if !writes => Err(Failed::Nothing),
-        Err(error) => match error.code() {
-            Some(state) if conflict(state) => Err(Failed::Nothing),
-            Some(_) => Err(Failed::Unknown(Error::postgres(&error))),
-            None => Err(Failed::Unknown(Error::Busy)),
-        },
-    }
+    commit::run(client, writes)
 }
 
 /// Whether a fresh run of the whole transaction can succeed: lost against another one, in a ring of waiters, no room for
@@ -374,6 +366,7 @@ impl Address {
             .keepalives_retries(3)
             // Of several hosts the one that takes writes; one that only follows is as good as none.
             .target_session_attrs(TargetSessionAttrs::ReadWrite)
+            .notice_callback(commit::hear)
             .application_name("wugong");
         let tls = match mode {
             "disable" => {

@@ -59,7 +59,7 @@ pub struct Ground {
 impl Drop for Ground {
     fn drop(&mut self) {
         if let Some(path) = &self.sqlite {
-            for tail in ["", "-wal", "-shm"] {
+            for tail in ["", "-wal", "-shm", "-servers"] {
                 let _ = std::fs::remove_file(format!("{}{tail}", path.display()));
             }
         }

@@ -11,6 +11,7 @@
 )]
 
 mod away;
+mod citus;
 mod cut;
 mod files;
 mod form_key;
@@ -21,6 +22,7 @@ mod limit;
 mod meeting;
 mod people;
 mod record;
+mod rolling;
 mod schema;
 mod session;
 mod source;

@@ -175,6 +175,8 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let driver = driver || literal.file == "db/postgres/limits.rs";
         // A copy of whole tables, of every county, for backup and restore.
         let copy = matches!(literal.file.as_str(), "db/copy.rs" | "db/about.rs");
+        // Changes of the schema and their locks, on connections of their own.
+        let driver = driver || matches!(literal.file.as_str(), "db/citus.rs" | "db/migrator.rs" | "db/presence.rs");
         if in_macro(literal).is_none() && !checked && !driver && !copy && (runs || begins && words.next().is_some()) {
             found.push(format!("{place}: {}", literal.text));
         }

@@ -19,8 +19,17 @@ const SHARED: &[(&str, &str)] = &[
     ("SELECT digest FROM schema_version ", "migrations belong to the database"),
     ("SELECT number, name, digest FROM schema_version ", "migrations belong to the database"),
     ("SELECT id FROM county ORDER BY id ", "a migration goes through every county"),
+    ("SELECT number FROM schema_version ", "migrations belong to the database"),
+    ("UPDATE schema_version ", "migrations belong to the database"),
     ("INSERT INTO schema_version ", "migrations belong to the database"),
     ("INSERT INTO search_word ", "SQLite's index of words; its rows come from one county"),
+];
+
+/// Outer joins on parameters whose type in Rust is no `Option`.
+const NEVER_NULL: &[&str] = &[
+    "LEFT JOIN cash_cell c ON c.county_id = t.county_id AND c.cashbook_id = $2 AND c.purse_id = $3",
+    "SELECT r.id, m.household_id, r.name, r.adult_from\n",
+    "SELECT r.name, p.id, p.village_id, p.township_id, p.root_id FROM resident r\n",
 ];
 
 fn shared(text: &str) -> bool {
@@ -268,6 +277,10 @@ fn every_statement_stays_in_its_county_and_within_bounds() {
         wrong.extend(breaches.iter().map(|breach| format!("{}: {breach}\n    {}", statement.place, statement.text)));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    let statements = all();
+    for part in NEVER_NULL {
+        assert_eq!(statements.iter().filter(|statement| statement.text.contains(part)).count(), 1, "{part}");
+    }
     for (begins, _) in SHARED {
         assert!(all().iter().any(|statement| statement.text.starts_with(begins)), "nothing begins like this: {begins}");
     }
@@ -318,6 +331,15 @@ fn breaches_in_statements_are_found() {
     find("one", "SELECT now() FROM a WHERE county_id = $1 AND id = $2", &["NOW"]);
     find("one", "SELECT n FROM a WHERE county_id = $1 AND id = $2 FOR UPDATE", &["FOR UPDATE"]);
     find("one", "SELECT CAST(n AS UUID) FROM a WHERE county_id = $1 AND id = $2", &["CAST"]);
+    let joined = |on: &str| {
+        format!("SELECT n FROM a LEFT JOIN b ON b.county_id = $1 AND {on} WHERE a.county_id = $1 AND a.n = $2 LIMIT $4")
+    };
+    find("all", &joined("b.id = $3"), &["outer join"]);
+    find("all", &joined("(b.n, b.id) > (a.n, $3)"), &["outer join"]);
+    find("all", &joined("b.id = a.id"), &[]);
+    find("all", &joined("b.n = (SELECT MAX(n) FROM b WHERE county_id = $1 AND id = $3)"), &[]);
+    find("one", "SELECT * FROM a WHERE county_id = $1 AND id = $2", &["every column"]);
+    find("all", "SELECT n * 2 FROM (SELECT a.* FROM a WHERE county_id = $1) x LIMIT 5", &[]);
     find("one", "SELECT SUM(n) FROM a WHERE county_id = $1", &["SUM"]);
     find("one", "SELECT CAST(SUM(n) AS BIGINT) FROM a WHERE county_id = $1", &[]);
 }
@@ -430,6 +452,12 @@ impl Schema {
         {
             found.push("a list with no LIMIT that is neither an aggregate nor a row by its key".to_owned());
         }
+        if joins_on_parameter(&upper) && !NEVER_NULL.iter().any(|part| text.contains(part)) {
+            found.push("an outer join on a parameter: with NULL, Citus loses the county of that table".to_owned());
+        }
+        if answers_every_column(&upper) {
+            found.push("it answers every column: a new one would break it in a running program".to_owned());
+        }
         if has("OFFSET") {
             found.push("an OFFSET: pages go on from the key of the last row".to_owned());
         }
@@ -475,6 +503,33 @@ impl Schema {
                 keys.iter().any(|columns| columns.iter().all(|column| given.contains(column.as_str())))
             })
     }
+}
+
+/// Whether the condition of an outer join holds a parameter besides the county, outside of subqueries. With NULL the planner folds
+/// the whole condition to FALSE, and its tie to the county with it.
+fn joins_on_parameter(upper: &[String]) -> bool {
+    // For the statement and each open bracket: whether it is inside such a condition.
+    let (mut outside, mut inside) = (Vec::new(), false);
+    for (at, token) in upper.iter().enumerate() {
+        match token.as_str() {
+            "(" => outside.push(inside),
+            ")" => inside = outside.pop().unwrap_or_default(),
+            "JOIN" => inside = ["LEFT", "RIGHT", "FULL", "OUTER"].contains(&upper[at - 1].as_str()),
+            "SELECT" | "WHERE" | "GROUP" | "ORDER" | "LIMIT" => inside = false,
+            word if inside && word.starts_with('$') && word != "$1" => return true,
+            _ => {}
+        }
+    }
+    false
+}
+
+/// Whether `*` stands among the columns that the statement answers. PostgreSQL refuses a prepared statement whose columns changed.
+fn answers_every_column(upper: &[String]) -> bool {
+    let mut depth = 0;
+    upper.windows(2).any(|pair| {
+        depth += i32::from(pair[0] == "(") - i32::from(pair[0] == ")");
+        depth == 0 && pair[1] == "*" && ["SELECT", "DISTINCT", "RETURNING", ".", ","].contains(&pair[0].as_str())
+    })
 }
 
 /// Words, numbers, texts and signs. `a.b` falls into three, so that a column can be looked at without its alias.

@@ -91,6 +91,7 @@ pub struct Town {
     clock: Arc<AtomicI64>,
     chance: Seeded,
     admin: Option<(String, String)>,
+    cluster: Option<crate::cluster::Database>,
 }
 
 /// Read once: there are hundreds of towns.
@@ -101,7 +102,7 @@ static NEXT: AtomicU64 = AtomicU64::new(0);
 pub fn on_both(story: impl Fn(&Town)) {
     for town in towns() {
         // Shown when the story fails: the output of a test that passes is thrown away.
-        eprintln!("on {}", town.engine);
+        eprintln!("on {}", if town.cluster.is_some() { "Citus" } else { town.engine });
         story(&town);
     }
 }
@@ -110,6 +111,7 @@ pub fn on_both(story: impl Fn(&Town)) {
 pub fn towns() -> Vec<Town> {
     let mut towns = vec![Town::on_sqlite()];
     towns.extend(Town::on_postgres());
+    towns.extend(Town::on_citus());
     towns
 }
 
@@ -205,6 +207,16 @@ impl Town {
         Some(Self::bare("postgres", url, Self::folder(), Some((server, name))).like(model))
     }
 
+    /// A fresh town on Citus, where there is a cluster. A distributed database cannot be copied, so each is founded anew.
+    fn on_citus() -> Option<Self> {
+        let database = crate::cluster::Database::fresh()?;
+        let mut town = Self::bare("postgres", database.url.clone(), Self::folder(), None);
+        town.cluster = Some(database);
+        let town = town.founded();
+        assert_eq!(store::migrate::distribution(&town.url), Ok(Vec::new()), "every table is distributed");
+        Some(town)
+    }
+
     fn folder() -> PathBuf {
         let unique = format!("wugong-it-{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::SeqCst));
         let data = std::env::temp_dir().join(unique);
@@ -239,6 +251,7 @@ impl Town {
             clock,
             chance,
             admin,
+            cluster: None,
         }
     }
 

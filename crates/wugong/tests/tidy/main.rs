@@ -15,6 +15,7 @@ mod embedded;
 mod few;
 mod forbidden;
 mod limits;
+mod migrations;
 mod persons;
 mod prose;
 mod public;

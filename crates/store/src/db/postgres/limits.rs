@@ -19,4 +19,6 @@ pub const BEGIN_READ: &str =
     "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL idle_in_transaction_session_timeout = '10min'";
 
 /// For backup and restore, which wait for slow disks. The user time-out would also drop a live client that stops reading.
-pub const COPY: &str = "SET idle_in_transaction_session_timeout = '1h'; SET tcp_user_timeout = 0";
+/// Citus must use one connection to each node, or a restore could not add its keys again. Plain PostgreSQL ignores that setting.
+pub const COPY: &str = "SET idle_in_transaction_session_timeout = '1h'; SET tcp_user_timeout = 0;
+    SET citus.multi_shard_modify_mode = 'sequential'";

@@ -1,0 +1,77 @@
+//! The statements that spread tables over the nodes of Citus, by county (decision 0465).
+
+#![expect(clippy::disallowed_types, reason = "the catalogue is read by the driver, outside of any unit of work")]
+
+use super::postgres::Address;
+use crate::{Error, Result};
+use postgres::Client;
+
+type Asked<T> = std::result::Result<T, postgres::Error>;
+
+/// For a transaction that changes distributed tables. Citus needs one connection to each node once a key leads to a reference table.
+/// The second setting stops it from adopting a new table as a local one, which could not refer to distributed tables.
+pub(super) const SETTINGS: &str = "SET LOCAL citus.multi_shard_modify_mode = 'sequential';
+    SET LOCAL citus.enable_local_reference_table_foreign_keys = off";
+
+/// The first distributed table. All others follow its shards, so that a county lies on one node.
+const FIRST: &str = "entry";
+
+/// The tables that Citus has distributed or copied to all nodes. `None` where the extension is not in the database.
+pub(super) fn spread(client: &mut Client) -> Asked<Option<Vec<String>>> {
+    if !client.query_one("SELECT to_regclass('pg_dist_partition') IS NOT NULL", &[])?.try_get::<_, bool>(0)? {
+        return Ok(None);
+    }
+    let rows = client
+        .query("SELECT logicalrelid::TEXT FROM pg_dist_partition WHERE partmethod = 'h' OR repmodel = 't'", &[])?;
+    rows.iter().map(|row| row.try_get(0)).collect::<Asked<_>>().map(Some)
+}
+
+/// What distributes the tables that are still local, in this order: drop their foreign keys, distribute the tables of counties,
+/// copy the other tables to all nodes, add the keys again. Citus refuses a key between a local and a distributed table.
+pub(super) fn plan(client: &mut Client) -> Asked<Vec<String>> {
+    let done = spread(client)?.unwrap_or_default();
+    // `schema_version` stays on the coordinator: nothing joins it.
+    let tables = client.query(
+        "SELECT t.oid::regclass::TEXT, EXISTS (SELECT 1 FROM pg_index i
+                 JOIN pg_attribute a ON a.attrelid = t.oid AND a.attnum = i.indkey[0]
+                 WHERE i.indrelid = t.oid AND i.indisprimary AND a.attname = 'county_id') AS of_county
+         FROM pg_class t WHERE t.relnamespace = current_schema()::regnamespace AND t.relkind = 'r' AND pg_table_is_visible(t.oid)
+             AND t.relname <> 'schema_version' AND t.oid::regclass::TEXT <> ALL ($1)
+             AND NOT EXISTS (SELECT 1 FROM pg_depend d WHERE d.classid = 'pg_class'::regclass AND d.objid = t.oid AND d.deptype = 'e')
+         ORDER BY of_county DESC, t.relname::TEXT <> $2, t.relname",
+        &[&done, &FIRST],
+    )?;
+    let (mut names, mut distribute, mut empty) = (Vec::new(), Vec::new(), Vec::new());
+    for row in tables {
+        let (name, of_county): (String, bool) = (row.try_get(0)?, row.try_get(1)?);
+        let text = name.replace('\'', "''");
+        distribute.push(if of_county {
+            let beside = if name == FIRST { "none" } else { FIRST };
+            format!("SELECT create_distributed_table('{text}', 'county_id', colocate_with => '{beside}')")
+        } else {
+            format!("SELECT create_reference_table('{text}')")
+        });
+        // Citus copies the rows and leaves the old ones on the coordinator, where no erasure would reach them.
+        if !client.query(&format!("SELECT 1 FROM {name} LIMIT 1"), &[])?.is_empty() {
+            empty.push(format!("SELECT truncate_local_data_after_distributing_table('{text}')"));
+        }
+        names.push(name);
+    }
+    let keys = client.query(
+        "SELECT conrelid::regclass::TEXT, quote_ident(conname), pg_get_constraintdef(oid) FROM pg_constraint
+         WHERE contype = 'f' AND (conrelid::regclass::TEXT = ANY ($1) OR confrelid::regclass::TEXT = ANY ($1)) ORDER BY 1, 2",
+        &[&names],
+    )?;
+    let (mut dropped, mut added) = (Vec::new(), Vec::new());
+    for row in keys {
+        let (table, name, text): (String, String, String) = (row.try_get(0)?, row.try_get(1)?, row.try_get(2)?);
+        dropped.push(format!("ALTER TABLE {table} DROP CONSTRAINT {name}"));
+        added.push(format!("ALTER TABLE {table} ADD CONSTRAINT {name} {text}"));
+    }
+    Ok([dropped, distribute, empty, added].concat())
+}
+
+/// The statements that would distribute the PostgreSQL database at that address. Runs none of them, and needs no Citus.
+pub fn statements(url: &str) -> Result<Vec<String>> {
+    plan(&mut Address::parse(url)?.connect()?).map_err(|error| Error::postgres(&error))
+}

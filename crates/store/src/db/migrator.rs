@@ -1,0 +1,142 @@
+//! The connection that changes the schema of PostgreSQL while servers go on writing (decision 0466).
+
+#![expect(clippy::disallowed_types, reason = "a concurrent index cannot be built inside a unit of work")]
+
+use super::citus;
+use super::postgres::Address;
+use super::presence::LOCKS;
+use crate::migrate::Migration;
+use crate::{Error, Result};
+use civic::time::Timestamp;
+use postgres::Client;
+use std::time::Duration;
+
+type Asked<T> = std::result::Result<T, postgres::Error>;
+
+/// Writers queue behind a statement that waits for its table. So the first try waits this long, in milliseconds, and each next one as much more.
+const WAIT_MS: u64 = 250;
+/// The longest wait of one try, in milliseconds.
+const WAIT_MAX_MS: u64 = 2000;
+/// With their pauses these take about twenty minutes, which outlasts most backups.
+const TRIES_MAX: u64 = 300;
+
+/// The only one that migrates this database, until it is dropped.
+pub(crate) struct Migrator {
+    client: Client,
+    /// The tables are distributed already, so new ones must follow at once.
+    distributed: bool,
+    /// Citus is there, and the tables are still local.
+    pub(crate) must_distribute: bool,
+}
+
+impl Migrator {
+    /// Connects, and waits until no other program migrates.
+    pub(crate) fn connect(url: &str) -> Result<Self> {
+        let mut client = Address::parse(url)?.connect()?;
+        // A statement that waited for the lock would hold a snapshot, and a concurrent index of the other program would wait for that.
+        while !asked(&mut client, "SELECT pg_try_advisory_lock($1, 1)")? {
+            std::thread::sleep(Duration::from_millis(50));
+        }
+        let spread = citus::spread(&mut client).map_err(told)?;
+        let distributed = spread.as_ref().is_some_and(|tables| tables.iter().any(|table| table == "county"));
+        Ok(Self { client, distributed, must_distribute: spread.is_some() && !distributed })
+    }
+
+    /// Whether no server runs. If so, none starts until this is dropped.
+    pub(crate) fn alone(&mut self) -> Result<bool> {
+        asked(&mut self.client, "SELECT pg_try_advisory_lock($1, 2)")
+    }
+
+    /// Applies a migration that the database has not seen.
+    pub(crate) fn apply(&mut self, migration: &Migration, now: Timestamp) -> Result<()> {
+        let indexes = migration.indexes();
+        for (name, rest) in indexes.iter().flatten() {
+            // These wait for older transactions, but no writer waits for them. A run that was stopped leaves an invalid index behind.
+            let steps = [
+                "SET lock_timeout = 0".to_owned(),
+                format!("DROP INDEX CONCURRENTLY IF EXISTS {name}"),
+                format!("CREATE INDEX CONCURRENTLY {name} {rest}"),
+            ];
+            steps.iter().try_for_each(|step| self.client.batch_execute(step)).map_err(told)?;
+        }
+        let distributed = self.distributed;
+        self.transaction(migration.name, |client| {
+            if distributed {
+                client.batch_execute(citus::SETTINGS)?;
+            }
+            client.execute(
+                "INSERT INTO schema_version (number, name, digest, applied_at) VALUES ($1, $2, $3, $4)",
+                &[&migration.number, &migration.name, &migration.digest(), &now.millis()],
+            )?;
+            if migration.only_adds() {
+                client.execute("UPDATE schema_version SET only_adds = TRUE WHERE number = $1", &[&migration.number])?;
+            }
+            if indexes.is_some() {
+                return Ok(());
+            }
+            if !distributed {
+                return client.batch_execute(migration.text);
+            }
+            for statement in migration.statements() {
+                client.batch_execute(&statement)?;
+                // The next statement may fill the table, or lead a key to it.
+                if statement.starts_with("CREATE TABLE") {
+                    distribute_local(client)?;
+                }
+            }
+            Ok(())
+        })
+    }
+
+    /// Distributes all tables with their rows, whole or not at all.
+    pub(crate) fn distribute(&mut self) -> Result<()> {
+        self.transaction("the distribution", |client| {
+            client.batch_execute(citus::SETTINGS)?;
+            distribute_local(client)
+        })?;
+        (self.distributed, self.must_distribute) = (true, false);
+        Ok(())
+    }
+
+    /// Runs one transaction. Where a table is in use, it steps back, lets the writers pass, and begins again.
+    fn transaction(&mut self, name: &str, work: impl Fn(&mut Client) -> Asked<()>) -> Result<()> {
+        for attempt in 1..=TRIES_MAX {
+            let wait = (attempt * WAIT_MS).min(WAIT_MAX_MS);
+            let begun = self.client.batch_execute(&format!("BEGIN; SET LOCAL lock_timeout = {wait}"));
+            let Err(error) = begun.and_then(|()| work(&mut self.client)) else {
+                return self.client.batch_execute("COMMIT").map_err(told);
+            };
+            let undone = self.client.batch_execute("ROLLBACK");
+            if undone.is_err() || !error.code().is_some_and(|state| matches!(state.code(), "55P03" | "40P01")) {
+                return Err(told(error));
+            }
+            if attempt % 10 == 0 {
+                tracing::warn!("{name} waits for a table that is in use, perhaps by a backup");
+            }
+            std::thread::sleep(Duration::from_millis(wait));
+        }
+        let message = format!(
+            "{name} was not applied: its tables stayed in use. Let backups end, then run `wugong migrate` again"
+        );
+        Err(Error::Engine { code: "migration".to_owned(), message })
+    }
+}
+
+fn distribute_local(client: &mut Client) -> Asked<()> {
+    citus::plan(client)?.iter().try_for_each(|statement| client.batch_execute(statement))
+}
+
+fn asked(client: &mut Client, lock: &str) -> Result<bool> {
+    client.query_one(lock, &[&LOCKS]).and_then(|row| row.try_get(0)).map_err(told)
+}
+
+/// The operator reads this error, and needs the server's own words: "busy" would hide a setting that is too small.
+fn told(error: postgres::Error) -> Error {
+    match (Error::postgres(&error), error.as_db_error()) {
+        (mapped @ Error::Full, _) | (mapped, None) => mapped,
+        (_, Some(said)) => {
+            let hint = said.hint().map(|hint| format!(". {hint}")).unwrap_or_default();
+            Error::Engine { code: said.code().code().to_owned(), message: format!("{}{hint}", said.message()) }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! A fresh database on the Citus cluster whose coordinator `WUGONG_TEST_CITUS` names (`docs/growing.md`).
+//!
+//! Citus passes neither `CREATE DATABASE` nor its own extension on to workers, and each database has its own list of nodes.
+//! So this connects to every node that the named database lists, with the same user and password.
+
+use postgres::{Client, Config, NoTls};
+use std::sync::atomic::{AtomicU64, Ordering};
+
+/// Dropped on every node with this value.
+pub struct Database {
+    /// Its address on the coordinator.
+    pub url: String,
+    name: String,
+    /// The named database on each node, the coordinator first.
+    nodes: Vec<Config>,
+}
+
+impl Database {
+    /// `None` without the variable; `./x test` says so in its summary.
+    pub fn fresh() -> Option<Self> {
+        static NEXT: AtomicU64 = AtomicU64::new(0);
+        let given = std::env::var("WUGONG_TEST_CITUS").ok().filter(|url| !url.is_empty())?;
+        let coordinator: Config = given.parse().expect("WUGONG_TEST_CITUS is no address of PostgreSQL");
+        let mut client = coordinator.connect(NoTls).expect("the coordinator in WUGONG_TEST_CITUS does not answer");
+        let list = "SELECT nodename, nodeport, groupid = 0 FROM pg_dist_node WHERE isactive AND noderole = 'primary' ORDER BY groupid";
+        let rows = client.query(list, &[]).expect("the database in WUGONG_TEST_CITUS needs the extension citus");
+        let listed: Vec<(String, i32, bool)> = rows.iter().map(|row| (row.get(0), row.get(1), row.get(2))).collect();
+
+        let mut nodes = vec![coordinator.clone()];
+        for (host, port, _) in listed.iter().filter(|(.., is_coordinator)| !is_coordinator) {
+            let mut worker = Config::new();
+            worker.host(host).port(u16::try_from(*port).unwrap());
+            worker.user(coordinator.get_user().expect("WUGONG_TEST_CITUS names no user"));
+            worker.dbname(coordinator.get_dbname().expect("WUGONG_TEST_CITUS names no database"));
+            if let Some(password) = coordinator.get_password() {
+                worker.password(password);
+            }
+            nodes.push(worker);
+        }
+        let name = format!("wugong_test_{}_{}", std::process::id(), NEXT.fetch_add(1, Ordering::SeqCst));
+        let (base, query) = given.split_at(given.find('?').unwrap_or(given.len()));
+        let url = format!("{}/{name}{query}", base.rsplit_once('/').unwrap().0);
+        let fresh = Self { url, name, nodes };
+
+        let (name, shards) = (&fresh.name, fresh.nodes.len().max(3) - 1);
+        for node in &fresh.nodes {
+            let create = format!("CREATE DATABASE {name} TEMPLATE template0 ENCODING 'UTF8' LOCALE 'C'");
+            node.connect(NoTls).unwrap().batch_execute(&create).unwrap();
+            let mut inside = node.clone().dbname(name).connect(NoTls).unwrap();
+            // One shard for each worker, and at least two: each further one costs every story as many tables again.
+            inside.batch_execute(&format!("ALTER DATABASE {name} SET citus.shard_count = {shards}")).unwrap();
+            inside.batch_execute("CREATE EXTENSION citus").unwrap();
+        }
+        let mut inside = Client::connect(&fresh.url, NoTls).unwrap();
+        for (host, port, is_coordinator) in &listed {
+            let function = if *is_coordinator { "citus_set_coordinator_host" } else { "citus_add_node" };
+            inside.execute(&format!("SELECT {function}($1, $2)"), &[host, port]).unwrap();
+        }
+        Some(fresh)
+    }
+}
+
+impl Drop for Database {
+    fn drop(&mut self) {
+        for mut client in self.nodes.iter().filter_map(|node| node.connect(NoTls).ok()) {
+            let _ = client.batch_execute(&format!("DROP DATABASE IF EXISTS {} WITH (FORCE)", self.name));
+        }
+    }
+}
