@@ -1,6 +1,6 @@
 //! The statements that spread tables over the nodes of Citus, by county (decision 0465).
 
-#![expect(clippy::disallowed_types, reason = "the catalogue is read by the driver, outside of any unit of work")]
+#![expect(clippy::disallowed_types, reason = "the driver reads the catalogue, outside of any unit of work")]
 
 use super::postgres::Address;
 use crate::{Error, Result};
