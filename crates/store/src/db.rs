@@ -2,11 +2,14 @@
 
 pub mod about;
 pub(crate) mod analysis;
+pub(crate) mod citus;
 pub mod copy;
 mod fence;
 mod group;
 pub(crate) mod hints;
+pub(crate) mod migrator;
 mod postgres;
+pub(crate) mod presence;
 pub(crate) use postgres::conflict;
 mod sqlite;
 
@@ -76,6 +79,8 @@ struct Unit {
     writes: bool,
     /// It is a write that the fence of a paused, moved or closed county refuses.
     fenced: bool,
+    /// Runs that ended with an internal error of the server.
+    internal: u8,
     result: Option<Result<Outcome>>,
     /// What its last run left for the worker, and where that is told after the commit.
     left: hints::Left,
@@ -89,6 +94,11 @@ impl Unit {
         let run = &self.run;
         let result = catch_unwind(AssertUnwindSafe(|| run(tx)))
             .map_err(|_| Error::Engine { code: "panic".to_owned(), message: "a unit of work panicked".to_owned() });
+        // Citus gives XX000 for passing troubles too. Nothing is committed yet, so a new run is safe; an error that stays is reported.
+        if matches!(&tx.broken, Some(Error::Engine { code, .. }) if code == "XX000") && self.internal < 2 {
+            self.internal += 1;
+            tx.retry = true;
+        }
         // PostgreSQL keeps nothing of a transaction after a statement failed in it, whatever the closure made of the error.
         // So that both engines do the same, such a unit is refused on SQLite as well.
         let changed = tx.changed || tx.broken.is_some();
@@ -197,13 +207,19 @@ impl Db {
         if options.url.starts_with("postgres://") || options.url.starts_with("postgresql://") {
             let stamps = Some(postgres::start(&options.url, threads, &writes, &counters)?);
             let (url, read) = (options.url.clone(), write.clone());
-            Ok(Self(Arc::new(Inner { engine: Engine::Postgres, url, write, read, counters, stamps, hints }), Fences::Hold))
+            Ok(Self(
+                Arc::new(Inner { engine: Engine::Postgres, url, write, read, counters, stamps, hints }),
+                Fences::Hold,
+            ))
         } else {
             let path = PathBuf::from(options.url.strip_prefix("sqlite:").unwrap_or(&options.url));
             let (read, reads) = crossbeam_channel::bounded(QUEUE_MAX);
             sqlite::start(&path, threads, writes, &reads, &counters)?;
             let url = options.url.clone();
-            Ok(Self(Arc::new(Inner { engine: Engine::Sqlite, url, write, read, counters, stamps: None, hints }), Fences::Hold))
+            Ok(Self(
+                Arc::new(Inner { engine: Engine::Sqlite, url, write, read, counters, stamps: None, hints }),
+                Fences::Hold,
+            ))
         }
     }
 
@@ -382,7 +398,17 @@ impl Db {
         let (reply, answer) = oneshot::channel();
         let fenced = writes && self.1 == Fences::Hold;
         let (left, hints) = (hints::Left::default(), self.0.hints.clone());
-        let unit = Unit { run, county: county.map(|c| c.uuid()), writes, fenced, result: None, left, hints, reply };
+        let unit = Unit {
+            run,
+            county: county.map(|c| c.uuid()),
+            writes,
+            fenced,
+            internal: 0,
+            result: None,
+            left,
+            hints,
+            reply,
+        };
         let queue = if writes { &self.0.write } else { &self.0.read };
         // A full queue means that the disk cannot follow: callers are told so at once instead of piling up.
         if let Err(refused) = queue.try_send(unit) {

@@ -133,10 +133,15 @@ fn write(settings: &Settings, part: &Path, now: Timestamp, excerpt: Option<&Exce
 }
 
 /// Gives every part to the writer. Errors name `part` as the place that cannot be written.
-pub(crate) fn fill(settings: &Settings, writer: Writer, part: &Path, now: Timestamp, excerpt: Option<&Excerpt>) -> Result<Made> {
+pub(crate) fn fill(
+    settings: &Settings,
+    writer: Writer,
+    part: &Path,
+    now: Timestamp,
+    excerpt: Option<&Excerpt>,
+) -> Result<Made> {
     let full = || format!("{} cannot be written", part.display());
-    let mut out =
-        Out { writer, tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new() };
+    let mut out = Out { writer, tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new() };
     let origin = match excerpt {
         Some(one) => copy::county::out(&settings.database, one.county, one.wrapped_key, &mut out),
         None => copy::out(&settings.database, &mut out),

@@ -4,6 +4,7 @@
 
 #![expect(clippy::disallowed_types, reason = "this is the one place that opens connections")]
 
+mod commit;
 mod hosts;
 pub(super) mod limits;
 pub(super) mod notify;
@@ -328,16 +329,7 @@ fn one_try(
     if writes {
         counters.commits.fetch_add(1, Ordering::SeqCst);
     }
-    match client.batch_execute(if writes && server.mirrored { limits::COMMIT_MIRRORED } else { "COMMIT" }) {
-        Ok(()) => Ok(()),
-        // What was only read can be read again.
-        Err(_) if !writes => Err(Failed::Nothing),
-        Err(error) => match error.code() {
-            Some(state) if conflict(state) => Err(Failed::Nothing),
-            Some(_) => Err(Failed::Unknown(Error::postgres(&error))),
-            None => Err(Failed::Unknown(Error::Busy)),
-        },
-    }
+    commit::run(client, writes, server.mirrored)
 }
 
 /// Whether a fresh run of the whole transaction can succeed: lost against another one, in a ring of waiters, no room for
@@ -394,6 +386,7 @@ impl Address {
             .keepalives_retries(3)
             // Of several hosts the one that takes writes; one that only follows is as good as none.
             .target_session_attrs(TargetSessionAttrs::ReadWrite)
+            .notice_callback(commit::hear)
             .application_name("wugong");
         let tls = match mode {
             "disable" => {

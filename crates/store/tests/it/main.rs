@@ -12,6 +12,7 @@
 
 mod analysis;
 mod away;
+mod citus;
 mod cut;
 mod files;
 mod form_key;
@@ -22,6 +23,7 @@ mod limit;
 mod meeting;
 mod people;
 mod record;
+mod rolling;
 mod schema;
 mod session;
 mod source;

@@ -75,6 +75,7 @@ impl CreateAll {
             written.with_context(|| format!("{name} is made, but its link could not be written. {LOST}"))?;
             note(&format!("{name} is made, with {} places.", one.places.len()));
         }
+        store::analyse(&db);
         note(&format!(
             "{} made, {there} there already. Each link works once, for seven days, and opens a county officer's account: hand it over yourself.",
             missing.len()
