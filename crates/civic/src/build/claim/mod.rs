@@ -9,7 +9,7 @@
 mod payment;
 mod settlement;
 
-pub use payment::{Payment, PaymentForm, due, entered, paid, pay, used};
+pub use payment::{Payment, PaymentForm, due, entered, paid, pay, uncovered, used};
 pub use settlement::{Afresh, Settlement, afresh, settle};
 
 use crate::build::award::{Gap, Known, Reckoned, left};
@@ -158,6 +158,8 @@ refusals! {
         Amount => Invalid("refusal-project-amount").field("amount"),
         /// More than is left of the award.
         TooMuch { left: Fen } => Invalid("refusal-claim-too-much").field("amount").values(left),
+        /// Together with the project's other paid awards, it exceeds the cost minus other money.
+        OverCost { left: Fen } => Invalid("refusal-claim-over-cost").field("amount").values(left),
         /// More than may be paid by now.
         /// `due`: what may be paid by now and is not.
         NotDue { due: Fen } => Invalid("refusal-claim-not-due").field("amount").values(due),

@@ -1,7 +1,7 @@
 //! Payments of an approved claim: the amount due, the entry by the paying office, and the confirmation by the village.
 
 use super::{Claim, ClaimRefusal, ClaimState, PAYMENTS_MAX, PaymentKind, PaymentState, TEXT_MAX, line_of};
-use crate::build::award::instalments;
+use crate::build::award::{Known, Others, instalments};
 use crate::id::{AccountId, ClaimId, MatterId, PaymentId, ProjectId};
 use crate::money::Fen;
 use crate::people::standing::Post;
@@ -82,6 +82,13 @@ pub fn used(payments: &[Payment]) -> Fen {
         PaymentKind::Paid => one.state != PaymentState::Refused,
         PaymentKind::Back => one.state == PaymentState::Confirmed,
     })
+}
+
+/// The part of a project's cost that neither other money nor a paid award covers. `payments` are the entries of all its claims.
+/// `None` if `now` has no figure for other money.
+pub fn uncovered(now: &Known, payments: &[Payment]) -> Option<Fen> {
+    let others = now.others.map(|others| Others { awards: used(payments), ..others });
+    Known { others, ..now.clone() }.room()
 }
 
 /// What of an approved award may be paid by `today`: the instalments whose event has come, and what is held back once its months after
@@ -215,6 +222,14 @@ pub fn pay(
 }
 
 impl Payment {
+    /// Refuses a new payment above what is [`uncovered`]. The settled awards fit the cost together, but another claim may hold more
+    /// than its own until that money is back.
+    pub fn within_cost(&self, now: &Known, payments: &[Payment]) -> Result<(), ClaimRefusal> {
+        match uncovered(now, payments) {
+            Some(left) if self.kind == PaymentKind::Paid && self.amount > left => Err(ClaimRefusal::OverCost { left }),
+            _ => Ok(()),
+        }
+    }
     fn judged(
         &self,
         state: PaymentState,

@@ -235,6 +235,26 @@ fn a_settlement_follows_the_cost_up_to_the_claim_and_older_claims_come_first() {
 }
 
 #[test]
+fn no_payment_takes_the_awards_of_a_project_above_its_cost_while_another_claim_is_overpaid() {
+    let (older, newer) = (approved(), Claim { id: id(41), ..approved() });
+    for (first, second) in [(&newer, &older), (&older, &newer)] {
+        let early = seen(try_pay(first, &money("10000"), &[]).unwrap());
+        // Then the cost falls, and leaves 65,000 yuan for both claims.
+        let now = costing(140_000);
+        let fits = |amount: &str, all: &[Payment]| try_pay(second, &money(amount), &[]).unwrap().within_cost(&now, all);
+        let (held, over) = (std::slice::from_ref(&early), Err(ClaimRefusal::OverCost { left: yuan(55_000) }));
+        assert_eq!(fits("55000", held), Ok(()));
+        assert_eq!(fits("55000.01", held), over);
+
+        let back = PaymentForm { kind: PaymentKind::Back, corrects: Some(1), reason: "造价低了", ..money("10000") };
+        let back = try_pay(first, &back, held).unwrap();
+        assert_eq!(back.within_cost(&costing(75_000), held), Ok(()), "a return needs no room");
+        assert_eq!(fits("65000", &[early.clone(), back.clone()]), over);
+        assert_eq!(fits("65000", &[early, seen(back)]), Ok(()));
+    }
+}
+
+#[test]
 fn a_project_that_other_money_covers_gets_nothing_and_a_second_scheme_must_combine() {
     assert_eq!(try_claim(&costing(6_000), &form(), &[]).unwrap_err(), [ClaimRefusal::NoRoom]);
     let other = Ruled { value: scheme(), rule: RuleRef { pack: "other".to_owned(), ..rule() } };

@@ -33,6 +33,8 @@ pub(super) struct Found {
     /// The scheme as it was when it was claimed; `None` where that version is no longer part of the program.
     pub(super) scheme: Option<AwardScheme>,
     pub(super) rules: Arc<Rules>,
+    /// The part of the project's cost that a further payment may still cover.
+    pub(super) uncovered: Option<Fen>,
     figures: Figures,
     settlements: Vec<Settlement>,
 }
@@ -58,11 +60,14 @@ pub(super) async fn found(visit: &Visit, id: &str) -> Result<Found> {
         .read(move |tx| {
             let one = tx.get(id)?;
             let loaded = load(tx, one.project)?;
+            let figures = figures(tx, &loaded, &rules, None)?;
+            let all = claim::payments_of_project(tx, one.project)?;
             Ok(Found {
                 scheme: scheme_of(&rules, &one),
-                figures: figures(tx, &loaded, &rules, None)?,
+                uncovered: law::uncovered(&figures.known, &all),
+                figures,
                 settlements: settlement::of_claim(tx, id)?,
-                payments: claim::payments(tx, id)?,
+                payments: all.into_iter().filter(|payment| payment.claim == id).collect(),
                 rules: rules.clone(),
                 loaded,
                 claim: one,

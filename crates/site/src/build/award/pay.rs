@@ -1,7 +1,9 @@
 //! What was paid of an award: written down by the office that paid, confirmed by the village that received it. Nothing is paid here.
 
 use super::claim::{Found, due, found, show_page};
+use super::known::figures;
 use super::settle::settle;
+use crate::build::project::load;
 use crate::frame::{Error, Fields, OrRefuse, Page, Result, View, Visit, once};
 use askama::Template;
 use axum::extract::Path;
@@ -34,6 +36,7 @@ fn pay_page(visit: &Visit, found: &Found, f: Fields) -> Page<PayPage> {
     let id = found.claim.id;
     let rest =
         left(due(found.scheme.as_ref(), found.award(), &found.loaded.project, visit.today), law::used(&found.payments));
+    let rest = found.uncovered.map_or(rest, |most| most.min(rest));
     let paid = |one: &&Payment| one.kind == PaymentKind::Paid && one.state == PaymentState::Confirmed;
     Page(PayPage {
         about: found.loaded.about(&w),
@@ -93,6 +96,9 @@ pub(super) async fn create(visit: Visit, Path(id): Path<String>, mut f: Fields) 
             };
             let with = (deed.id(), deed.actor.account, deed.now, deed.today);
             let made = law::pay(&one, &form, &before, due, with)?;
+            let loaded = load(deed.tx, of)?;
+            let now = figures(deed.tx, &loaded, &rules, None)?.known;
+            made.within_cost(&now, &claim::payments_of_project(deed.tx, of)?).refuse()?;
             deed.put(&made, Verb::Create)?;
             deed.moved(made.matter)?;
             Ok(format!("/claims/{id}"))

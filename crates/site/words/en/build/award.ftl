@@ -143,6 +143,7 @@ refusal-claim-reviewed-by-you = You looked at it first; somebody else has to dec
 refusal-claim-township-first = By this scheme the township looks first, then the county decides.
 refusal-claim-county-decides = The township has looked at it; the county decides.
 refusal-claim-too-much = That is more than the award; { $left } is left at most.
+refusal-claim-over-cost = The awards together would exceed the cost minus other money; { $left } is left at most. Another award of this project was overpaid. Enter its return, and let the village confirm it.
 refusal-claim-not-due = It is not due yet; at most { $due } may be paid by now.
 refusal-claim-not-paid = That entry is { $paid } only; no more can be taken back.
 refusal-claim-no-entry = There is no such entry, or nobody confirmed it yet.

@@ -143,6 +143,7 @@ refusal-claim-reviewed-by-you = 初审是您看的，要由别人审定。
 refusal-claim-township-first = 按这个办法，先由乡镇看过，县里再审定。
 refusal-claim-county-decides = 乡镇已经看过了，由县里审定。
 refusal-claim-too-much = 超过奖补金额了，最多还有{ $left }。
+refusal-claim-over-cost = 几笔奖补加起来，会超过造价减去别的钱，最多还有{ $left }。这个项目另一笔奖补给多了，请先记下退回的钱，再由村里确认。
 refusal-claim-not-due = 还没有到拨付的时候，现在最多还可以拨{ $due }。
 refusal-claim-not-paid = 那一笔只有{ $paid }，冲减的不能比它多。
 refusal-claim-no-entry = 没有这一笔，或者还没有核对。
