@@ -139,6 +139,9 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     425 "0425_only_adds"
 };
 
+/// Programs that do not know this migration hold no [`Presence`].
+const FIRST_WITH_PRESENCE: i64 = 425;
+
 /// Every migration with its text for one engine.
 fn all(engine: Engine) -> Vec<Migration> {
     let one = |&(number, name, text): &(i64, &'static str, Text)| {
@@ -173,7 +176,8 @@ pub fn with_later(db: &Db, later: &[Migration], now: Timestamp) -> Result<usize>
     let distributes = migrator.as_ref().is_some_and(|migrator| migrator.must_distribute);
     let stops = new.iter().find(|one| !one.only_adds()).map(|one| format!("migration {}", one.name));
     let stops = stops.or_else(|| distributes.then(|| "distributing the tables".to_owned()));
-    let _alone = stops.map(|what| alone(db, migrator.as_mut(), &what)).transpose()?;
+    let was_old = new.len() < total() + later.len() && new.iter().any(|one| one.number == FIRST_WITH_PRESENCE);
+    let _alone = stops.map(|what| alone(db, migrator.as_mut(), &what, was_old)).transpose()?;
     let applied = apply(db, migrator.as_mut(), &new, now)?;
     if distributes && let Some(migrator) = &mut migrator {
         migrator.distribute()?;
@@ -192,11 +196,15 @@ fn migrator(db: &Db) -> Result<Option<Migrator>> {
 }
 
 /// Makes sure that no server runs. None starts while the answer and the migrator live.
-fn alone(db: &Db, mut migrator: Option<&mut Migrator>, what: &str) -> Result<Presence> {
+/// With `was_old`, servers that hold no lock may still use the database. Only PostgreSQL can show those.
+fn alone(db: &Db, mut migrator: Option<&mut Migrator>, what: &str, was_old: bool) -> Result<Presence> {
     // The lock of a server that has just ended takes a moment to go.
     for _ in 0..20 {
         let taken = match &mut migrator {
-            Some(migrator) => migrator.alone()?.then(Presence::default),
+            Some(migrator) => {
+                let old_runs = was_old && migrator.meets_old_program()?;
+                (!old_runs && migrator.alone()?).then(Presence::default)
+            }
             None => Presence::sole(db),
         };
         if let Some(taken) = taken {
@@ -212,10 +220,15 @@ fn alone(db: &Db, mut migrator: Option<&mut Migrator>, what: &str) -> Result<Pre
 
 /// Marks this process as a running server until the answer is dropped. An error if the database is too new for this program.
 pub fn attend(db: &Db) -> Result<Presence> {
-    let presence = Presence::shared(db)?;
+    let presence = Presence::shared(db, usable)?;
     // A migration may have ended between the server's first look and the lock.
-    unseen(db, all(db.engine()))?;
+    usable(db)?;
     Ok(presence)
+}
+
+/// An error if the database is too new for this program.
+fn usable(db: &Db) -> Result<()> {
+    unseen(db, all(db.engine())).map(drop)
 }
 
 /// Applies these migrations in order, and counts those that no other program applied meanwhile.

@@ -47,6 +47,13 @@ impl Migrator {
         asked(&mut self.client, "SELECT pg_try_advisory_lock($1, 2)")
     }
 
+    /// Whether a program from before the servers' lock is connected. Only those name their sessions without a version.
+    pub(crate) fn meets_old_program(&mut self) -> Result<bool> {
+        let sessions =
+            "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'wugong'";
+        Ok(!self.client.query(sessions, &[]).map_err(told)?.is_empty())
+    }
+
     /// Applies a migration that the database has not seen.
     pub(crate) fn apply(&mut self, migration: &Migration, now: Timestamp) -> Result<()> {
         let indexes = migration.indexes();

@@ -387,7 +387,8 @@ impl Address {
             // Of several hosts the one that takes writes; one that only follows is as good as none.
             .target_session_attrs(TargetSessionAttrs::ReadWrite)
             .notice_callback(commit::hear)
-            .application_name("wugong");
+            // With the version, because the bare name tells a migration that commit 673d950 is connected.
+            .application_name(concat!("wugong ", env!("CARGO_PKG_VERSION")));
         let tls = match mode {
             "disable" => {
                 if config.get_hosts().iter().any(elsewhere) {

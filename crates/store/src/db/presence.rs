@@ -5,7 +5,7 @@
 #![expect(clippy::disallowed_types, reason = "the lock lasts as long as a connection of its own")]
 
 use super::postgres::Address;
-use crate::{Db, Engine, Error, Result};
+use crate::{Db, Engine, Error, Options, Result};
 use crossbeam_channel::{RecvTimeoutError, Sender};
 use std::fs::{File, TryLockError};
 use std::time::Duration;
@@ -23,8 +23,9 @@ pub struct Presence {
 }
 
 impl Presence {
-    /// Takes a server's share. Waits while a migration needs to be alone.
-    pub(crate) fn shared(db: &Db) -> Result<Self> {
+    /// Takes a server's share. Waits while a migration needs to be alone. A migration can pass while the share is lost, so `usable`
+    /// checks the schema each time the share is taken again.
+    pub(crate) fn shared(db: &Db, usable: fn(&Db) -> Result<()>) -> Result<Self> {
         if db.engine() == Engine::Sqlite {
             let mut options = File::options();
             options.read(true).write(true).create(true).truncate(false);
@@ -39,10 +40,22 @@ impl Presence {
         let address = Address::parse(db.url())?;
         let (held, dropped) = crossbeam_channel::bounded::<()>(0);
         let mut client = Some(joined(&address)?);
+        // Not the server's own connections: they may still read from the old primary.
+        let options = Options { url: db.url().to_owned(), threads: 1 };
         std::thread::spawn(move || {
+            let mut checked = true;
             while dropped.recv_timeout(LOOK) == Err(RecvTimeoutError::Timeout) {
-                if client.as_mut().is_none_or(|client| client.is_valid(LOOK).is_err()) {
+                if !client.as_mut().is_some_and(on_primary) {
                     client = joined(&address).ok();
+                    checked = false;
+                }
+                if !checked && client.is_some() {
+                    match Db::open(&options).and_then(|db| usable(&db)) {
+                        Ok(()) => checked = true,
+                        Err(error) => {
+                            tracing::error!(%error, "the schema may no longer fit this server; stop it, or start the newer program")
+                        }
+                    }
                 }
             }
         });
@@ -63,6 +76,13 @@ impl Presence {
 /// Not the database's own file: closing a second descriptor of it would end SQLite's locks.
 fn path(db: &Db) -> String {
     format!("{}-servers", db.url().strip_prefix("sqlite:").unwrap_or(db.url()))
+}
+
+/// Whether the connection stands and its server takes writes. A migration would not see a lock on any other server.
+fn on_primary(client: &mut postgres::Client) -> bool {
+    let writable = "SELECT current_setting('transaction_read_only') = 'off'";
+    client.is_valid(LOOK).is_ok()
+        && client.query_one(writable, &[]).and_then(|row| row.try_get::<_, bool>(0)).unwrap_or(false)
 }
 
 fn joined(address: &Address) -> Result<postgres::Client> {

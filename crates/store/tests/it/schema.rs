@@ -176,7 +176,15 @@ fn an_empty_database_says_what_it_waits_for() {
         let db = Db::open(&Options { url, threads: 2 }).unwrap();
         let waiting = migrate::waiting(&db).unwrap();
         assert_eq!(waiting.first(), Some(&"0001_house"));
-        assert_eq!(migrate::migrate(&db, NOW), Ok(waiting.len()));
+        migrate::only(&db, &[1], NOW).unwrap();
+        if db.url() == postgres {
+            let mut old = ground::postgres(&postgres);
+            old.batch_execute("SET application_name = 'wugong'").unwrap();
+            let refused = migrate::migrate(&db, NOW).unwrap_err().to_string();
+            assert!(refused.contains("Stop all servers"), "a server of commit 673d950 holds no lock: {refused}");
+            old.batch_execute("RESET application_name").unwrap();
+        }
+        assert_eq!(migrate::migrate(&db, NOW), Ok(waiting.len() - 1));
     }
     let _ = std::fs::remove_file(path);
     let (server, name) = postgres.rsplit_once('/').unwrap();

@@ -175,7 +175,7 @@ fn a_form_sent_again_waits_for_the_standby_and_a_primary_that_turns_read_only_is
     let standby = primary.standby();
     let db = open(&both(&primary, &standby), THREADS);
     let mut admin = postgres::Client::connect(&primary.url, postgres::NoTls).unwrap();
-    let waiting = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND application_name = 'wugong'";
+    let waiting = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND application_name LIKE 'wugong %'";
     let spawn = || {
         let db = db.clone();
         std::thread::spawn(move || press(&db, county, 1))
