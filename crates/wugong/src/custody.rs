@@ -11,6 +11,7 @@ use crate::{Failure, installation, restore, serve};
 use anyhow::{Context, anyhow};
 use axum::http::Uri;
 use civic::id::CountyId;
+use civic::people::sign_in::Secret;
 use civic::retirement::Function;
 use clap::{Args, Subcommand};
 use std::fs::{File, TryLockError};
@@ -126,6 +127,12 @@ fn alone(
 /// Where a county stands at this installation.
 pub fn state(db: &Db, county: CountyId) -> store::Result<State> {
     Ok(db.read_now(county, store::custody::get)?.state)
+}
+
+/// The key of a county, as the servers have it. It never makes a secret.
+pub(crate) fn key(settings: &Settings, db: &Db, county: CountyId) -> Result<Secret, Failure> {
+    let wrapped = db.read_now(county, store::custody::get)?.wrapped_key;
+    Ok(site::frame::county_key(&excerpt::secret(settings)?, county, wrapped))
 }
 
 fn change(db: &Db, county: CountyId, new: impl Fn(Custody) -> Custody + Send + 'static) -> store::Result<()> {

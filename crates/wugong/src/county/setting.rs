@@ -6,8 +6,9 @@ use crate::settings::{self, Settings};
 use anyhow::{Context, Result, anyhow, bail};
 use axum::http::Uri;
 use civic::people::quiet_hours::{HOURS_MAX, QuietHours};
+use civic::people::sign_in::Secret;
 use clap::Args;
-use site::frame::{Sealed, county_secret};
+use site::frame::Sealed;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use store::Db;
@@ -75,7 +76,7 @@ fn read_secret(path: &Path) -> Result<String> {
 }
 
 impl SetGateway {
-    fn read(&self, settings: &Settings, county: &County, url: &str) -> Result<Gateway> {
+    fn read(&self, key: &Secret, url: &str) -> Result<Gateway> {
         let has_user = url.parse::<Uri>().is_ok_and(|uri| uri.authority().is_some_and(|at| at.as_str().contains('@')));
         if !settings::is_gateway(url) || host_and_port(url).is_none() || has_user {
             bail!("a gateway has an https:// address without user and password; give its secret with --secret-from");
@@ -84,15 +85,16 @@ impl SetGateway {
             |typed: &str| settings::read_signature(typed).context("--signature: one name of up to 20 characters");
         let signature = self.signature.as_deref().map(name).transpose()?;
         let secret = self.secret_from.as_deref().map(read_secret).transpose()?.unwrap_or_default();
-        let key = county_secret(&installation::secret(&settings.secret_file)?, county.id);
-        let sealed = Sealed::GATEWAY.seal(&key, url, &secret, &mut Unforeseen);
+        let sealed = Sealed::GATEWAY.seal(key, url, &secret, &mut Unforeseen);
         Ok(Gateway { url: url.to_owned(), sealed_secret: sealed.context("the secret cannot be encrypted")?, signature })
     }
 
     /// Makes the change that was asked for, if any, and says what holds now.
     pub(super) fn run(&self, settings: &Settings, db: &Db, county: &County) -> Result<String, Failure> {
-        let new = self.url.as_deref().map(|url| self.read(settings, county, url.trim()));
-        let new = new.transpose().map_err(Failure::usage)?;
+        let read = |url: &str| -> Result<Gateway, Failure> {
+            self.read(&crate::custody::key(settings, db, county.id)?, url.trim()).map_err(Failure::usage)
+        };
+        let new = self.url.as_deref().map(read).transpose()?;
         if new.is_some() || self.reset {
             installation::deed(db, county, move |deed| county_setting::set_gateway(deed, new.as_ref()))?;
         }

@@ -9,7 +9,7 @@ use crate::{Failure, erase_again};
 use anyhow::{Context, Result, anyhow};
 use civic::id::{Chance, CountyId};
 use civic::rules::{Pack, PackSort};
-use site::frame::{county_key, wrap_key};
+use site::frame::wrap_key;
 use std::path::Path;
 use store::Db;
 use store::people::county::County;
@@ -44,7 +44,7 @@ pub(super) fn erasures(log: &[u8], county: CountyId) -> Vec<String> {
 /// Writes the county's archive into a new file or, with a name of the moment, into a folder.
 pub(super) fn write(settings: &Settings, db: &Db, county: &County, target: &Path) -> Result<Made, Failure> {
     let (id, now) = (county.id, installation::now());
-    let key = county_key(&secret(settings)?, id, db.read_now(id, store::custody::get)?.wrapped_key);
+    let key = super::key(settings, db, id)?;
     let own: [u8; 32] = Unforeseen.token();
     let mut parts = vec![(format!("beside/{}", backup::SECRET), own.to_vec())];
     if let Some(log) = backup::there(&settings.data.join(erase_again::NAME))? {

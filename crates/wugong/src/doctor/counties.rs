@@ -4,7 +4,7 @@ use super::{Findings, PATIENCE, call};
 use crate::county::{address, setting};
 use crate::settings::Settings;
 use crate::{installation, region};
-use site::frame::{Sealed, county_secret};
+use site::frame::Sealed;
 use std::collections::HashMap;
 use store::Db;
 use store::people::county::County;
@@ -53,7 +53,7 @@ pub(super) fn examine(f: &mut Findings, settings: &Settings, db: &Db) {
                         reached(&mut found, settings, county);
                     }
                     if let Some(own) = own {
-                        gateway(&mut found, settings, county, own);
+                        gateway(&mut found, settings, db, county, own);
                     }
                     found
                 }));
@@ -89,12 +89,11 @@ fn reached(f: &mut Findings, settings: &Settings, county: &County) {
     f.look("address", format!("{name} cannot be reached from this machine at {address}: {problem}"), todo);
 }
 
-fn gateway(f: &mut Findings, settings: &Settings, county: &County, own: &Gateway) {
+fn gateway(f: &mut Findings, settings: &Settings, db: &Db, county: &County, own: &Gateway) {
     let name = &county.name;
     let again = format!("wugong county gateway URL --secret-from FILE --county {}", county.division_code);
-    let key = std::fs::read(&settings.secret_file).ok().and_then(|bytes| <[u8; 32]>::try_from(bytes).ok());
-    let secret =
-        key.and_then(|key| Sealed::GATEWAY.open(&county_secret(&key, county.id), &own.url, &own.sealed_secret));
+    let key = crate::custody::key(settings, db, county.id).ok();
+    let secret = key.and_then(|key| Sealed::GATEWAY.open(&key, &own.url, &own.sealed_secret));
     match secret.as_deref() {
         None => f.wrong("messages", format!("{name}: the secret of its gateway cannot be decrypted"), &again),
         Some("") => f.look("messages", format!("{name}: its gateway has no secret"), &again),

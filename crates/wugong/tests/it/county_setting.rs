@@ -114,7 +114,7 @@ fn a_gateway_is_checked_and_its_messages_take_no_other_way() {
         set_gateway(town, &format!("http://{address}/send"));
         assert!(doctor(town, "messages", &[]).contains(&format!("good 嘉禾县: {address} answers")));
 
-        // As after a move to an installation with another secret.
+        // As after the loss of the secret.
         let moved = Worker::new(town.app_with(|setup| setup.secret = [8; 32]));
         let (usual_url, usual) = gateway(&["200 OK"]);
         send(town, PHONE);
