@@ -3,6 +3,7 @@
 use crate::jobs::Job;
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{CountyId, JobId};
+use civic::time::Timestamp;
 
 /// Where a county stands at this installation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,6 +121,12 @@ pub fn unfinished_jobs(tx: &mut Tx<'_>, kind: &str, after: JobId) -> Result<Vec<
         ),
         args![after, kind],
     )
+}
+
+/// Whether a worker is at a job of the county, or died at one whose claim has not run out.
+pub fn any_job_claimed(tx: &mut Tx<'_>, now: Timestamp) -> Result<bool> {
+    let claimed = sql!("SELECT COUNT(*) FROM job WHERE county_id = $1 AND state = 'waiting' AND claimed_until > $2");
+    Ok(tx.number(claimed, args![now])? > 0)
 }
 
 /// Whether that job is done.

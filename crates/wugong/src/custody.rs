@@ -176,6 +176,21 @@ fn let_servers_notice() {
     std::thread::sleep(std::time::Duration::from_millis(site::frame::ONLY_MS.unsigned_abs() + 1000));
 }
 
+/// Waits until the workers have noted the end of the jobs that they claimed, for as long as one claim lasts. A message whose end meets
+/// the fence would be sent again.
+fn let_jobs_end(db: &Db, county: CountyId) -> store::Result<()> {
+    const LOOK_MS: u16 = 100;
+    for _ in 0..store::jobs::CLAIM_MS / i64::from(LOOK_MS) {
+        let now = installation::now();
+        if !db.read_now(county, move |tx| store::custody::any_job_claimed(tx, now))? {
+            return Ok(());
+        }
+        std::thread::sleep(std::time::Duration::from_millis(LOOK_MS.into()));
+    }
+    tracing::warn!("a job of the county has not ended; it will be done again");
+    Ok(())
+}
+
 /// Runs `work` while the store refuses the county's writes. `work` sets the state that follows. If it fails, an open county opens again.
 fn paused<T>(db: &Db, county: CountyId, work: impl FnOnce() -> Result<T, Failure>) -> Result<T, Failure> {
     let before = state(db, county)?;
@@ -183,6 +198,7 @@ fn paused<T>(db: &Db, county: CountyId, work: impl FnOnce() -> Result<T, Failure
         if matches!(before, State::Open | State::Pausing) {
             set_state(db, county, State::Pausing)?;
             let_servers_notice();
+            let_jobs_end(db, county)?;
             set_state(db, county, State::Paused)?;
         }
         Ok(())

@@ -158,9 +158,13 @@ impl Worker {
         Ok(())
     }
 
-    /// Claims a job, does it and notes how it went; `None` when another worker has it or quiet hours hold it. The claim is a write of
-    /// its own: what the job did cannot be taken back with it.
+    /// Claims a job, does it and notes how it went; `None` when another worker has it, quiet hours hold it, or the county has
+    /// stopped. The claim is a write of its own: what the job did cannot be taken back with it.
     fn job(&self, county: &County, job: Job, port: &dyn Port) -> Result<Option<bool>> {
+        // A batch of jobs can outlast the wait with which a pause begins.
+        if self.0.open_county(county.id)?.is_none() {
+            return Ok(None);
+        }
         let now = self.0.now();
         let zone = Zone::named(&county.zone).unwrap_or_else(Zone::china);
         let message = (job.kind == SEND).then(|| Message::parse(&job.payload)).flatten();

@@ -2,7 +2,7 @@
 //!
 //! A county gets a round when its day, its record or the hours of weekly messages have changed. Otherwise it costs no statement.
 
-use super::Worker;
+use super::{SWEEP_FILES, Worker};
 use anyhow::Result;
 use civic::id::CountyId;
 use civic::people::subscription::sends_at;
@@ -78,7 +78,8 @@ impl Worker {
         if last.files != Some(today) {
             let files = self.sweep_files()?;
             tracing::info!(files, "swept");
-            last.files = Some(today);
+            // A forgotten county leaves more files than one sweep takes. The next look goes on.
+            last.files = (files < SWEEP_FILES).then_some(today);
         }
         failed.map(|()| last.looked = Some(now))
     }
