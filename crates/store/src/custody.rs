@@ -32,7 +32,13 @@ impl State {
         }
     }
 
-    pub(crate) fn parse(word: &str) -> Option<Self> {
+    /// Whether the county has moved out or closed.
+    pub const fn has_left(self) -> bool {
+        matches!(self, Self::Moved | Self::Closed)
+    }
+
+    /// Reads what [`Self::as_str`] writes.
+    pub fn parse(word: &str) -> Option<Self> {
         [Self::Open, Self::Pausing, Self::Paused, Self::Moved, Self::Closed]
             .into_iter()
             .find(|one| one.as_str() == word)

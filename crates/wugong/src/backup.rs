@@ -85,7 +85,7 @@ pub(crate) fn make(settings: &Settings, target: &Path, now: Timestamp, excerpt: 
     }
 }
 
-/// Notes the backup in every county's own table, where the operator's page and `wugong doctor` look for it.
+/// Notes the backup in the table of each county that has not left, where the operator's page and `wugong doctor` look for it.
 pub(crate) fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<()> {
     let db = installation::connect(settings)?.unfenced();
     // One that is older than the program may lack the table; the backup before a migration is not noted.
@@ -93,6 +93,10 @@ pub(crate) fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<(
         return Ok(());
     }
     for county in installation::counties(&db)? {
+        // Its write lock may be held for long by the command that forgets it.
+        if crate::custody::state(&db, county.id)?.has_left() {
+            continue;
+        }
         let sealed = made.counties.iter().find(|of| of.id == county.id.to_string()).map_or(0, |of| of.sealed);
         let row = Backup {
             id: Id::fresh(now, &mut installation::Unforeseen),
@@ -102,7 +106,9 @@ pub(crate) fn note(settings: &Settings, made: &Made, now: Timestamp) -> Result<(
             sealed,
         };
         db.write_now(county.id, move |tx| {
-            store::backup::put(tx, &row)?;
+            if !store::custody::get(tx)?.state.has_left() {
+                store::backup::put(tx, &row)?;
+            }
             Ok::<_, store::Error>(tx.commit_quiet(Quiet::Backup, ()))
         })?;
     }

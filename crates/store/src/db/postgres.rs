@@ -339,7 +339,7 @@ pub(crate) fn conflict(state: &postgres::error::SqlState) -> bool {
 }
 
 /// The number under which a county's writes wait for each other; what belongs to no county has one of its own.
-fn key(county: Option<Uuid>) -> i64 {
+pub(super) fn key(county: Option<Uuid>) -> i64 {
     i64::from_be_bytes(county.map_or(*b"wugong\0\0", |county| {
         let [a, b, c, d, e, f, g, h, ..] = county.into_bytes();
         let [.., i, j, k, l, m, n, o, p] = county.into_bytes();

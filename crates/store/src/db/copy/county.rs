@@ -108,7 +108,7 @@ pub fn replace(url: &str, county: CountyId, from: &str) -> Outcome<u64> {
     let tables = source.tables_but(&[])?;
     let mut other = Other { conn: source, tables, county };
     let mut conn = connect(url)?;
-    let (tables, checks) = begin(&mut conn)?;
+    let (tables, checks) = begin(&mut conn, county)?;
     delete(&mut conn, tables.iter(), county)?;
     let mut rows = 0;
     for table in &tables {
@@ -129,14 +129,14 @@ pub fn replace(url: &str, county: CountyId, from: &str) -> Outcome<u64> {
 /// Deletes every row of the county but its custody, in one transaction.
 pub fn remove(url: &str, county: CountyId) -> Outcome<()> {
     let mut conn = connect(url)?;
-    let (tables, _) = begin(&mut conn)?;
+    let (tables, _) = begin(&mut conn, county)?;
     delete(&mut conn, tables.iter().filter(|table| table.name != CUSTODY), county)?;
     conn.batch("COMMIT")
 }
 
-/// Begins the write. Answers the tables that hold rows of counties, each after those that it refers to, and whether the engine checks
-/// references row by row.
-fn begin(conn: &mut Conn) -> Outcome<(Vec<Table>, bool)> {
+/// Begins the write, under the county's write lock. Answers the tables that hold rows of counties, each after those that it refers to,
+/// and whether the engine checks references row by row.
+fn begin(conn: &mut Conn, county: CountyId) -> Outcome<(Vec<Table>, bool)> {
     let mut rest: Vec<Table> = conn.tables_but(&[])?.into_iter().map(|keyed| keyed.table).collect();
     rest.retain(|table| owner_column(table).is_some());
     let client = match conn {
@@ -149,6 +149,8 @@ fn begin(conn: &mut Conn) -> Outcome<(Vec<Table>, bool)> {
         Conn::Postgres(client) => client,
     };
     client.batch_execute("BEGIN ISOLATION LEVEL READ COMMITTED")?;
+    // The operator's other commands pass the fence. Without the lock, a row of theirs could outlive its county.
+    client.execute("SELECT pg_advisory_xact_lock($1)", &[&crate::db::postgres::key(Some(county.uuid()))])?;
     // For each deleted row, a reference without an index of its own costs a walk through the county's rows of that table.
     let may_skip: bool =
         client.query_one("SELECT has_parameter_privilege('session_replication_role', 'SET')", &[])?.try_get(0)?;
