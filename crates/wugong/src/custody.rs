@@ -340,7 +340,7 @@ fn forget(settings: &Settings, db: &Db, county: &County, archive: &Path) -> Resu
         return Err(Failure::usage(anyhow!("{} is neither closed nor redirected, so its data stays", county.name)));
     }
     let head = db.read_now(county.id, store::record::export::head)?;
-    if !restore::as_promised(&arrive::open(archive)?.manifest, &county.id.to_string(), head) {
+    if !restore::as_promised(&arrive::open(settings, archive)?.manifest, &county.id.to_string(), head) {
         return Err(Failure::usage(anyhow!(
             "{} does not hold {} up to its last seal. `wugong county backup` writes an archive that does",
             archive.display(),

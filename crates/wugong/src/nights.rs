@@ -10,7 +10,7 @@ pub mod prune;
 mod tier;
 pub mod write;
 
-use crate::archive::Writer;
+use crate::archive::{Reader, Writer};
 use crate::cli::say;
 use crate::restore::Restore;
 use crate::settings::Settings;
@@ -21,6 +21,9 @@ use folder::{Damaged, Folder};
 use night::Night;
 use site::frame::W;
 use std::path::{Path, PathBuf};
+
+/// A night as an archive, in the data folder. That is private and on a disk, which the folder of temporary files need not be.
+const UNPACKED: &str = "night.restoring";
 
 /// The commands below `wugong nights`. None needs a database.
 #[derive(Subcommand, Debug)]
@@ -107,18 +110,13 @@ fn archive(index: &Path, target: &Path) -> Result<(), Failure> {
 /// As [`crate::restore::run`]. A damaged night gives code 5.
 pub fn restore(settings: &Settings, options: Restore, w: &W) -> Result<String, Failure> {
     let file = &options.file;
-    if Folder::exists(file) {
-        let shown = file.display();
-        return Err(Failure::unfit(anyhow!("{shown} is a folder; name one night of `wugong nights list {shown}`")));
-    }
-    if !folder::is_index(file) || crate::verify::dossier::is_archive(file).unwrap_or(false) {
+    if !is_night(file)? {
         return crate::restore::run(settings, &options, w);
     }
     let (folder, night) = open(file)?;
     crate::restore::empty(settings, &night.contents.manifest).map_err(Failure::usage)?;
     installation::make_private(&settings.data)?;
-    // The data folder is private and on a disk, which the folder of temporary files need not be.
-    let archive = settings.data.join("night.restoring");
+    let archive = settings.data.join(UNPACKED);
     // A restore that was killed leaves this file.
     let _ = std::fs::remove_file(&archive);
     let written = write_archive(&folder, &night, &archive);
@@ -128,6 +126,33 @@ pub fn restore(settings: &Settings, options: Restore, w: &W) -> Result<String, F
     let restored = written.and_then(|()| crate::restore::run(settings, &options, w));
     let _ = std::fs::remove_file(&archive);
     restored
+}
+
+/// Opens an archive, or the night whose index `file` names, in an installation that runs.
+pub(crate) fn reader(settings: &Settings, file: &Path) -> Result<Reader, Failure> {
+    if !is_night(file)? {
+        return Reader::open(file).map_err(Failure::unfit);
+    }
+    let (folder, night) = open(file)?;
+    installation::make_private(&settings.data)?;
+    // Commands take turns at one name, so that each can remove what a killed one left.
+    let turn = std::fs::File::options().create(true).append(true).open(settings.data.join("night.lock"))?;
+    turn.lock()?;
+    let archive = settings.data.join(UNPACKED);
+    let _ = std::fs::remove_file(&archive);
+    let opened = write_archive(&folder, &night, &archive).and_then(|()| Reader::open(&archive).map_err(Failure::unfit));
+    // The reader keeps the bytes. They go with it, also when the command is killed.
+    let _ = std::fs::remove_file(&archive);
+    opened
+}
+
+/// Whether a file is the index of a night. A folder of nights is an error.
+fn is_night(file: &Path) -> Result<bool, Failure> {
+    if Folder::exists(file) {
+        let shown = file.display();
+        return Err(Failure::unfit(anyhow!("{shown} is a folder; name one night of `wugong nights list {shown}`")));
+    }
+    Ok(folder::is_index(file) && !crate::verify::dossier::is_archive(file).unwrap_or(false))
 }
 
 /// The night of an index, with its folder locked against a prune.

@@ -17,7 +17,7 @@ use store::{Db, Engine, Quiet};
 /// What both commands ask for.
 #[derive(Args, Debug)]
 pub struct Arrival {
-    /// An archive of the county or of a whole installation
+    /// An archive of the county or of a whole installation, or a night as `wugong nights list` prints it
     pub file: PathBuf,
     /// Which county, by code, name or host, when the archive holds several
     #[arg(long)]
@@ -40,9 +40,9 @@ fn refused<T>(why: String) -> Result<T, Failure> {
     Err(Failure::usage(anyhow!(why)))
 }
 
-/// Opens an archive and checks every part.
-pub(super) fn open(file: &std::path::Path) -> Result<Reader, Failure> {
-    let mut reader = Reader::open(file).map_err(Failure::unfit)?;
+/// Opens an archive or a night, and checks every part.
+pub(super) fn open(settings: &Settings, file: &std::path::Path) -> Result<Reader, Failure> {
+    let mut reader = crate::nights::reader(settings, file)?;
     restore::known_schema(&reader.manifest).map_err(Failure::unfit)?;
     reader.check().map_err(Failure::unfit)?;
     Ok(reader)
@@ -69,7 +69,7 @@ fn choose(reader: &Reader, named: Option<&str>, here: &[County]) -> Result<Count
 /// Takes a county of this installation back to what an archive holds. It keeps its host name.
 pub(super) fn restore(settings: &Settings, arrival: &Arrival) -> Result<String, Failure> {
     let db = serve::ready(settings, false)?.unfenced();
-    let (mut reader, here) = (open(&arrival.file)?, installation::counties(&db)?);
+    let (mut reader, here) = (open(settings, &arrival.file)?, installation::counties(&db)?);
     let id = choose(&reader, arrival.county.as_deref(), &here)?;
     let Some(live) = here.iter().find(|county| county.id == id) else {
         return refused("that county is not in this installation; `wugong county move-in` brings it here".to_owned());
@@ -87,7 +87,7 @@ pub(super) fn restore(settings: &Settings, arrival: &Arrival) -> Result<String, 
 
 /// Brings a county from another installation, or back from one.
 pub(super) fn move_in(settings: &Settings, arrival: &Arrival, host: Option<&str>) -> Result<String, Failure> {
-    let mut reader = open(&arrival.file)?;
+    let mut reader = open(settings, &arrival.file)?;
     let db = installation::open(settings)?.unfenced();
     let waiting = store::migrate::waiting(&db)?;
     if waiting.len() == store::migrate::total() {
