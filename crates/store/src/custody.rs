@@ -1,5 +1,7 @@
 //! How this installation holds a county: whether it takes writes, where it has gone, and the key that it brought along (decision 0450).
 
+pub mod carried;
+
 use crate::jobs::Job;
 use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{CountyId, JobId};

@@ -394,9 +394,18 @@ impl FromRow for Reminder {
 /// Whom to remind of what by the payload of the job, and takes the wish off so that nobody is reminded twice. `None` when there is
 /// nobody any more, no telephone, the turn fell out, or it has begun: the worker was away the evening before.
 pub fn take_reminder(tx: &mut Tx<'_>, payload: &str, today: Day) -> Result<Option<Reminder>> {
-    let json: serde_json::Value = serde_json::from_str(payload).unwrap_or_default();
-    let id = json.get("sign_up").and_then(serde_json::Value::as_str).and_then(SignUpId::parse);
-    id.map_or(Ok(None), |id| take_wish(tx, id, today))
+    sign_up_of(payload).map_or(Ok(None), |id| take_wish(tx, id, today))
+}
+
+/// Whether the wish behind the payload of a job was taken off already.
+pub fn reminder_is_taken(tx: &mut Tx<'_>, payload: &str) -> Result<bool> {
+    let Some(id) = sign_up_of(payload) else { return Ok(false) };
+    Ok(tx.number(sql!("SELECT COUNT(*) FROM sign_up WHERE county_id = $1 AND id = $2 AND NOT remind"), args![id])? > 0)
+}
+
+fn sign_up_of(payload: &str) -> Option<SignUpId> {
+    let json: serde_json::Value = serde_json::from_str(payload).ok()?;
+    SignUpId::parse(json.get("sign_up")?.as_str()?)
 }
 
 /// As [`take_reminder`], by the id of the sign-up.

@@ -66,7 +66,7 @@ fn choose(reader: &Reader, named: Option<&str>, here: &[County]) -> Result<Count
     }
 }
 
-/// Takes a county of this installation back to what an archive holds. It keeps its host name.
+/// Takes a county of this installation back to what an archive holds. It keeps its host name and its settings.
 pub(super) fn restore(settings: &Settings, arrival: &Arrival) -> Result<String, Failure> {
     let db = serve::ready(settings, false)?.unfenced();
     let (mut reader, here) = (open(settings, &arrival.file)?, installation::counties(&db)?);
@@ -177,6 +177,10 @@ fn take_place(
         let kept = excerpt::write(settings, db, live, arrival.safety.as_ref().unwrap_or(&folder))?;
         stage.erase_unnoted(db)?;
         stage.end_sent_messages(db)?;
+        // A county that comes back brings newer rows than those that it left here.
+        if !super::state(db, live.id)?.has_left() {
+            stage.carry_over(db)?;
+        }
         let said = swap(settings, db, stage, secret)?;
         Ok(format!("{said}What was replaced is in {}. Delete it when you no longer need it.\n", kept.path.display()))
     })

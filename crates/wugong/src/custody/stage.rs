@@ -18,6 +18,7 @@ use std::path::{Path, PathBuf};
 use store::copy::{self, Outcome, Source, Table, Take};
 use store::files::Folder;
 use store::jobs::Job;
+use store::manage::roster;
 use store::messages::{Message, SEND};
 use store::people::county::County;
 use store::{Db, Options, Value};
@@ -191,6 +192,27 @@ impl Stage {
                 store::decide::danger::alert::ended(deed.tx, id, AlertState::Sent, deed.now)?;
                 answer.map_or(Ok(()), |answer| store::decide::answer::message_ended(deed, answer, true))
             })?;
+        }
+        Ok(())
+    }
+
+    /// Keeps the settings that the county has in the installation, and what it knows of recurring messages and reminders that have left.
+    pub(super) fn carry_over(&self, live: &Db) -> Result<(), Failure> {
+        let county = self.county.id;
+        store::custody::carried::setting(live, &self.db, county)?;
+        store::custody::carried::next_days(live, &self.db, county)?;
+        for Job { id, payload, .. } in unfinished(&self.db, county, roster::REMIND)? {
+            let asked = payload.clone();
+            // The sweep may have deleted a job that is done.
+            let ended = live.read_now(county, move |tx| {
+                Ok::<_, store::Error>(store::custody::job_is_done(tx, id)? || roster::reminder_is_taken(tx, &asked)?)
+            })?;
+            if ended {
+                installation::deed(&self.db, &self.county, move |deed| {
+                    roster::take_reminder(deed.tx, &payload, deed.today)?;
+                    store::jobs::done(deed.tx, id)
+                })?;
+            }
         }
         Ok(())
     }
