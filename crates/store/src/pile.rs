@@ -115,6 +115,15 @@ pub fn photos(tx: &mut Tx<'_>, about: Uuid) -> Result<Vec<Photo>> {
     )
 }
 
+/// How many photos of the county wait for a person, and the last day on which one is kept; `None` if none waits.
+pub fn waiting(tx: &mut Tx<'_>, today: Day) -> Result<Option<(i64, Day)>> {
+    let (photos, until): (i64, Option<Day>) = tx.one(
+        sql!("SELECT COUNT(*), MAX(until_on) FROM pile_photo WHERE county_id = $1 AND until_on >= $2 AND reading IS NOT NULL"),
+        args![today],
+    )?;
+    Ok(until.map(|day| (photos, day)))
+}
+
 /// Whether a photo with that id waits or was entered.
 pub fn knows(tx: &mut Tx<'_>, about: Uuid, id: Uuid) -> Result<bool> {
     let statement = sql!("SELECT COUNT(*) FROM pile_photo WHERE county_id = $1 AND about_id = $2 AND id = $3");

@@ -1,6 +1,7 @@
 //! The commands that back up, restore, move and close one county while the others go on (`docs/moving-a-county.md`).
 
 mod arrive;
+pub(crate) mod changes;
 pub(crate) mod excerpt;
 mod stage;
 
@@ -19,6 +20,9 @@ use std::path::{Path, PathBuf};
 use store::custody::{Custody, State};
 use store::people::county::County;
 use store::{Db, Quiet};
+
+/// The folder, in the data folder, of the archives of what a restore replaced.
+const REPLACED: &str = "replaced";
 
 /// The county that a command is about.
 #[derive(Args, Debug)]
@@ -98,9 +102,13 @@ pub fn run(settings: &Settings, command: &Command) -> Result<(), Failure> {
         Command::MoveOut { target, which } => {
             alone(settings, which, |db, county| move_out(settings, db, county, target))
         }
-        Command::Redirect { address, which } => alone(settings, which, |db, county| redirect(db, county, address)),
+        Command::Redirect { address, which } => {
+            alone(settings, which, |db, county| redirect(settings, db, county, address))
+        }
         Command::Close { folder, which } => alone(settings, which, |db, county| close(settings, db, county, folder)),
-        Command::Resume { take_back, which } => alone(settings, which, |db, county| resume(db, county, *take_back)),
+        Command::Resume { take_back, which } => {
+            alone(settings, which, |db, county| resume(settings, db, county, *take_back))
+        }
         Command::Forget { archive, which } => {
             alone(settings, which, |db, county| forget(settings, db, county, archive))
         }
@@ -230,17 +238,34 @@ fn report(made: &Made, next: &str) -> Result<(), Failure> {
     Err(anyhow!("the archive lacks files that are missing or damaged here: {}", made.missing.join(", ")).into())
 }
 
+/// Refuses while photos of tick sheets wait, because no archive holds them.
+fn no_photo_waits(db: &Db, county: &County) -> Result<(), Failure> {
+    let today = site::App::zone(county).day(installation::now());
+    match db.read_now(county.id, move |tx| store::pile::waiting(tx, today))? {
+        None => Ok(()),
+        Some((photos, until)) => Err(Failure::usage(anyhow!(
+            "{photos} photos of tick sheets wait in {}, and a move would lose them. Let the staff confirm or delete them while the county \
+             is open, or move after {until}, when they expire",
+            county.name
+        ))),
+    }
+}
+
 fn move_out(settings: &Settings, db: &Db, county: &County, target: &Path) -> Result<(), Failure> {
     vacant(target)?;
     excerpt::secret(settings)?;
     if state(db, county.id)? == State::Closed {
         return Err(Failure::usage(anyhow!("{} has closed; `wugong county backup` writes its archive", county.name)));
     }
+    no_photo_waits(db, county)?;
     let host = county.host.clone();
     let made = paused(db, county.id, || {
+        // One may have come while the pause began.
+        no_photo_waits(db, county)?;
         seal(db, county.id)?;
         let made = excerpt::write(settings, db, county, target)?;
         change(db, county.id, move |old| Custody { state: State::Moved, host: host.clone(), ..old })?;
+        changes::note(settings, db, county.id)?;
         Ok(made)
     })?;
     report(
@@ -259,7 +284,7 @@ fn origin(address: &str) -> Option<(String, String)> {
     (address == format!("{scheme}://{host}{port}")).then(|| (address.clone(), host.to_owned()))
 }
 
-fn redirect(db: &Db, county: &County, address: &str) -> Result<(), Failure> {
+fn redirect(settings: &Settings, db: &Db, county: &County, address: &str) -> Result<(), Failure> {
     let (address, host) = origin(address).ok_or_else(|| {
         Failure::usage(anyhow!("`{address}` is no address of a site; write it as https://wugong.example.cn"))
     })?;
@@ -273,6 +298,7 @@ fn redirect(db: &Db, county: &County, address: &str) -> Result<(), Failure> {
     }
     let said = format!("Every link of {} now leads to {address}.\n", county.name);
     change(db, county.id, move |old| Custody { address: Some(address.clone()), ..old })?;
+    changes::note(settings, db, county.id)?;
     say(&said)
 }
 
@@ -315,6 +341,7 @@ fn close(settings: &Settings, db: &Db, county: &County, folder: &Path) -> Result
             note: note.clone(),
             ..old
         })?;
+        changes::note(settings, db, county.id)?;
         Ok(made)
     })?;
     report(
@@ -323,7 +350,7 @@ fn close(settings: &Settings, db: &Db, county: &County, folder: &Path) -> Result
     )
 }
 
-fn resume(db: &Db, county: &County, take_back: bool) -> Result<(), Failure> {
+fn resume(settings: &Settings, db: &Db, county: &County, take_back: bool) -> Result<(), Failure> {
     if !take_back && matches!(state(db, county.id)?, State::Moved | State::Closed) {
         return Err(Failure::usage(anyhow!(
             "{} has moved out or closed. If it runs nowhere else, add --take-back; what was written elsewhere is not here",
@@ -331,7 +358,33 @@ fn resume(db: &Db, county: &County, take_back: bool) -> Result<(), Failure> {
         )));
     }
     set_state(db, county.id, State::Open)?;
+    if take_back {
+        changes::note(settings, db, county.id)?;
+    }
     say(&format!("{} is open.\n", county.name))
+}
+
+/// Deletes what restores of the county left in the data folder. `proof` stays, because it may be the only archive.
+fn delete_copies(settings: &Settings, county: &County, proof: &Path) -> anyhow::Result<()> {
+    let undeleted = |path: &Path| format!("{} cannot be deleted", path.display());
+    let staged = stage::folder_of(settings, county.id);
+    if staged.exists() {
+        std::fs::remove_dir_all(&staged).with_context(|| undeleted(&staged))?;
+    }
+    let folder = settings.data.join(REPLACED);
+    if !folder.exists() {
+        return Ok(());
+    }
+    let (own, proof) = (format!("county-{}-", county.division_code), proof.canonicalize()?);
+    for entry in std::fs::read_dir(&folder).with_context(|| format!("{} cannot be read", folder.display()))? {
+        let path = entry?.path();
+        // An archive whose command was killed begins with a dot.
+        let is_own = path.file_name().unwrap_or_default().to_string_lossy().trim_start_matches('.').starts_with(&own);
+        if is_own && path.canonicalize().ok().as_ref() != Some(&proof) {
+            std::fs::remove_file(&path).with_context(|| undeleted(&path))?;
+        }
+    }
+    Ok(())
 }
 
 fn forget(settings: &Settings, db: &Db, county: &County, archive: &Path) -> Result<(), Failure> {
@@ -347,6 +400,8 @@ fn forget(settings: &Settings, db: &Db, county: &County, archive: &Path) -> Resu
             county.name
         )));
     }
+    delete_copies(settings, county, archive)?;
+    changes::note_forgotten(settings, custody)?;
     store::copy::county::remove(&settings.database, county.id).context("the rows of the county")?;
     // The new version tells the servers.
     change(db, county.id, |old| Custody { wrapped_key: None, ..old })?;

@@ -2,6 +2,7 @@
 //! by ids alone; it is the one file that is taken over from before the restore and not from the backup.
 
 use crate::Failure;
+use crate::custody::changes;
 use crate::installation::{self};
 use anyhow::{Context, anyhow};
 use civic::id::{AccountId, CountyId, FileId, NeedId, PlaceId, QuestionId, RemovalId, ResidentId};
@@ -33,14 +34,15 @@ enum Whom {
     Sentences(PlaceId, RemovalId, Vec<String>),
 }
 
-/// Reads the lines of a file and erases each again. May be run as often as one likes.
+/// Reads the lines of a file and erases each again. May be run as often as one likes. It passes over moves and closings,
+/// because an old or foreign log must not stop a county that runs.
 pub fn run(db: &Db, path: &Path) -> Result<Done, Failure> {
     let source = std::fs::read_to_string(path)
         .with_context(|| format!("{} cannot be read", path.display()))
         .map_err(Failure::usage)?;
     let counties = installation::counties(db)?;
     let mut done = Done::default();
-    for (n, line) in (1..).zip(source.lines()).filter(|(_, line)| !line.trim().is_empty()) {
+    for (n, line) in (1..).zip(source.lines()).filter(|(_, line)| !line.trim().is_empty() && !changes::is_one(line)) {
         let (county, named) = parse(line)
             .ok_or_else(|| Failure::usage(anyhow!("line {n} of {} names nothing that was erased", path.display())))?;
         let Some(county) = counties.iter().find(|one| one.id == county) else {

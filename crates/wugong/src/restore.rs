@@ -1,6 +1,6 @@
 //! `wugong restore`: an archive back into an empty place, of either engine. Nothing of it stands there before all of it was checked:
 //! the archive part by part, the rows with their references, the record of every county. Then what persons had erased since is
-//! erased again.
+//! erased again, and counties that have moved or closed since do so again.
 
 use crate::archive::{Manifest, Reader};
 use crate::days::Days;
@@ -231,6 +231,7 @@ fn fill(
         let again = erase_again::run(&db, &place.erased)?;
         let _ = writeln!(said, "{} erased again; {} needed nothing.", again.erased, again.left);
     }
+    said.push_str(&crate::custody::changes::repeat(&db, lines.iter().map(String::as_str))?);
     for county in installation::counties(&db)? {
         store::search::fill(&db, county.id).context("the search index")?;
         store::wait::fill(&db, county.id).context("the work lists")?;

@@ -130,6 +130,8 @@ pub(super) fn move_in(settings: &Settings, arrival: &Arrival, host: Option<&str>
         super::let_servers_notice();
     }
     let said = take_place(settings, arrival, &db, &mut stage, live, &secret)?;
+    super::changes::note(settings, &db, id)
+        .context("the county has moved in; run `wugong county resume --take-back` to note that")?;
     Ok(format!(
         "{said}{} has moved in and is open. Everybody signs in again.\n\
          Once it answers here, run `wugong county redirect` at the old installation.\n",
@@ -168,7 +170,7 @@ fn take_place(
     secret: &[u8; 32],
 ) -> Result<String, Failure> {
     let Some(live) = live else { return swap(settings, db, stage, secret) };
-    let folder = settings.data.join("replaced");
+    let folder = settings.data.join(super::REPLACED);
     match &arrival.safety {
         Some(target) => super::vacant(target)?,
         None => installation::make_private(&folder)?,

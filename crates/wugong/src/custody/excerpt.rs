@@ -34,11 +34,15 @@ pub(super) fn secret(settings: &Settings) -> Result<[u8; 32], Failure> {
     Ok(installation::secret(&settings.secret_file)?)
 }
 
-/// The lines of an `erased.log`, without those of other counties. A line that names no county stays, so that its reader reports it.
+/// The lines of an `erased.log`, without those of other counties and those about custodies. A line that names no county stays, so
+/// that its reader reports it.
 pub(super) fn erasures(log: &[u8], county: CountyId) -> Vec<String> {
     let text = String::from_utf8_lossy(log);
     let foreign = |line: &str| line.split(' ').next().and_then(CountyId::parse).is_some_and(|id| id != county);
-    text.lines().filter(|line| !line.trim().is_empty() && !foreign(line)).map(str::to_owned).collect()
+    text.lines()
+        .filter(|line| !line.trim().is_empty() && !foreign(line) && !super::changes::is_one(line))
+        .map(str::to_owned)
+        .collect()
 }
 
 /// Writes the county's archive into a new file or, with a name of the moment, into a folder.

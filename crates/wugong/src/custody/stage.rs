@@ -33,6 +33,11 @@ impl Drop for Scratch {
     }
 }
 
+/// Where a county is staged.
+pub(super) fn folder_of(settings: &Settings, county: CountyId) -> PathBuf {
+    settings.data.join(format!("county-{county}.restoring"))
+}
+
 /// A county that is ready to take its place.
 pub(super) struct Stage {
     pub(super) db: Db,
@@ -109,7 +114,7 @@ impl Stage {
         keep_altered: bool,
         w: &W,
     ) -> Result<Self, Failure> {
-        let folder = Scratch(settings.data.join(format!("county-{id}.restoring")));
+        let folder = Scratch(folder_of(settings, id));
         // Left by a command that was killed.
         let _ = std::fs::remove_dir_all(&folder.0);
         installation::make_private(&folder.0)?;
