@@ -282,8 +282,12 @@ fn enter(settings: &Settings, command: &Command) {
         tracing::warn!(%error, "new files will belong to root, not to the owner of the data folder");
         false
     });
-    // A web server must be able to read the public pages of an export.
-    if matches!(command, Command::Restore(_)) || (adopted && !matches!(command, Command::Export { .. })) {
+    // A web server must be able to read the public pages of an export or a closing.
+    let publishes = matches!(
+        command,
+        Command::Export { .. } | Command::County(CountyCommand::Custody(crate::custody::Command::Close { .. }))
+    );
+    if matches!(command, Command::Restore(_)) || (adopted && !publishes) {
         owner::keep_private();
     }
 }
