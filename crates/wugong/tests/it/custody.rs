@@ -2,13 +2,19 @@
 
 use crate::kill::{Outside, Program, at_need, every_acknowledged_need_is_there_once, person, verifies};
 use civic::id::NeedId;
+use civic::people::household::Household;
+use civic::people::resident;
 use civic::record::Verb;
 use civic::retirement::{Function, announce};
+use civic::time::Day;
+use site::frame::{Sealed, county_secret};
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
+use store::custody::State;
 use store::people::county::County;
+use store::people::{county_setting, subscription};
 use store::{Db, Options, Quiet};
 use uuid::Uuid;
 use wugong::archive::Reader;
@@ -79,6 +85,46 @@ fn rows(archive: &Reader, table: &str) -> u64 {
     archive.manifest.tables.iter().find(|one| one.name == table).unwrap().rows
 }
 
+/// Stores the first night of the installation, and answers its index.
+fn night(program: &Program) -> String {
+    let folder = file(program, "pieces");
+    std::fs::create_dir(&folder).unwrap();
+    run(program, 0, &["backup", &folder, "--pieces"]);
+    let index = std::fs::read_dir(Path::new(&folder).join("nights")).unwrap().next().unwrap();
+    index.unwrap().path().display().to_string()
+}
+
+/// Restores a whole backup into a new installation, with the newest `erased.log`. Answers it and what the command said.
+fn restored(program: &Program, archive: &str) -> (Program, String) {
+    let data = program.data.join("restored");
+    let database = data.join("wugong.db").display().to_string();
+    let new = Program { data, database, address: program.address, child: None };
+    let said = run(&new, 0, &["restore", archive, "--erased", &file(program, "erased.log")]);
+    (new, said)
+}
+
+fn by_hand(db: &Db, county: &County, sql: &'static str) {
+    assert_eq!(installation::deed(db, county, move |deed| deed.tx.run(sql, &[])), Ok(1), "{sql}");
+}
+
+/// A weekly message and a reminder, so far ahead that no worker takes them.
+fn messages_to_come(db: &Db, county: &County) {
+    installation::deed(db, county, |deed| {
+        let (root, from) = (store::people::place::root(deed.tx)?.id, deed.today);
+        let place = store::people::place::villages(deed.tx, root, from, "", 1)?[0].id;
+        let home = Household { id: deed.id(), place, label: "西巷3号".to_owned(), from, until: None, version: 1 };
+        let who = resident::note(deed.id(), "葛长山", Day::new(1970, 1, 1).unwrap(), from).unwrap();
+        deed.put(&home, Verb::Create)?;
+        deed.put(&who, Verb::Create)?;
+        subscription::put(deed.tx, home.id, who.id, "13900001234", from.plus(30))?;
+        let due = deed.now.plus_seconds(86_400);
+        store::jobs::put(deed.tx, store::manage::roster::REMIND, "{}", due, deed.now, deed.chance).map(drop)
+    })
+    .unwrap();
+}
+
+/// Setting it calls nobody, and these stories send no message.
+const GATEWAY: &str = "https://sms.invalid/send";
 const FIRST: &str = "429990000000";
 const VILLAGE: &str = "429990101201";
 const NEEDS: &str = "SELECT COUNT(*) FROM need WHERE county_id = $1";
@@ -91,7 +137,12 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     assert_eq!(status, 303);
     let (first,): (NeedId,) =
         db.read_now(county.id, |tx| tx.one("SELECT id FROM need WHERE county_id = $1", &[])).unwrap();
+    messages_to_come(&db, &county);
     run(program, 0, &[backup, &[archive.as_str()]].concat());
+    let source = if backup == ["backup"] { night(program) } else { archive.clone() };
+    by_hand(&db, &county, "UPDATE subscription SET next_on = '2999-01-04' WHERE county_id = $1");
+    by_hand(&db, &county, "UPDATE job SET state = 'done' WHERE county_id = $1 AND kind = 'roster.remind'");
+    run(program, 0, &["county", "gateway", GATEWAY, "--county", code]);
     assert_eq!(ask(program, &need(host, &village, 2)).0, 303);
     installation::deed(&db, &county, move |deed| {
         let need = deed.get(first)?;
@@ -108,7 +159,15 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
 
     meanwhile();
     let safety = file(program, "safety.zip");
-    run(program, 0, &["county", "restore", &archive, "--county", code, "--safety", &safety]);
+    run(program, 0, &["county", "restore", &source, "--county", code, "--safety", &safety]);
+    assert!(!program.data.join("night.restoring").exists());
+    assert_eq!(db.read_now(county.id, county_setting::gateway).unwrap().unwrap().url, GATEWAY);
+    for sent in [
+        "SELECT COUNT(*) FROM subscription WHERE county_id = $1 AND next_on = '2999-01-04'",
+        "SELECT COUNT(*) FROM job WHERE county_id = $1 AND kind = 'roster.remind' AND state = 'done'",
+    ] {
+        assert_eq!(count(&db, &county, sent), 1, "{sent}");
+    }
     assert_eq!(count(&db, &county, NEEDS), 1);
     let back = db.read_now(county.id, move |tx| tx.get(first)).unwrap();
     assert!(back.erased() == back, "the erasure was repeated");
@@ -159,12 +218,17 @@ fn moves(name: &str, from: Option<String>, to: Option<String>) {
     let (status, slip, _) = ask(&old, &need("old.example.cn", VILLAGE, 1));
     assert_eq!(status, 303);
     run(&old, 2, &["county", "redirect", "https://new.example.cn"]);
+    let (before, archive) = (file(&old, "before.zip"), file(&old, "move.zip"));
+    run(&old, 0, &["backup", &before]);
+    let photo = "INSERT INTO pile_photo (county_id, about_id, id, reading, fingerprint, until_on) VALUES ($1, $1, $1, '{}', $2, '2999-01-04')";
+    installation::deed(&db, &county, move |deed| deed.tx.run(photo, store::args![[0_u8; 32]])).unwrap();
+    assert!(run(&old, 2, &["county", "move-out", &archive]).contains("confirm or delete"));
+    by_hand(&db, &county, "DELETE FROM pile_photo WHERE county_id = $1");
 
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
     let outside = Arc::new(Outside::default());
     runtime.spawn(person(old.address, 0, outside.clone()));
     wait_for("a need", || outside.count.load(Ordering::SeqCst) > 0);
-    let archive = file(&old, "move.zip");
     run(&old, 0, &["county", "move-out", &archive]);
     wait_for("a refusal", || outside.again.load(Ordering::SeqCst) > 0);
     drop(runtime);
@@ -190,6 +254,13 @@ fn moves(name: &str, from: Option<String>, to: Option<String>) {
     assert_eq!(ask(&new, &need("new.example.cn", VILLAGE, 1)).1, slip);
     assert_eq!(ask(&new, &get(&slip, "new.example.cn")).0, 200);
     new.kill();
+    let lost = file(&new, "lost");
+    run(&new, 2, &["county", "gateway", GATEWAY, "--secret-file", &lost]);
+    assert!(!Path::new(&lost).exists(), "no secret is made for a gateway");
+    run(&new, 0, &["county", "gateway", GATEWAY]);
+    let key = county_secret(&std::fs::read(file(&old, "secret")).unwrap().try_into().unwrap(), county.id);
+    let sealed = there.read_now(county.id, county_setting::gateway).unwrap().unwrap().sealed_secret;
+    assert!(Sealed::GATEWAY.open(&key, GATEWAY, &sealed).is_some(), "the worker opens it with the county's old key");
 
     run(&old, 2, &["county", "forget", &archive]);
     run(&old, 2, &["county", "resume"]);
@@ -199,7 +270,27 @@ fn moves(name: &str, from: Option<String>, to: Option<String>) {
         assert_eq!((status, to), (308, format!("https://new.example.cn{slip}")));
     };
     leads_on();
-    run(&old, 0, &["county", "forget", &archive]);
+    let proof = night(&old);
+    assert_eq!(
+        count(&db, &county, "SELECT COUNT(*) FROM backup WHERE county_id = $1"),
+        1,
+        "none is noted after the move"
+    );
+    let copies = [
+        format!("replaced/county-{FIRST}-1.zip"),
+        format!("county-{}.restoring/county.db", county.id),
+        "replaced/county-429991000000-1.zip".to_owned(),
+    ];
+    let copies = copies.map(|name| old.data.join(name));
+    for path in &copies {
+        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+        std::fs::write(path, "rows").unwrap();
+    }
+    run(&old, 0, &["county", "forget", &proof]);
+    assert_eq!(copies.map(|path| path.exists()), [false, false, true]);
+    let (again, said) = restored(&old, &before);
+    assert!(said.contains("is moved to https://new.example.cn. Its rows are not here."), "{said}");
+    assert!(!run(&again, 0, &["county", "list"]).contains(FIRST));
     assert!(installation::counties(&db).unwrap().is_empty());
     assert_eq!(count(&db, &county, NEEDS), 0);
     old.kill();
@@ -240,10 +331,13 @@ fn closes(name: &str, database: Option<String>) {
     let later =
         Program { database: data.join("wugong.db").display().to_string(), data, address: program.address, child: None };
     run(&later, 0, &["restore", &format!("{folder}/backup.zip")]);
-    let (restored, _) = open(&later, FIRST);
-    assert_eq!(wugong::custody::state(&restored, county.id), Ok(store::custody::State::Open));
+    assert_eq!(wugong::custody::state(&open(&later, FIRST).0, county.id), Ok(State::Open));
+    let closed = file(&program, "closed.zip");
+    run(&program, 0, &["backup", &closed]);
     run(&program, 0, &["county", "resume", "--take-back"]);
-    assert_eq!(wugong::custody::state(&db, county.id), Ok(store::custody::State::Open));
+    assert_eq!(wugong::custody::state(&db, county.id), Ok(State::Open));
+    let (again, _) = restored(&program, &closed);
+    assert_eq!(wugong::custody::state(&open(&again, FIRST).0, county.id), Ok(State::Open), "the return was repeated");
 }
 
 #[test]
