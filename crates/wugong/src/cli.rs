@@ -208,6 +208,9 @@ pub struct Demo {
     /// At least so many matters, whatever the size
     #[arg(long, hide = true)]
     pub matters: Option<usize>,
+    /// So many more matters from the ten years before, as the bench measures them
+    #[arg(long, hide = true, default_value_t = 0)]
+    pub history: usize,
     /// Throw the demo that is there away and make a new one
     #[arg(long)]
     pub fresh: bool,

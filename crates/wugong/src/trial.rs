@@ -95,6 +95,7 @@ fn make(db: &Db, settings: &Settings, options: &Demo, now: Timestamp) -> anyhow:
         DemoSize::County => Size::COUNTY,
     };
     size.matters = options.matters.unwrap_or(size.matters);
+    size.history = options.history;
     let unfinished = settings.data.join(UNFINISHED);
     std::fs::File::create(&unfinished).with_context(|| format!("{} cannot be written", unfinished.display()))?;
     backup::sync_folder(&unfinished)?;

@@ -2,7 +2,7 @@
 
 use super::draw::Draw;
 use anyhow::{Result, anyhow};
-use civic::decide::code::PublicNumber;
+use civic::decide::code::{PublicNumber, SlipCode};
 use civic::decide::conversation::{Conversation, Statement};
 use civic::decide::matter::Matter;
 use civic::decide::meeting::Meeting;
@@ -59,6 +59,10 @@ pub(super) struct Book {
     pub(super) authorisations: BTreeMap<PlaceId, civic::decide::authorisation::Authorisation>,
     /// The sentences of the pages.
     words: W,
+    /// Codes for the next slips. Without any, chance draws them.
+    pub(super) slips: Vec<SlipCode>,
+    /// Whether it tells past years. Then it remembers no matter, and every message arrives.
+    past: bool,
 }
 
 impl Book {
@@ -81,7 +85,30 @@ impl Book {
             awarded: Vec::new(),
             authorisations: BTreeMap::new(),
             words: W::new(Words::load(), Lang::Zh),
+            slips: Vec::new(),
+            past: false,
         }
+    }
+
+    /// An empty book of past years. Its public numbers go on after these last serials.
+    pub(super) fn of_past(seed: u64, serials: Vec<((Abbreviation, i16), u32)>) -> Self {
+        Self { serials: serials.into_iter().collect(), past: true, ..Self::new(seed) }
+    }
+
+    /// The code of a new slip.
+    pub(super) fn slip(&mut self) -> SlipCode {
+        self.slips.pop().unwrap_or_else(|| SlipCode::fresh(&mut self.draw))
+    }
+
+    /// Tells a story of the past, and writes nothing of it if it fails.
+    pub(super) fn attempt<T>(&mut self, tell: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
+        let (steps, entries, serials) = (self.steps.len(), self.entries, self.serials.clone());
+        let told = tell(self);
+        if told.is_err() {
+            self.steps.truncate(steps);
+            (self.entries, self.serials) = (entries, serials);
+        }
+        told
     }
 
     /// A fresh id for something that comes to be at that moment.
@@ -168,6 +195,9 @@ impl Book {
 
     /// Remembers what others may lead to.
     fn note(&mut self, noun: &dyn Any) {
+        if self.past {
+            return;
+        }
         if let Some(matter) = noun.downcast_ref::<Matter>() {
             self.matters.insert(matter.id, matter.clone());
         } else if let Some(meeting) = noun.downcast_ref::<Meeting>() {
@@ -226,7 +256,7 @@ impl Book {
     /// Whether the next message is one that the network does not take: every fifth, from the second on.
     pub(super) fn message_fails(&mut self) -> bool {
         self.messages = self.messages.saturating_add(1);
-        self.messages % 5 == 2
+        !self.past && self.messages % 5 == 2
     }
 
     /// How many entries there are so far.

@@ -42,6 +42,9 @@ pub(super) enum Far {
     Stopped,
 }
 
+/// The least cost of a project.
+pub(super) const LEAST_YUAN: u32 = 1_000;
+
 /// One after the other, so that every state occurs.
 const ORDER: [Far; 18] = [
     Far::Building,
@@ -172,11 +175,21 @@ impl Span {
 pub(super) fn grow(book: &mut Book, course: &mut Course<'_>, resolution: &Resolution) -> Result<()> {
     let yuan = course.story.options.first().map_or(0, |choice| choice.yuan);
     // What costs the village nothing is done without a project, and takes nobody's turn.
-    if yuan < 1_000 {
+    if yuan < LEAST_YUAN {
         return Ok(());
     }
     let far = *ORDER.get(book.projects % ORDER.len()).context("how far a project came")?;
     book.projects += 1;
+    grow_to(book, course, resolution, (far, yuan))
+}
+
+/// A project that is told to its very end. What was chosen must cost at least [`LEAST_YUAN`].
+pub(super) fn complete(book: &mut Book, course: &mut Course<'_>, resolution: &Resolution) -> Result<()> {
+    let yuan = course.story.options.first().map_or(0, |choice| choice.yuan);
+    grow_to(book, course, resolution, (Far::Ended(End::Accounted), yuan))
+}
+
+fn grow_to(book: &mut Book, course: &mut Course<'_>, resolution: &Resolution, (far, yuan): (Far, u32)) -> Result<()> {
     if far == Far::None {
         return Ok(());
     }

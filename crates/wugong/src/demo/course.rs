@@ -10,7 +10,6 @@ use super::sheet::Scan;
 use super::world::{Hamlet, Holder, Township, Village, World};
 use anyhow::{Context, Result};
 use civic::decide::answer::{self, Answer, AnswerState, ReplyChannel};
-use civic::decide::code::SlipCode;
 use civic::decide::complaint::Desk;
 use civic::decide::matter::{self, Category, Matter};
 use civic::decide::meeting::{self, Meeting, TalkForm};
@@ -328,7 +327,7 @@ impl<'w> Course<'w> {
             raised: None,
         };
         let due = self.due(today)?;
-        let code = SlipCode::fresh(&mut book.draw);
+        let code = book.slip();
         let need = need::raise(id, matter, code, &intake, due, at, today).allowed("a need")?;
         let actor = match (helped, phoned) {
             (true, _) => helper.actor(),

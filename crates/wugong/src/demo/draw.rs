@@ -36,6 +36,12 @@ impl Draw {
         Self { bytes: ChaCha20Rng::from_seed(self.clone().bytes()), serial: self.serial, reserved_until: None }
     }
 
+    /// A separate stream that neither this one nor a later [`Self::aside`] repeats.
+    pub(super) fn split(&mut self) -> Self {
+        let serial = self.serial;
+        Self { serial, ..Self::new(self.below(u64::MAX)) }
+    }
+
     /// Thirty-two bytes, for a secret.
     pub(super) fn bytes(&mut self) -> [u8; 32] {
         let mut bytes = [0; 32];

@@ -66,6 +66,9 @@ pub(super) fn lay(book: &mut Book, when: When, size: Size) -> Result<(World, Vec
     let day = when.ago(PAST_DAYS);
     let at = when.at(day, 9, 0);
     let county = put_county(book, day, at)?;
+    // With a history the places are older than the county's row, so that no village owes disclosures for those years.
+    let day = when.founded();
+    let at = when.at(day, 9, 0);
 
     let plans = size::plan(size, &mut book.draw)?;
     let places = places(book, &plans, day, at)?;
@@ -111,7 +114,7 @@ pub(super) fn lay(book: &mut Book, when: When, size: Size) -> Result<(World, Vec
 /// Fills the posts of a village and takes its roll in.
 pub(super) fn settle(book: &mut Book, world: &World, site: Site) -> Result<Village> {
     let when = &world.when;
-    let day = when.ago(PAST_DAYS);
+    let day = when.founded();
     let town = world.townships.get(site.township).context("the township of a village")?;
     let letters = site.told.abbreviation;
     let shown = letters == SHOWN;
@@ -303,7 +306,7 @@ impl Posts {
 /// The roll of a village, written as a table and taken in as a whole.
 fn roll(book: &mut Book, when: &When, site: &Site, shown: bool, committee: &Holder) -> Result<Vec<Vec<Home>>> {
     let (village, hamlets) = (&site.place, &site.hamlets);
-    let day = when.ago(PAST_DAYS);
+    let day = when.founded();
     let mut table = Table::new(day, &mut book.draw);
     for (index, (hamlet, homes)) in hamlets.iter().zip(&site.homes).enumerate() {
         let mut many = *homes;
@@ -406,7 +409,7 @@ fn representatives(
 
 /// Some residents sign in with a phone, which their committee noted for them.
 fn phones(book: &mut Book, when: &When, village: &mut Village) -> Result<()> {
-    let day = when.ago(PAST_DAYS.saturating_sub(1));
+    let day = when.founded().plus(1);
     let people: Vec<Listed> = village
         .hamlets
         .iter()

@@ -1,6 +1,8 @@
 //! What is the matter in the demo county: which story happens where, how far it came, and when it began. Every state that a person can
 //! meet occurs at least once.
 
+pub(super) mod past;
+
 use super::after_school;
 use super::book::Book;
 use super::build;

@@ -23,6 +23,7 @@ mod disclosure;
 mod draw;
 mod gathering;
 mod ground;
+mod history;
 mod hotline;
 mod idea;
 mod kit;
@@ -59,6 +60,7 @@ use civic::time::{Timestamp, Zone};
 use corpus::place::TOWNSHIPS;
 use ground::Site;
 use matters::Teller;
+use sheet::Scan;
 pub use size::Size;
 use std::fmt;
 use std::sync::mpsc::sync_channel;
@@ -67,6 +69,7 @@ use store::record::seal;
 use store::{Db, Quiet};
 pub use tour::Tour;
 use when::When;
+use world::World;
 
 /// What was made.
 #[derive(Clone, Debug)]
@@ -102,20 +105,7 @@ pub fn generate(
     size: Size,
     progress: &mut dyn FnMut(&str),
 ) -> Result<Summary> {
-    let (send, ready) = sync_channel::<(CountyId, Unit)>(1);
-    let mut summary = std::thread::scope(|scope| {
-        let writer = scope.spawn(move || {
-            let mut turns = 1..;
-            ready.iter().try_for_each(|(county, unit)| unit.write(db, county, turns.next().unwrap_or(u32::MAX)))
-        });
-        let made = compose(files, seed, now, size, progress, &mut |county, unit| {
-            send.send((county, unit)).context("nothing more can be written")
-        });
-        drop(send);
-        // Why nothing more could be written comes first.
-        writer.join().map_err(|_| anyhow!("the thread that writes the demo county broke"))??;
-        made
-    })?;
+    let (mut summary, world, scans) = written(db, |write| compose(files, seed, now, size, progress, write))?;
     picture::hang(db, files, &summary, seed, &When::new(now)?)?;
     promise::live(db, summary.county, seed, &When::new(now)?)?;
     summary.matters += referral::route(db, summary.county, seed, &When::new(now)?)?;
@@ -133,7 +123,13 @@ pub fn generate(
     procedure::adopt(db, files, summary.county, talk, seed, &When::new(now)?)?;
     month_end::close(db, summary.county, &summary.tour.number, seed, &When::new(now)?)?;
     summary.entries += disclosure::hang_out(db, summary.county, seed, &When::new(now)?)?;
-    progress(&format!("sealing about {} entries of the record", summary.entries));
+    if size.history > 0 {
+        summary.matters +=
+            written(db, |write| history::add(db, (world, &scans), (seed, size.history), progress, write))?;
+        progress("sealing the record of ten years");
+    } else {
+        progress(&format!("sealing about {} entries of the record", summary.entries));
+    }
     // Deeds entail entries that the book does not count.
     summary.entries = 0;
     while let sealed @ 1.. =
@@ -146,6 +142,25 @@ pub fn generate(
         Ok::<_, store::Error>(tx.commit_quiet(Quiet::Nothing, ()))
     })?;
     Ok(summary)
+}
+
+/// Takes a unit of work that is ready.
+type Write<'w> = &'w mut dyn FnMut(CountyId, Unit) -> Result<()>;
+
+/// Runs `make`, while another thread writes the units that it hands over.
+fn written<T>(db: &Db, make: impl FnOnce(Write<'_>) -> Result<T>) -> Result<T> {
+    let (send, ready) = sync_channel::<(CountyId, Unit)>(1);
+    std::thread::scope(|scope| {
+        let writer = scope.spawn(move || {
+            let mut turns = 1..;
+            ready.iter().try_for_each(|(county, unit)| unit.write(db, county, turns.next().unwrap_or(u32::MAX)))
+        });
+        let made = make(&mut |county, unit| send.send((county, unit)).context("nothing more can be written"));
+        drop(send);
+        // Why nothing more could be written comes first.
+        writer.join().map_err(|_| anyhow!("the thread that writes the demo county broke"))??;
+        made
+    })
 }
 
 /// How many days ago a demo county was made, by the moment at which its row was written. After some days nothing in it is due today
@@ -162,9 +177,9 @@ fn compose(
     now: Timestamp,
     size: Size,
     progress: &mut dyn FnMut(&str),
-    write: &mut dyn FnMut(CountyId, Unit) -> Result<()>,
-) -> Result<Summary> {
-    let when = When::new(now)?;
+    write: Write<'_>,
+) -> Result<(Summary, World, Vec<Scan>)> {
+    let when = When { history_days: if size.history > 0 { history::DAYS } else { 0 }, ..When::new(now)? };
     let mut book = Book::new(seed);
     let (mut world, sites) = ground::lay(&mut book, when, size)?;
     world.voices = voice::hum(&mut book, files)?;
@@ -183,7 +198,10 @@ fn compose(
         manage::keep(&mut book, &world, &village, turn)?;
         poll::ask(&mut book, &world, &village)?;
         teller.tell_service(&mut book, &world, &village, &scans)?;
-        village.let_go();
+        // A history needs everybody again.
+        if size.history == 0 {
+            village.let_go();
+        }
         let town = world.townships.get_mut(township).context("the township of a village")?;
         town.villages.push(village);
         if TOWNSHIPS.get(township).is_some_and(|told| told.villages.len() == town.villages.len()) {
@@ -202,7 +220,7 @@ fn compose(
     if let Some(unit) = book.unit(true) {
         write(world.county, unit)?;
     }
-    Ok(Summary {
+    let summary = Summary {
         county: world.county,
         villages: world.townships.iter().map(|town| town.villages.len()).sum(),
         households,
@@ -210,7 +228,8 @@ fn compose(
         matters: teller.made + complaints,
         entries: book.entries(),
         tour: teller.tour.context("the flooded lane")?,
-    })
+    };
+    Ok((summary, world, scans))
 }
 
 impl fmt::Display for Summary {

@@ -14,15 +14,17 @@ pub struct Size {
     pub residents: usize,
     /// At least so many matters.
     pub matters: usize,
+    /// So many more matters, closed, from the ten years before; with none, the county is three months old.
+    pub history: usize,
 }
 
 impl Size {
     /// As few people and matters as show everything.
-    pub const SMALL: Self = Self { residents: 0, matters: 0 };
+    pub const SMALL: Self = Self { residents: 0, matters: 0, history: 0 };
     /// Villages in which people live, and the same matters.
-    pub const USUAL: Self = Self { residents: 20_000, matters: 0 };
+    pub const USUAL: Self = Self { residents: 20_000, matters: 0, history: 0 };
     /// As much as a county of China has.
-    pub const COUNTY: Self = Self { residents: 370_000, matters: 20_000 };
+    pub const COUNTY: Self = Self { residents: 370_000, matters: 20_000, history: 0 };
 }
 
 /// Of ten households that are made up, so many people are on the roll at the very least.

@@ -17,6 +17,8 @@ pub(super) struct When {
     /// The moment.
     pub(super) now: Timestamp,
     pub(super) today: Day,
+    /// The days of history before the last [`PAST_DAYS`].
+    pub(super) history_days: i32,
 }
 
 impl When {
@@ -25,7 +27,7 @@ impl When {
     pub(super) fn new(now: Timestamp) -> Result<Self> {
         let zone = Zone::china();
         let today = zone.day(now);
-        let when = Self { zone, now, today };
+        let when = Self { zone, now, today, history_days: 0 };
         let first = Day::new(2026, 1, 1).zip(Day::new(2027, 12, 31));
         let fits = first.is_some_and(|(first, last)| when.ago(PAST_DAYS) >= first && today.plus(FUTURE_DAYS) <= last);
         if !fits {
@@ -34,6 +36,11 @@ impl When {
             );
         }
         Ok(when)
+    }
+
+    /// The first day of the places, the posts and the rolls.
+    pub(super) fn founded(&self) -> Day {
+        self.ago(PAST_DAYS + self.history_days)
     }
 
     /// The day so many days ago; a negative number is a day to come.

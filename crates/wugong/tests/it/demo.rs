@@ -125,7 +125,7 @@ fn the_usual_county_has_twenty_thousand_residents() {
 
 #[test]
 fn another_seed_makes_another_county_and_any_size_is_reached() {
-    let size = Size { residents: 9_000, matters: 250 };
+    let size = Size { residents: 9_000, matters: 250, ..Size::SMALL };
     let (first, second) = (on_sqlite(), Made::of(Town::on_sqlite(), 3, size));
     assert_ne!(first.head, second.head);
     let (small, large) = (&first.summary, &second.summary);
