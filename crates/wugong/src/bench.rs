@@ -10,11 +10,13 @@
 //! - The cash book: durable movements out of one purse, and a county's year that closes, exports and verifies.
 //! - The cost of an uncached page: a public one from 1,000 to 20,000 matters, one behind a sign-in up to 400,000.
 //! - A province: the same load in an installation of 1, 10 and 100 counties, and what idle counties cost.
+//! - With `--history`, in place of these: the pages and writes in the large county with ten years behind it.
 
 mod book;
 pub mod child;
 mod county;
 mod curve;
+mod history;
 pub mod http;
 pub mod load;
 mod need;
@@ -69,6 +71,8 @@ pub struct Bench {
     pub movements: u32,
     #[command(flatten)]
     pub province: province::Province,
+    #[command(flatten)]
+    pub past: history::History,
     /// Answer every request with this file and measure nothing: the baseline's own process
     #[arg(long, value_name = "FILE", hide = true)]
     pub bare: Option<PathBuf>,
@@ -106,6 +110,7 @@ pub fn run(settings: &Settings, bench: &Bench) -> Result<(), Failure> {
         return Ok(bare(settings.listen, file)?);
     }
     bench.province.check().map_err(Failure::usage)?;
+    history::check(bench).map_err(Failure::usage)?;
     let folder = std::env::temp_dir().join(format!("wugong-bench-{}", std::process::id()));
     std::fs::create_dir_all(&folder)?;
     let result = measure(bench, &folder);
@@ -146,6 +151,10 @@ fn measure(bench: &Bench, folder: &Path) -> Result<Vec<String>> {
     table.part("The program");
     let bytes = usize::try_from(std::fs::metadata(std::env::current_exe()?)?.len())?;
     table.beside("its file", load::whole(bytes) / 1e6, "million bytes", 60.0);
+    if let Some(matters) = bench.past.history {
+        history::measure(&mut table, bench, matters, times, folder);
+        return Ok(table.end());
+    }
     let file = |name: &str| folder.join(name).display().to_string();
     let mut databases = vec![("SQLite", file("wugong.db"), file("alone.db"))];
     if let [pages, alone] = bench.postgres.as_slice() {

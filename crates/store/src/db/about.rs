@@ -103,3 +103,47 @@ pub fn about(url: &str) -> Outcome<About> {
     let texts: String = conn.query_row("PRAGMA encoding", [], |row| row.get(0))?;
     Ok(About { version: rusqlite::version().to_owned(), clock: None, bytes, texts: format!("{texts}, byte by byte") })
 }
+
+/// How large one table is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Weight {
+    pub table: String,
+    /// Of all counties.
+    pub rows: i64,
+    /// On the disk, with its indexes.
+    pub bytes: i64,
+}
+
+/// The `many` tables that take the most bytes, the largest first. It reads each of them whole. On Citus the bytes leave out the shards.
+pub fn largest(url: &str, many: u32) -> Outcome<Vec<Weight>> {
+    let count = |table: &str| format!("SELECT COUNT(*) FROM \"{}\"", table.replace('"', "\"\""));
+    let mut found = Vec::new();
+    if url.starts_with("postgres://") || url.starts_with("postgresql://") {
+        let mut client = Address::parse(url)?.connect()?;
+        client.batch_execute(super::postgres::limits::COPY)?;
+        let tables = client.query(
+            "SELECT relname::TEXT, pg_total_relation_size(oid) FROM pg_class
+             WHERE relkind = 'r' AND relnamespace = current_schema()::REGNAMESPACE ORDER BY 2 DESC, 1 LIMIT $1",
+            &[&i64::from(many)],
+        )?;
+        for row in tables {
+            let (table, bytes): (String, i64) = (row.try_get(0)?, row.try_get(1)?);
+            let rows = client.query_one(count(&table).as_str(), &[])?.try_get(0)?;
+            found.push(Weight { table, rows, bytes });
+        }
+        return Ok(found);
+    }
+    let conn = sqlite::open(Path::new(url.strip_prefix("sqlite:").unwrap_or(url)), false)?;
+    // One row for each table and index (<https://www.sqlite.org/dbstat.html>).
+    let mut tables = conn.prepare(
+        "SELECT s.tbl_name, SUM(d.pgsize) FROM dbstat('main', 1) d CROSS JOIN sqlite_schema s ON s.name = d.name
+         GROUP BY s.tbl_name ORDER BY 2 DESC, 1 LIMIT ?1",
+    )?;
+    let tables: Vec<(String, i64)> =
+        tables.query_map([many], |row| Ok((row.get(0)?, row.get(1)?)))?.collect::<Result<_, _>>()?;
+    for (table, bytes) in tables {
+        let rows = conn.query_row(&count(&table), [], |row| row.get(0))?;
+        found.push(Weight { table, rows, bytes });
+    }
+    Ok(found)
+}

@@ -18,7 +18,8 @@ use std::time::Duration;
 /// People who send needs while a backup is made.
 const WRITERS: usize = 8;
 
-fn mebibytes(bytes: u64) -> f64 {
+/// Bytes in mebibytes.
+pub fn mebibytes(bytes: u64) -> f64 {
     u32::try_from(bytes / 1024).map_or(f64::INFINITY, |kibibytes| f64::from(kibibytes) / 1024.0)
 }
 
@@ -42,7 +43,22 @@ pub fn large(table: &mut Table, times: Times, folder: &Path) -> Result<()> {
     table.beside("start to the first answer", began.elapsed().as_secs_f64(), "s", 1.0);
 
     let pages = Pages::find(server.address)?;
-    let rates = against_bare(table, &server, &pages, times, folder)?;
+    cached(table, &server, &pages, times, folder)?;
+
+    super::signed::against_public(table, &server, &database, &pages, times)?;
+
+    let small = folder.join("small");
+    let small_database = small.join("wugong.db").display().to_string();
+    super::write::against_small(table, &server, &pages.village, (&small, &small_database), times)?;
+    backup(table, &server, &pages.village, (folder, folder), &database)?;
+    let memory = machine::memory_of(server.id()).context("the memory of the server")?;
+    table.beside("memory after all this", mebibytes(memory), "MB", 200.0);
+    Ok(())
+}
+
+/// Reads the pages against the bare handler, and then all of them in turn at half of that load.
+pub fn cached(table: &mut Table, server: &Server, pages: &Pages, times: Times, folder: &Path) -> Result<()> {
+    let rates = against_bare(table, server, pages, times, folder)?;
     // As many of each as went through while nothing else was asked, halved.
     let each: f64 = rates.iter().map(|rate| 1.0 / rate.per_second()).sum();
     let half = whole(rates.len()) / each / 2.0;
@@ -52,17 +68,11 @@ pub fn large(table: &mut Table, times: Times, folder: &Path) -> Result<()> {
         move |person: usize, turn: usize| requests.get((person + turn) % requests.len()).cloned().unwrap_or_default();
     let rate = steady(server.address, READERS, half, times.lasts * 2, mixed)?;
     table.beside(&format!("99 of 100 at half of that load ({half:.0}/s)"), rate.millis(99), "ms", 25.0);
-
-    super::signed::against_public(table, &server, &database, &pages, times)?;
-
-    super::write::against_small(table, &server, &pages.village, &folder.join("small"), times)?;
-    backup(table, &server, &pages.village, folder, &database)?;
-    let memory = machine::memory_of(server.id()).context("the memory of the server")?;
-    table.beside("memory after all this", mebibytes(memory), "MB", 200.0);
     Ok(())
 }
 
-fn once(server: &Server, path: &str) -> Result<()> {
+/// Asks for one page. An error unless its status is 200.
+pub fn once(server: &Server, path: &str) -> Result<()> {
     let (address, request) = (server.address, browse(path, &server.address.to_string()));
     on_runtime(async move {
         let mut connection = Connection::open(address).await?;
@@ -72,9 +82,15 @@ fn once(server: &Server, path: &str) -> Result<()> {
     })
 }
 
-/// Makes a backup while people send needs. None of them may be refused.
-fn backup(table: &mut Table, server: &Server, village: &str, folder: &Path, database: &str) -> Result<()> {
-    let target = folder.join("backup.zip");
+/// Makes a backup of the county in `folder`, `into` a folder, while people send needs. None of them may be refused.
+pub fn backup(
+    table: &mut Table,
+    server: &Server,
+    village: &str,
+    (folder, into): (&Path, &Path),
+    database: &str,
+) -> Result<()> {
+    let target = into.join("backup.zip");
     let data = folder.join("data");
     let over = Arc::new(AtomicBool::new(false));
     let (address, village, ended) = (server.address, village.to_owned(), over.clone());

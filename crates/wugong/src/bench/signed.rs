@@ -14,7 +14,10 @@ use store::people::account;
 use store::{Db, Options};
 
 /// Name, role of the demo, and path.
-const PAGES: [(&str, &str, &str); 5] = [
+pub type Page = (&'static str, &'static str, &'static str);
+
+/// The pages that every part reads.
+pub const PAGES: [Page; 5] = [
     ("work list of the county", "demo-county", "/work"),
     ("work list of a township", "demo-township", "/work"),
     ("work list of a village", "demo-committee", "/work"),
@@ -28,8 +31,13 @@ const GOAL: f64 = 0.5;
 
 /// Signs in for each of [`PAGES`].
 fn pages(database: &str) -> Result<Vec<Asked>> {
+    sessions(database, &PAGES)
+}
+
+/// Signs in for each of these pages.
+pub fn sessions(database: &str, pages: &'static [Page]) -> Result<Vec<Asked>> {
     let db = Db::open(&Options { url: database.to_owned(), threads: 1 })?;
-    let signed = installation::deed(&db, &installation::county(&db, None)?, |deed| {
+    let signed = installation::deed(&db, &installation::county(&db, None)?, move |deed| {
         let roles = account::demo_roles(deed.tx, deed.today)?;
         let sign_in = |(name, role, path): (_, &str, &str)| {
             let id = roles.iter().find(|one| one.role == role).ok_or(store::Error::Missing)?.account;
@@ -37,7 +45,7 @@ fn pages(database: &str) -> Result<Vec<Asked>> {
             let token = site::frame::begin_session(deed.tx, id, resident, Lasting::Long, deed.now, deed.chance)?;
             Ok(Asked { name, paths: vec![path.to_owned()], session: Some(token) })
         };
-        PAGES.into_iter().map(sign_in).collect()
+        pages.iter().copied().map(sign_in).collect()
     });
     signed.context("signing in")
 }

@@ -36,9 +36,32 @@ pub fn against_statements(table: &mut Table, server: &Server, village: &str, alo
     Ok(())
 }
 
+/// As [`against_statements`], for a county that is too large to make twice. The statements run in its own database once the server has ended.
+pub fn before_statements(table: &mut Table, server: Server, village: &str, database: &str, times: Times) -> Result<()> {
+    let code = PlaceCode::parse(village).context("a village has a code")?;
+    let (mut sent, mut rates, mut turns) = (0, Vec::new(), Vec::new());
+    for _ in 0..times.rounds {
+        rates.push(send(&server, village, times, &mut sent)?);
+    }
+    drop(server);
+    for ours in rates {
+        turns.push(Turn { ours, baseline: need::alone(database, code, WRITERS, times.lasts)? });
+    }
+    let turn = middle(turns).context("no turn was measured")?;
+    table.ratio("needs acknowledged", &turn, WRITE_GOAL);
+    table.note(&format!("99 of 100 of these needs were answered within {:.0} ms", turn.ours.millis(99)));
+    Ok(())
+}
+
 /// Needs in a large county against needs in the small one, which is made in `folder`. Both get the same words.
-pub fn against_small(table: &mut Table, server: &Server, village: &str, folder: &Path, times: Times) -> Result<()> {
-    let small = demo(&[], &SMALL, folder, &folder.join("wugong.db").display().to_string())?;
+pub fn against_small(
+    table: &mut Table,
+    server: &Server,
+    village: &str,
+    (folder, database): (&Path, &str),
+    times: Times,
+) -> Result<()> {
+    let small = demo(&[], &SMALL, folder, database)?;
     let small_village = Pages::find(small.address)?.village;
     let (mut sent, mut turns) = (0, Vec::new());
     for _ in 0..times.rounds {

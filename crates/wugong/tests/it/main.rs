@@ -64,6 +64,7 @@ mod harm_record;
 mod harm_region;
 mod harm_retirement;
 mod harm_time;
+mod history;
 mod home;
 mod honour;
 mod idea;
