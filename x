@@ -213,7 +213,8 @@ need_rivals() {
     cp "$list" "$folder/installed"
   fi
   while read -r one; do
-    CMAKE_ARGS=-DCMAKE_INSTALL_RPATH_USE_LINK_PATH=ON "$folder/bin/pip" install -q "$one" >"$folder/$one.log" 2>&1 ||
+    CMAKE_ARGS="-DCMAKE_INSTALL_RPATH_USE_LINK_PATH=ON -Dortools_DIR=$root/crates/count/benches/ortools" \
+      "$folder/bin/pip" install -q "$one" >"$folder/$one.log" 2>&1 ||
       say "$one does not install here and is left out; $folder/$one.log says why"
   done < <(grep -v '^#' crates/count/benches/requirements-optional.txt)
   export WUGONG_BENCH_PYTHON=$folder/bin/python

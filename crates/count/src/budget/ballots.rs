@@ -132,6 +132,12 @@ impl Ballots {
 
     /// The election with these ballots.
     pub fn election(self, projects: Vec<Project>, budget: i64, scale: i64) -> Election {
+        let (voters, ranked) = (self.voters, self.ranked);
+        Election { projects, ballots: self.different(), voters, budget, scale, ranked }
+    }
+
+    /// The different ballots, in the order in which they came first.
+    pub(super) fn different(self) -> Vec<Ballot> {
         let (mut rest, mut ballots) = (self.words.as_slice(), Vec::with_capacity(self.many.len()));
         for many in self.many {
             let [_, first, words @ ..] = rest else { break };
@@ -152,6 +158,6 @@ impl Ballots {
             }
             ballots.push(Ballot { many, marks });
         }
-        Election { projects, ballots, voters: self.voters, budget, scale, ranked: self.ranked }
+        ballots
     }
 }

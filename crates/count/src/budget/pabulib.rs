@@ -1,6 +1,7 @@
 //! Reader and writer of Pabulib files (`.pb`), the format in which participatory budgets are exchanged: three parts, META, PROJECTS and
 //! VOTES, each a table with semicolons (Faliszewski and others, 2023, arXiv 2305.11035).
 
+mod approvals;
 mod check;
 pub(super) mod controls;
 mod limits;
@@ -288,6 +289,8 @@ struct Tables {
     meta_lines: Vec<usize>,
     /// The line of each project.
     lines: Vec<usize>,
+    /// As [`votes::Cast::named`].
+    named: Vec<i64>,
     /// Empty unless a check needs it.
     written: Vec<Written>,
     /// Whether VOTES has a column of points.
@@ -333,8 +336,9 @@ fn tables(text: &str, notes: &mut Notes) -> Result<Tables, Fault> {
     let budget = units(budget, places).filter(|budget| (0..=AMOUNT_MAX).contains(budget)).ok_or_else(large)?;
     let dearest = projects.iter().map(|project| project.cost).chain([budget, 1]).max().unwrap_or(1);
     cast.points.checked_mul(dearest).filter(|most| *most <= AMOUNT_MAX).ok_or_else(large)?;
-    let file = File { election: cast.ballots.election(projects, budget, scale), more, meta };
-    let mut read = Tables { file, meta_lines, lines, written: Vec::new(), pointed };
+    let election = Election { projects, ballots: cast.ballots, voters: cast.voters, budget, scale, ranked };
+    let file = File { election, more, meta };
+    let mut read = Tables { file, meta_lines, lines, named: cast.named, written: Vec::new(), pointed };
     notes.flaws.extend(controls::of_meta(&read.file, &read.meta_lines));
     if notes.thorough || !controls::of_projects(&read).is_empty() {
         read.written = votes.written();

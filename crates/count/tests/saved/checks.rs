@@ -148,3 +148,25 @@ fn ids_of_any_length_and_spelling_name_the_same_projects() {
         [(71, 1), (130, 0)]
     );
 }
+
+proptest::proptest! {
+    /// The reader has shorter ways for few projects and for ids of one length.
+    #[test]
+    fn approval_ballots_are_those_that_the_rows_name(
+        many in proptest::sample::select(vec![1_usize, 9, 64, 65, 256, 257]),
+        digits in 0..10_usize,
+        rows in proptest::collection::vec((proptest::collection::vec(0..1000_usize, 0..9), 0..9), 1..400),
+    ) {
+        let id = |at: &usize| format!("{:0digits$}", at % many);
+        let mut text = "META\nbudget;9\nvote_type;approval\nPROJECTS\nproject_id;cost\n".to_owned();
+        text.extend((0..many).map(|at| format!("{};1\n", id(&at))));
+        text.push_str("VOTES\nvoter_id;vote\n");
+        for (voter, (named, spelling)) in rows.iter().enumerate() {
+            let vote = named.iter().map(id).collect::<Vec<_>>().join(if *spelling == 0 { ", " } else { "," });
+            text.push_str(&format!("{voter};{vote}{}\n", if *spelling == 1 { "," } else { "" }));
+        }
+        let election = read(text.as_bytes()).unwrap().election;
+        let cast = rows.iter().map(|(named, _)| named.iter().map(|at| (at % many, 1)).collect());
+        assert_eq!(election, count::budget::Election::new(election.projects.clone(), cast, 9, 1, false));
+    }
+}

@@ -11,6 +11,7 @@
 )]
 
 mod dependencies;
+mod doors;
 mod embedded;
 mod few;
 mod forbidden;

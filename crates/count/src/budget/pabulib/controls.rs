@@ -1,6 +1,6 @@
 //! Compares what a Pabulib file says about itself with what it holds.
 
-use super::{File, Tables, decimal};
+use super::{File, Tables, Written, decimal};
 use crate::budget::Election;
 use crate::flaw::Flaw;
 use crate::said::said;
@@ -80,7 +80,7 @@ pub(in crate::budget) fn tallies(election: &Election) -> Vec<[i64; 3]> {
 }
 
 /// Compares the columns `votes` and `score` with the ballots. Towns tally in different ways, so any of these ways may agree.
-pub(super) fn of_projects(Tables { file, lines, written, pointed, .. }: &Tables) -> Vec<Flaw> {
+pub(super) fn of_projects(Tables { file, lines, named, written, pointed, .. }: &Tables) -> Vec<Flaw> {
     let tallies = LazyCell::new(|| tallies(&file.election));
     let mut flaws = Vec::new();
     for (column, cells) in &file.more {
@@ -91,7 +91,8 @@ pub(super) fn of_projects(Tables { file, lines, written, pointed, .. }: &Tables)
         }
         for (at, ((cell, line), project)) in cells.iter().zip(lines).zip(&file.election.projects).enumerate() {
             let Ok(stated) = table::whole(cell) else { continue };
-            if written.get(at).is_some_and(|sums| [sums.mentions, sums.points].contains(&stated)) {
+            let as_written = |sums: &Written| [sums.mentions, sums.points].contains(&stated);
+            if named.get(at) == Some(&stated) || written.get(at).is_some_and(as_written) {
                 continue;
             }
             if let Some([named, score, _]) = tallies.get(at).filter(|tally| !tally.contains(&stated)) {

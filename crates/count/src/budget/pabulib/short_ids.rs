@@ -2,11 +2,17 @@
 
 use rustc_hash::FxHashMap;
 
+const FREE: u32 = u32::MAX;
+
 pub(super) struct ShortIds<'t> {
     /// The text in which cells lie. Sixteen bytes are read at each id, also beyond the end of its cell.
     text: &'t [u8],
-    /// Each number and its project, by a hash of the number. A number whose slot is taken has the next free one. A free slot has 0.
-    slots: Vec<([u64; 2], usize)>,
+    /// The number of each project, or 0 for a long id.
+    numbers: Vec<[u64; 2]>,
+    /// The projects by a hash of their numbers. A project whose slot is taken has the next free one. A free slot has [`FREE`].
+    slots: Vec<u32>,
+    /// The length of the ids, where all have the same and it is below eight bytes.
+    alike: Option<usize>,
 }
 
 /// The bytes of a word before its first comma, at most `most`, and how many they are. Eight bytes without a comma give nothing.
@@ -41,11 +47,17 @@ impl<'t> ShortIds<'t> {
             let (number, length) = first_id(&[id.as_bytes(), &[0; 16]].concat(), id.len())?;
             (length == id.len() && length > 0).then_some((number, *project))
         };
+        // The processor cannot foresee which id needs a second slot, so a small table is kept nearly empty.
+        let slots = (32 * known.len()).min(4096).max(4 * known.len() + 1).next_power_of_two();
+        let same = |length: &usize| (1..8).contains(length) && known.keys().all(|id| id.len() == *length);
+        let alike = known.keys().next().map(String::len).filter(same);
         let mut all =
-            Self { text: text.as_bytes(), slots: vec![([0; 2], 0); (4 * known.len() + 1).next_power_of_two()] };
-        for id in known.iter().filter_map(short) {
-            let (slot, _) = all.find(id.0);
-            all.slots.get_mut(slot).into_iter().for_each(|slot| *slot = id);
+            Self { text: text.as_bytes(), alike, numbers: vec![[0; 2]; known.len()], slots: vec![FREE; slots] };
+        for (number, project) in known.iter().filter_map(short) {
+            let (slot, _) = all.find(number);
+            if let (Some(slot), Some(own)) = (all.slots.get_mut(slot), all.numbers.get_mut(project)) {
+                (*slot, *own) = (u32::try_from(project).unwrap_or(FREE), number);
+            }
         }
         all
     }
@@ -58,12 +70,29 @@ impl<'t> ShortIds<'t> {
         let mut slot = usize::try_from(hash).unwrap_or(0);
         loop {
             slot &= self.slots.len() - 1;
-            match self.slots.get(slot) {
-                Some((own, project)) if *own == number => return (slot, Some(*project)),
-                Some(([0, 0], _)) | None => return (slot, None),
+            let project = self.slots.get(slot).and_then(|project| usize::try_from(*project).ok()).unwrap_or(usize::MAX);
+            match self.numbers.get(project) {
+                Some(own) if *own == number => return (slot, Some(project)),
+                None => return (slot, None),
                 Some(_) => slot += 1,
             }
         }
+    }
+
+    /// Reads ids while they have the common length, and answers where it stopped. It need not look for commas, so no id waits for the last.
+    #[inline]
+    fn read_alike(&self, bytes: &[u8], end: usize, named: &mut Vec<(usize, i64)>) -> usize {
+        let Some(length) = self.alike else { return 0 };
+        let (mark, mut start) = (1_u64 << (8 * length), 0);
+        while start + length <= end
+            && let Some(word) = bytes.get(start..).and_then(<[u8]>::first_chunk).copied().map(u64::from_le_bytes)
+            && ((word >> (8 * length)) & 0xff == u64::from(b',') || start + length == end)
+            && let (_, Some(project)) = self.find([0, word & (mark - 1) | mark])
+        {
+            named.push((project, 1));
+            start += length + 1;
+        }
+        start
     }
 
     /// Replaces `named` with the projects of a cell, each with one point. Answers `false` unless the cell has only short, known ids without spaces.
@@ -74,7 +103,7 @@ impl<'t> ShortIds<'t> {
         let Some(bytes) = self.text.get(cell.as_ptr().addr().wrapping_sub(self.text.as_ptr().addr())..) else {
             return false;
         };
-        let mut start = 0;
+        let mut start = self.read_alike(bytes, cell.len(), named);
         while start < cell.len() {
             let id = bytes.get(start..).and_then(|bytes| first_id(bytes, cell.len() - start));
             let Some((project, length)) = id.and_then(|(number, length)| Some((self.find(number).1?, length))) else {

@@ -1,9 +1,10 @@
 //! The table VOTES of a Pabulib file.
 
+use super::approvals::{Approvals, PROJECTS_MAX};
 use super::limits::Limits;
 use super::short_ids::ShortIds;
 use super::{Notes, Part};
-use crate::budget::Ballots;
+use crate::budget::{Ballot, Ballots};
 use crate::flaw::Flaw;
 use crate::input::Stream;
 use crate::said::{Fault, Said, said};
@@ -37,7 +38,11 @@ pub(super) struct Written {
 
 /// The ballots that were read.
 pub(super) struct Cast {
-    pub ballots: Ballots,
+    /// Equal ones once, empty ones not at all.
+    pub ballots: Vec<Ballot>,
+    pub voters: i64,
+    /// By project: the ballots that name it. Empty unless collecting them has counted that anyway.
+    pub named: Vec<i64>,
     /// The most points that any ballot gives, at least 1.
     pub points: i64,
 }
@@ -84,7 +89,23 @@ impl Votes<'_> {
 
     /// Reads all ballots, and notes the flaws of single rows.
     pub fn read(&self, notes: &mut Notes) -> Result<Cast, Fault> {
-        let mut cast = Cast { ballots: Ballots::new(self.ranked), points: 1 };
+        if !self.ranked && self.header.index(1).is_none() && self.known.len() <= PROJECTS_MAX {
+            let mut all = Approvals::new(self.text.len());
+            let cast = self.each(notes, |named| all.add(named))?;
+            let (ballots, named) = all.ballots();
+            return Ok(Cast { ballots, named, ..cast });
+        }
+        let mut all = Ballots::new(self.ranked);
+        let cast = self.each(notes, |named| {
+            // A project with negative points is not named.
+            all.add(named.iter().copied().filter(|(_, points)| *points >= 0));
+        })?;
+        Ok(Cast { ballots: all.different(), ..cast })
+    }
+
+    /// Hands the projects and points of each row to `add`. The answer has no ballots.
+    fn each(&self, notes: &mut Notes, mut add: impl FnMut(&[(usize, i64)])) -> Result<Cast, Fault> {
+        let mut cast = Cast { ballots: Vec::new(), voters: 0, named: Vec::new(), points: 1 };
         let (ids, mut named, mut voters) = (ShortIds::new(self.text, self.known), Vec::new(), Vec::new());
         let ([vote, points, voter], width) = (self.columns(), self.header.row.cells.len());
         let mut rows = Stream::new(self.text, self.separator);
@@ -105,8 +126,8 @@ impl Votes<'_> {
             if !given.is_empty() {
                 cast.points = named.iter().map(|(_, points)| *points).fold(cast.points, i64::max);
             }
-            // A project with negative points is not named.
-            cast.ballots.add(named.iter().copied().filter(|(_, points)| *points >= 0));
+            cast.voters += 1;
+            add(&named);
         }
         voters.sort_unstable();
         if !voters.is_sorted_by(|a, b| a < b) {
