@@ -12,6 +12,7 @@
 
 mod address;
 mod dependencies;
+mod doors;
 mod embedded;
 mod few;
 mod forbidden;
