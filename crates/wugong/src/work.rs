@@ -383,6 +383,7 @@ impl Worker {
     }
 
     /// Opens the sheets of the affairs that villages owe since a period ended; says in how many villages.
+    #[doc(hidden)]
     pub fn open_disclosures(&self) -> Result<usize> {
         let mut opened = 0;
         for county in &self.counties()? {
@@ -392,6 +393,7 @@ impl Worker {
     }
 
     /// Lets late needs and faults climb one rung, and answers how many did.
+    #[doc(hidden)]
     pub fn escalate(&self) -> Result<usize> {
         let mut moved = 0;
         for county in &self.counties()? {
@@ -401,6 +403,7 @@ impl Worker {
     }
 
     /// Queues the weekly digests of late work.
+    #[doc(hidden)]
     pub fn send_digests(&self) -> Result<()> {
         for county in &self.counties()? {
             site::decide::work::send_digests(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
@@ -409,6 +412,7 @@ impl Worker {
     }
 
     /// Asks "is it mended?" where that is due.
+    #[doc(hidden)]
     pub fn follow_up(&self) -> Result<()> {
         for county in &self.counties()? {
             site::decide::follow_up::sweep(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
@@ -426,6 +430,7 @@ impl Worker {
     }
 
     /// Reckons the sums of the overviews anew; says how many changed.
+    #[doc(hidden)]
     pub fn summarise(&self) -> Result<usize> {
         self.counties()?.iter().map(|county| self.summarise_in(county)).sum()
     }

@@ -140,7 +140,7 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     messages_to_come(&db, &county);
     run(program, 0, &[backup, &[archive.as_str()]].concat());
     let source = if backup == ["backup"] { night(program) } else { archive.clone() };
-    by_hand(&db, &county, "UPDATE subscription SET next_on = '2999-01-04' WHERE county_id = $1");
+    by_hand(&db, &county, "UPDATE subscription SET next_on = '2099-01-04' WHERE county_id = $1");
     by_hand(&db, &county, "UPDATE job SET state = 'done' WHERE county_id = $1 AND kind = 'roster.remind'");
     run(program, 0, &["county", "gateway", GATEWAY, "--county", code]);
     assert_eq!(ask(program, &need(host, &village, 2)).0, 303);
@@ -163,7 +163,7 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     assert!(!program.data.join("night.restoring").exists());
     assert_eq!(db.read_now(county.id, county_setting::gateway).unwrap().unwrap().url, GATEWAY);
     for sent in [
-        "SELECT COUNT(*) FROM subscription WHERE county_id = $1 AND next_on = '2999-01-04'",
+        "SELECT COUNT(*) FROM subscription WHERE county_id = $1 AND next_on = '2099-01-04'",
         "SELECT COUNT(*) FROM job WHERE county_id = $1 AND kind = 'roster.remind' AND state = 'done'",
     ] {
         assert_eq!(count(&db, &county, sent), 1, "{sent}");
@@ -220,7 +220,7 @@ fn moves(name: &str, from: Option<String>, to: Option<String>) {
     run(&old, 2, &["county", "redirect", "https://new.example.cn"]);
     let (before, archive) = (file(&old, "before.zip"), file(&old, "move.zip"));
     run(&old, 0, &["backup", &before]);
-    let photo = "INSERT INTO pile_photo (county_id, about_id, id, reading, fingerprint, until_on) VALUES ($1, $1, $1, '{}', $2, '2999-01-04')";
+    let photo = "INSERT INTO pile_photo (county_id, about_id, id, reading, fingerprint, until_on) VALUES ($1, $1, $1, '{}', $2, '2099-01-04')";
     installation::deed(&db, &county, move |deed| deed.tx.run(photo, store::args![[0_u8; 32]])).unwrap();
     assert!(run(&old, 2, &["county", "move-out", &archive]).contains("confirm or delete"));
     by_hand(&db, &county, "DELETE FROM pile_photo WHERE county_id = $1");

@@ -52,7 +52,8 @@ fn ten_years_of_history_verify_owe_nothing_and_are_found_by_search_and_link() {
         assert!(largest.len() == 10 && largest.is_sorted_by(|a, b| a.bytes >= b.bytes), "{largest:?}");
         // On a cluster the rows lie in shards, which this does not see.
         let entries = largest.iter().find(|one| one.table == "entry");
-        assert!(entries.map_or(town.db.engine() == Engine::Postgres, |one| one.rows == report.sealed), "{largest:?}");
+        let all = town.db.shared_now(false, |tx| tx.number("SELECT COUNT(*) FROM entry", &[])).unwrap();
+        assert!(entries.map_or(town.db.engine() == Engine::Postgres, |one| one.rows == all), "{largest:?}");
     });
     assert!(heads.borrow().windows(2).all(|two| two[0] == two[1]), "one seed made two histories");
 }

@@ -109,6 +109,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
     ("the county replaces or removes the layer instead", "layer layer_piece"),
     ("it holds a number only, which its body deletes itself", "duty_phone"),
     ("an officer's signature for public money stays, as it does on paper", "bill.handler bill.checker bill.approver"),
+    ("the operator sets it in a shell, and no page shows it", "county_setting"),
     ("the operator's, and a copy of the notice for a county that has no pages any more", "custody"),
     ("a place is renamed instead", "county place number_series"),
 ];
