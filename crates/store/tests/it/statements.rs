@@ -145,6 +145,8 @@ const WALKS: &[(&str, &str)] = &[
     ("UPDATE factor_rule ", "one row a county"),
     ("SELECT gateway, sealed_secret, signature FROM county_setting ", "one row a county"),
     ("SELECT quiet_from, quiet_until FROM county_setting ", "one row a county"),
+    ("SELECT gateway, sealed_secret, signature, quiet_from, quiet_until FROM county_setting ", "one row a county"),
+    ("DELETE FROM county_setting ", "one row a county"),
     (
         "SELECT id, pack, pack_version, place_id, from_day, until_day, reason FROM rule_activation",
         "few, and all of them are read",
