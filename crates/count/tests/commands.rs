@@ -123,7 +123,7 @@ fn each_category_with_a_budget_is_an_election_of_its_own() {
     // Both ranked c before a, so they are equal here.
     let [ballot] = green.election.ballots.as_slice() else { panic!("{green:?}") };
     assert_eq!((ballot.many, green.election.voters, green.election.budget), (2, 2, 10));
-    assert_eq!(ballot.marks.iter().map(|mark| mark.place).collect::<Vec<_>>(), [1, 0]);
+    assert_eq!(ballot.marks.iter().map(|mark| mark.place()).collect::<Vec<_>>(), [1, 0]);
     assert_eq!(pabulib::read(youth.1.as_bytes()).unwrap().election.projects[0].name, "x;y");
     let lost = typed("split t.pb", &[("t.pb", &file.replace("c;8;green", "c;8;blue"))]);
     assert_eq!((lost.err.as_str(), lost.code), ("t.pb: there is no budget for `blue`, to which c belongs\n", 2));

@@ -348,7 +348,7 @@ proptest! {
                 prop_assert!(lost.wins_at + 1 >= cost || at(lost.wins_at + 2) != Some(true), "{lost:?} of {election:?}");
                 let more = |n: i64| {
                     let mut other = election.clone();
-                    let mark = Mark { project: lost.project, points: 1, place: 0 };
+                    let mark = Mark::new(lost.project, 1, 0);
                     other.ballots.push(Ballot { many: n, marks: [mark].into() });
                     won(&other, utility, &share, lost.project)
                 };
@@ -420,7 +420,7 @@ proptest! {
         let mut other = election.clone();
         other.projects.rotate_right(turn);
         for ballot in &mut other.ballots {
-            ballot.marks.iter_mut().for_each(|mark| mark.project = turned(mark.project));
+            ballot.marks.iter_mut().for_each(|mark| mark.project() = turned(mark.project()));
             ballot.marks.sort();
         }
         let expected: Vec<usize> = chosen(&election, Utility::Cost).into_iter().map(turned).collect();

@@ -150,11 +150,11 @@ impl Ballots {
                     .0
                     .get(place)
                     .map_or(1, |[low, high]| i64::from(high.cast_signed()) << 32 | i64::from(*low));
-                Mark { project: index(*project), points, place: if self.ranked { place } else { 0 } }
+                Mark::new(index(*project), points, if self.ranked { place } else { 0 })
             };
             let mut marks: Box<[Mark]> = named.iter().enumerate().map(mark).collect();
             if self.ranked {
-                marks.sort_unstable_by_key(|mark| mark.project);
+                marks.sort_unstable_by_key(|mark| mark.project());
             }
             ballots.push(Ballot { many, marks });
         }

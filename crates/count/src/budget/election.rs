@@ -13,15 +13,13 @@ pub struct Project {
     pub cost: i64,
 }
 
-/// What one ballot says of one project.
+/// What one ballot says of one project. An election has millions of marks, so each takes only 16 bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Mark {
-    /// The project's place in [`Election::projects`].
-    pub project: usize,
+    project: u32,
     /// Points that it was given; 1 where ballots only name projects.
     pub points: i64,
-    /// Its place on the ballot from the top, 0 for the first.
-    pub place: usize,
+    place: u32,
 }
 
 /// Equal ballots as one.
@@ -76,10 +74,29 @@ pub enum ZeroPoints {
 }
 
 impl Mark {
+    /// A project and a place beyond 32 bits become the last that fits; no file is so long.
+    #[inline]
+    pub fn new(project: usize, points: i64, place: usize) -> Self {
+        let [project, place] = [project, place].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
+        Self { project, points, place }
+    }
+
+    /// The project's index in [`Election::projects`].
+    #[inline]
+    pub fn project(&self) -> usize {
+        usize::try_from(self.project).unwrap_or(usize::MAX)
+    }
+
+    /// Its place on the ballot from the top, 0 for the first.
+    #[inline]
+    pub fn place(&self) -> usize {
+        usize::try_from(self.place).unwrap_or(usize::MAX)
+    }
+
     /// What the project, at its cost, is worth to whoever cast the ballot with so many projects on it; 0 for nothing.
     pub(super) fn worth(&self, utility: Utility, zero: ZeroPoints, cost: i64, length: usize) -> i64 {
         // Places below it on the ballot.
-        let below = || i64::try_from(length.saturating_sub(self.place + 1)).unwrap_or(0);
+        let below = || i64::try_from(length.saturating_sub(self.place() + 1)).unwrap_or(0);
         let named = self.points > 0 || (self.points == 0 && zero == ZeroPoints::Support);
         match utility {
             // A project that costs nothing is worth its place in the list all the same.
@@ -114,7 +131,7 @@ impl Election {
     pub fn voted(&self, zero: ZeroPoints) -> Vec<bool> {
         let mut voted = vec![false; self.projects.len()];
         for mark in self.ballots.iter().flat_map(|ballot| &ballot.marks) {
-            if let Some(voted) = voted.get_mut(mark.project) {
+            if let Some(voted) = voted.get_mut(mark.project()) {
                 *voted |= mark.worth(Utility::Cardinality, zero, 0, 0) > 0;
             }
         }

@@ -14,8 +14,8 @@ fn twins(election: &Election) -> Vec<Vec<usize>> {
     let mut marks = vec![Vec::new(); election.projects.len()];
     for (at, ballot) in election.ballots.iter().enumerate() {
         for mark in &ballot.marks {
-            if let Some(own) = marks.get_mut(mark.project) {
-                own.push((at, mark.points, mark.place));
+            if let Some(own) = marks.get_mut(mark.project()) {
+                own.push((at, mark.points, mark.place()));
             }
         }
     }

@@ -70,7 +70,7 @@ impl Spread {
 fn power_inequality(election: &Election, won: &[bool]) -> BigRational {
     let mut points = vec![0_i128; won.len()];
     for (mark, many) in election.ballots.iter().flat_map(|ballot| ballot.marks.iter().map(|mark| (mark, ballot.many))) {
-        if let Some(points) = points.get_mut(mark.project).filter(|_| won.get(mark.project) == Some(&true)) {
+        if let Some(points) = points.get_mut(mark.project()).filter(|_| won.get(mark.project()) == Some(&true)) {
             *points += i128::from(mark.points.max(0)) * i128::from(many);
         }
     }
@@ -84,7 +84,7 @@ fn power_inequality(election: &Election, won: &[bool]) -> BigRational {
     let empty = election.voters - election.ballots.iter().map(|ballot| ballot.many).sum::<i64>();
     let mut distance = &equal * empty;
     for ballot in &election.ballots {
-        let part = |mark: &Mark| Some(per_point.get(mark.project)?.as_ref()? * mark.points.max(0));
+        let part = |mark: &Mark| Some(per_point.get(mark.project())?.as_ref()? * mark.points.max(0));
         distance += (ballot.marks.iter().filter_map(part).sum::<BigInt>() - &equal).abs() * ballot.many;
     }
     ratio(distance, equal * election.voters)
@@ -96,12 +96,12 @@ pub fn measures(election: &Election, zero: ZeroPoints, chosen: &[usize]) -> Meas
     let spread = |of: &dyn Fn(&Mark) -> i64| {
         let mut all = BTreeMap::new();
         for ballot in &election.ballots {
-            let own = votes(ballot, zero).filter(|mark| won.get(mark.project) == Some(&true));
+            let own = votes(ballot, zero).filter(|mark| won.get(mark.project()) == Some(&true));
             *all.entry(own.map(|mark| i128::from(of(mark))).sum::<i128>()).or_insert(0) += ballot.many;
         }
         Spread(all)
     };
-    let (projects, costs) = (spread(&|_| 1), spread(&|mark| cost(election, mark.project)));
+    let (projects, costs) = (spread(&|_| 1), spread(&|mark| cost(election, mark.project())));
     let voters = election.voters;
     Measures {
         covered: ratio(projects.0.range(1..).map(|(_, many)| many).sum::<i64>(), voters),
@@ -135,12 +135,12 @@ pub fn category_proportionality(
     // By project: its part of each ballot's cost, summed over the voters.
     let (mut asked, mut voters) = (vec![0.0; election.projects.len()], 0);
     for ballot in &election.ballots {
-        let all: f64 = votes(ballot, zero).map(|mark| cost(mark.project)).sum();
+        let all: f64 = votes(ballot, zero).map(|mark| cost(mark.project())).sum();
         if all > 0.0 {
             voters += ballot.many;
             for mark in votes(ballot, zero) {
-                if let Some(asked) = asked.get_mut(mark.project) {
-                    *asked += cost(mark.project) / all * float(ballot.many);
+                if let Some(asked) = asked.get_mut(mark.project()) {
+                    *asked += cost(mark.project()) / all * float(ballot.many);
                 }
             }
         }

@@ -381,9 +381,9 @@ pub fn write(file: &File) -> String {
     };
     for ballot in &election.ballots {
         let mut marks = ballot.marks.to_vec();
-        marks.sort_by_key(|mark| mark.place);
+        marks.sort_by_key(|mark| mark.place());
         let id = |at: usize| election.projects.get(at).map_or("", |project| project.id.as_str());
-        let vote = marks.iter().map(|mark| id(mark.project)).collect::<Vec<_>>().join(",");
+        let vote = marks.iter().map(|mark| id(mark.project())).collect::<Vec<_>>().join(",");
         let points = marks.iter().map(|mark| mark.points.to_string()).collect::<Vec<_>>().join(",");
         (0..ballot.many).for_each(|_| line(&vote, &points));
     }

@@ -40,9 +40,9 @@ fn only(election: &Election, projects: &[usize], budget: &str) -> Option<Electio
     let mut ballots = Ballots::new(election.ranked);
     for ballot in &election.ballots {
         let mut marks: Vec<&Mark> = ballot.marks.iter().collect();
-        marks.sort_by_key(|mark| mark.place);
+        marks.sort_by_key(|mark| mark.place());
         // Who was second behind a project of another part is first in this one.
-        let own = |mark: &&Mark| Some((projects.binary_search(&mark.project).ok()?, mark.points));
+        let own = |mark: &&Mark| Some((projects.binary_search(&mark.project()).ok()?, mark.points));
         let own: Vec<(usize, i64)> = marks.iter().filter_map(own).collect();
         if !own.is_empty() {
             ballots.add_equal(ballot.many, own);

@@ -63,7 +63,7 @@ pub(super) fn index(at: u32) -> usize {
 fn side_by_side(election: &Election) -> Vec<&Ballot> {
     let mut named = vec![0; election.projects.len()];
     for (mark, many) in election.ballots.iter().flat_map(|ballot| ballot.marks.iter().map(|mark| (mark, ballot.many))) {
-        if let Some(named) = named.get_mut(mark.project) {
+        if let Some(named) = named.get_mut(mark.project()) {
             *named += many;
         }
     }
@@ -79,7 +79,7 @@ fn side_by_side(election: &Election) -> Vec<&Ballot> {
     let key = |ballot: &Ballot| {
         let mut most = [u16::MAX; 4];
         for mark in &ballot.marks {
-            let mut rank = ranks.get(mark.project).copied().unwrap_or(u16::MAX);
+            let mut rank = ranks.get(mark.project()).copied().unwrap_or(u16::MAX);
             for place in &mut most {
                 if rank < *place {
                     std::mem::swap(place, &mut rank);
@@ -101,9 +101,9 @@ fn supported(
     zero: ZeroPoints,
 ) -> impl Iterator<Item = (usize, i64)> {
     ballot.marks.iter().filter_map(move |mark| {
-        let cost = election.projects.get(mark.project)?.cost;
+        let cost = election.projects.get(mark.project())?.cost;
         let worth = mark.worth(utility, zero, cost, ballot.marks.len());
-        (worth > 0).then_some((mark.project, worth))
+        (worth > 0).then_some((mark.project(), worth))
     })
 }
 

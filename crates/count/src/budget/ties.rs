@@ -114,7 +114,7 @@ impl Ties {
         let mut votes = vec![0; election.projects.len()];
         for ballot in &election.ballots {
             for mark in &ballot.marks {
-                if let Some(votes) = votes.get_mut(mark.project) {
+                if let Some(votes) = votes.get_mut(mark.project()) {
                     *votes += ballot.many;
                 }
             }

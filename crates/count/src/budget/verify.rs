@@ -543,14 +543,14 @@ pub fn verify(text: &str, input: &[u8], election: &Election) -> Checked<Vec<Stri
     let (mut votes, mut worths) = (vec![[0; 2]; backers.len()], vec![0.0; backers.len()]);
     for (at, ballot) in election.ballots.iter().enumerate() {
         for mark in &ballot.marks {
-            if let Some([named, pointed]) = votes.get_mut(mark.project) {
+            if let Some([named, pointed]) = votes.get_mut(mark.project()) {
                 *named += ballot.many * i64::from(mark.points >= 0);
                 *pointed += ballot.many * i64::from(mark.points > 0);
             }
-            let cost = election.projects.get(mark.project).map_or(0, |project| project.cost);
+            let cost = election.projects.get(mark.project()).map_or(0, |project| project.cost);
             let worth = worth(mark, utility, zero, cost, ballot.marks.len());
             if let Some((backers, all)) =
-                backers.get_mut(mark.project).zip(worths.get_mut(mark.project)).filter(|_| worth > 0)
+                backers.get_mut(mark.project()).zip(worths.get_mut(mark.project())).filter(|_| worth > 0)
             {
                 backers.push((at, worth));
                 *all += float(ballot.many) * float(worth);
@@ -588,7 +588,7 @@ pub fn verify(text: &str, input: &[u8], election: &Election) -> Checked<Vec<Stri
 
 /// What a project is worth to whoever marked it so; written here once more, so that a mistake there is found here.
 fn worth(mark: &Mark, utility: Utility, zero: ZeroPoints, cost: i64, length: usize) -> i64 {
-    let after = i64::try_from(length).unwrap_or(0) - i64::try_from(mark.place).unwrap_or(0) - 1;
+    let after = i64::try_from(length).unwrap_or(0) - i64::try_from(mark.place()).unwrap_or(0) - 1;
     let supports = match zero {
         ZeroPoints::Support => mark.points >= 0,
         ZeroPoints::Ignore => mark.points > 0,

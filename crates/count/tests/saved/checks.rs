@@ -144,7 +144,7 @@ fn ids_of_any_length_and_spelling_name_the_same_projects() {
     let plain = file(",");
     assert_eq!(plain, file(" ,, "));
     assert_eq!(
-        plain.ballots[130].marks.iter().map(|mark| (mark.project, mark.place)).collect::<Vec<_>>(),
+        plain.ballots[130].marks.iter().map(|mark| (mark.project(), mark.place())).collect::<Vec<_>>(),
         [(71, 1), (130, 0)]
     );
 }

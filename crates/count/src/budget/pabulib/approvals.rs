@@ -82,7 +82,7 @@ impl Approvals {
         let ballot = |(set, many): &(Set, i64)| {
             let mark = |project: &u32| {
                 named.get_mut(index(*project)).into_iter().for_each(|sum| *sum += many);
-                Mark { project: index(*project), points: 1, place: 0 }
+                Mark::new(index(*project), 1, 0)
             };
             Ballot { many: *many, marks: listed(set, &mut room).iter().map(mark).collect() }
         };

@@ -69,7 +69,7 @@ pub(in crate::budget) fn tallies(election: &Election) -> Vec<[i64; 3]> {
     let mut sums = vec![[0_i64; 3]; election.projects.len()];
     for ballot in &election.ballots {
         for mark in &ballot.marks {
-            if let Some([named, score, supported]) = sums.get_mut(mark.project) {
+            if let Some([named, score, supported]) = sums.get_mut(mark.project()) {
                 *named += ballot.many;
                 *score = score.saturating_add(mark.points.saturating_mul(ballot.many));
                 *supported += if mark.points > 0 { ballot.many } else { 0 };

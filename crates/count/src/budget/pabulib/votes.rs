@@ -69,8 +69,12 @@ fn plain_points(cell: &str, named: &mut [(usize, i64)]) -> bool {
 }
 
 /// Numeric ids keep their value, so that the usual ascending list needs no sorting.
+#[inline]
 fn voter_number(id: &str) -> u64 {
-    id.parse().unwrap_or_else(|_| {
+    let digit =
+        |sum: u64, byte: u8| byte.is_ascii_digit().then(|| sum.wrapping_mul(10).wrapping_add(u64::from(byte & 15)));
+    let plain = if id.len() < 20 { id.bytes().try_fold(0, digit) } else { None };
+    plain.unwrap_or_else(|| {
         let id =
             if id.bytes().all(|byte| byte.is_ascii_graphic()) { Cow::Borrowed(id) } else { table::narrow(id).into() };
         id.parse().unwrap_or_else(|_| FxBuildHasher.hash_one(&id))
@@ -122,7 +126,7 @@ impl Votes<'_> {
             let given = rows.get(points);
             let plain = ids.read(rows.get(vote), &mut named) && (given.is_empty() || plain_points(given, &mut named));
             let length = if plain { named.len() } else { self.marks(&rows, &mut named, notes)? };
-            self.limits.check((&named, length), !given.trim().is_empty(), line, notes);
+            self.limits.check((&named, length), !given.is_empty() && !given.trim().is_empty(), line, notes);
             if !given.is_empty() {
                 cast.points = named.iter().map(|(_, points)| *points).fold(cast.points, i64::max);
             }

@@ -13,8 +13,8 @@ const LIMITS: [&str; 5] = ["min_length", "max_length", "max_points", "max_sum_po
 /// Projects, points and the number of voters.
 fn content(ballot: &Ballot) -> (Vec<usize>, Vec<i64>, i64) {
     let mut marks = ballot.marks.to_vec();
-    marks.sort_by_key(|mark| (mark.place, mark.project));
-    (marks.iter().map(|mark| mark.project).collect(), marks.iter().map(|mark| mark.points).collect(), ballot.many)
+    marks.sort_by_key(|mark| (mark.place(), mark.project()));
+    (marks.iter().map(|mark| mark.project()).collect(), marks.iter().map(|mark| mark.points).collect(), ballot.many)
 }
 
 impl Vote<'_> {
