@@ -17,7 +17,7 @@ pub(crate) fn reworded(deed: &mut Deed<'_, '_>, id: PollId) -> Result<()> {
     let election = read(old.as_bytes()).map_err(|_| corrupt())?.election;
     let mut ballots: Vec<Vec<usize>> = Vec::new();
     for ballot in &election.ballots {
-        ballots.extend((0..ballot.many).map(|_| ballot.marks.iter().map(|mark| mark.project + 1).collect()));
+        ballots.extend((0..ballot.many).map(|_| ballot.marks.iter().map(|mark| mark.project() + 1).collect()));
     }
     // Empty ballots are counted and not listed.
     ballots.resize(usize::try_from(election.voters).map_err(|_| corrupt())?, Vec::new());

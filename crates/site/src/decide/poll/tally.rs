@@ -114,7 +114,7 @@ pub(super) fn votes(file: &str) -> Result<Vec<i64>> {
     let mut votes = vec![0; read.election.projects.len()];
     for ballot in &read.election.ballots {
         for mark in &ballot.marks {
-            if let Some(n) = votes.get_mut(mark.project) {
+            if let Some(n) = votes.get_mut(mark.project()) {
                 *n += ballot.many;
             }
         }
