@@ -420,7 +420,7 @@ proptest! {
         let mut other = election.clone();
         other.projects.rotate_right(turn);
         for ballot in &mut other.ballots {
-            ballot.marks.iter_mut().for_each(|mark| mark.project() = turned(mark.project()));
+            ballot.marks.iter_mut().for_each(|mark| *mark = Mark::new(turned(mark.project()), mark.points, mark.place()));
             ballot.marks.sort();
         }
         let expected: Vec<usize> = chosen(&election, Utility::Cost).into_iter().map(turned).collect();

@@ -129,7 +129,7 @@ impl Stage {
             .pop()
             .ok_or_else(|| Failure::unfit(anyhow!("the archive lacks the county that its manifest names")))?;
         let report = store::record::verify::without_index(&db, id)?;
-        let mut said = verify::words(&county.name, &report, w);
+        let mut said = format!("The record in the archive:\n{}\n", verify::words(&county.name, &report, w));
         if !promised || !report.problems.is_empty() {
             if !keep_altered {
                 return Err(Failure::altered_in(&said));
