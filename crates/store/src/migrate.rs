@@ -137,6 +137,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     415 "0415_custody"
     420 "0420_open_jobs"
     425 "0425_only_adds"
+    430 "0430_ten_years"
 };
 
 /// Programs that do not know this migration hold no [`Presence`].

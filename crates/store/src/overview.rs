@@ -63,11 +63,12 @@ fn happened(tx: &mut Tx<'_>, root: PlaceId, from: &str, sums: &mut Sums) -> Resu
         }
     };
     let since = args![from, SUMS_MAX];
+    // The end after every day, and the state as an expression, make SQLite take the indexes of days.
     take(
         tx.all(
             sql!(
                 "SELECT village_id, township_id, SUBSTR(created_on, 1, 7), COUNT(*), CAST(0 AS BIGINT), CAST(0 AS BIGINT), CAST(0 AS BIGINT)
-                 FROM matter WHERE county_id = $1 AND created_on >= $2 AND number IS NOT NULL AND merged_into IS NULL
+                 FROM matter WHERE county_id = $1 AND created_on >= $2 AND created_on < '9999' AND number IS NOT NULL AND merged_into IS NULL
                  GROUP BY village_id, township_id, SUBSTR(created_on, 1, 7) LIMIT $3"
             ),
             since,
@@ -118,7 +119,7 @@ fn happened(tx: &mut Tx<'_>, root: PlaceId, from: &str, sums: &mut Sums) -> Resu
                 "SELECT p.village_id, p.township_id, SUBSTR(i.noted_on, 1, 7), COUNT(*), COUNT(CASE WHEN i.state = 'mended' THEN 1 END),
                      CAST(0 AS BIGINT), CAST(0 AS BIGINT)
                  FROM inspection i JOIN place p ON p.county_id = i.county_id AND p.id = i.place_id
-                 WHERE i.county_id = $1 AND i.noted_on >= $2 AND i.state IN ('open', 'answered', 'mended')
+                 WHERE i.county_id = $1 AND i.noted_on >= $2 AND i.state || '' IN ('open', 'answered', 'mended')
                  GROUP BY p.village_id, p.township_id, SUBSTR(i.noted_on, 1, 7) LIMIT $3"
             ),
             since,

@@ -43,7 +43,10 @@ pub fn register(
 
 /// One case, if it stands in the reader's [`register`].
 pub fn known(tx: &mut Tx<'_>, reader: AccountId, today: Day, id: NeedId) -> Result<Option<ListedComplaint>> {
-    Ok(lines(tx, reader, today, ("9999".to_owned(), Uuid::max()), Some(id), 1)?.pop())
+    let raised: Option<(Day,)> =
+        tx.optional(sql!("SELECT raised_on FROM need WHERE county_id = $1 AND id = $2"), args![id])?;
+    let Some((day,)) = raised else { return Ok(None) };
+    Ok(lines(tx, reader, today, (day.to_string(), Uuid::max()), Some((day, id)), 1)?.pop())
 }
 
 fn lines(
@@ -51,15 +54,16 @@ fn lines(
     reader: AccountId,
     today: Day,
     (day, id): (String, Uuid),
-    only: Option<NeedId>,
+    only: Option<(Day, NeedId)>,
     rows_max: u32,
 ) -> Result<Vec<ListedComplaint>> {
-    let (first, last) = only.map_or((Uuid::nil(), Uuid::max()), |id| (id.uuid(), id.uuid()));
+    // One case is a range of the index of private cases too. With a range of ids, SQLite would read every need for the register.
+    let (since, case) = only.map_or((String::new(), Uuid::nil()), |(day, id)| (day.to_string(), id.uuid()));
     tx.all(
         sql!(Need, "SELECT {n}, v.name, a.name, v.id, v.township_id, v.root_id FROM need n JOIN place v ON v.county_id = n.county_id AND v.id = n.village_id
                  LEFT JOIN account a ON a.county_id = n.county_id AND a.id = n.owner_id
              WHERE n.county_id = $1 AND (n.desk <> 'village' OR n.sorting IN ('mediation', 'legal_channel'))
-                 AND (n.raised_on, n.id) < ($4, $5) AND n.id >= $6 AND n.id <= $7
+                 AND (n.raised_on, n.id) < ($4, $5) AND n.raised_on >= $6 AND ($9 OR n.id = $7)
                  AND EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $2
                      AND s.from_day <= $3 AND (s.until_day IS NULL OR s.until_day >= $3) AND s.place_id IN (v.id, v.township_id, v.root_id)
                      AND (s.post = 'county' OR (s.post = 'township' AND n.desk <> 'county')))
@@ -68,6 +72,6 @@ fn lines(
                      AND (s.post IN ('committee', 'supervision', 'facilitator') OR (s.post = 'township' AND n.desk = 'county')))
              ORDER BY n.raised_on DESC, n.id DESC LIMIT $8"
         ),
-        args![reader, today, day, id, first, last, rows_max],
+        args![reader, today, day, id, since, case, rows_max, only.is_none()],
     )
 }

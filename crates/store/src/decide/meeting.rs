@@ -260,15 +260,25 @@ pub fn list(
             ),
             args![convened, open, day, id, rows_max, village, whole, hamlet, today],
         ),
+        (When::Past(_), false) if whole => tx.all(
+            sql!(Meeting, "SELECT {e}, p.name, (SELECT MIN(m.title) FROM meeting_matter l JOIN matter m ON m.county_id = l.county_id AND m.id = l.matter_id
+                      WHERE l.county_id = $1 AND l.meeting_id = e.id)
+                 FROM meeting e JOIN place p ON p.county_id = e.county_id AND p.id = e.place_id
+                 WHERE e.county_id = $1 AND e.held_on IS NOT NULL
+                   AND e.state <> 'draft' AND (e.state NOT IN ($2, $3) OR e.held_on < $7) AND (e.held_on, e.id) < ($4, $5)
+                 ORDER BY e.held_on DESC, e.id DESC LIMIT $6"
+            ),
+            args![convened, open, day, id, rows_max, today],
+        ),
         (When::Past(_), false) => tx.all(
             sql!(Meeting, "SELECT {e}, p.name, (SELECT MIN(m.title) FROM meeting_matter l JOIN matter m ON m.county_id = l.county_id AND m.id = l.matter_id
                       WHERE l.county_id = $1 AND l.meeting_id = e.id)
                  FROM meeting e JOIN place p ON p.county_id = e.county_id AND p.id = e.place_id
-                 WHERE e.county_id = $1 AND ($7 OR e.township_id = $8) AND e.held_on IS NOT NULL
-                   AND e.state <> 'draft' AND (e.state NOT IN ($2, $3) OR e.held_on < $9) AND (e.held_on, e.id) < ($4, $5)
+                 WHERE e.county_id = $1 AND e.township_id = $8 AND e.held_on IS NOT NULL
+                   AND e.state <> 'draft' AND (e.state NOT IN ($2, $3) OR e.held_on < $7) AND (e.held_on, e.id) < ($4, $5)
                  ORDER BY e.held_on DESC, e.id DESC LIMIT $6"
             ),
-            args![convened, open, day, id, rows_max, whole, township, today],
+            args![convened, open, day, id, rows_max, today, township],
         ),
     }
 }

@@ -247,9 +247,9 @@ pub struct Which<'a> {
 }
 
 impl Which<'_> {
-    /// States as one text with marks around each: one statement whatever is asked.
-    fn states(&self) -> String {
-        self.states.iter().fold(String::from(","), |all, state| all + state.as_str() + ",")
+    /// One parameter for each state that a need can have, so that an index finds those that are asked. The rest are NULL.
+    fn states(&self) -> [Option<&'static str>; 5] {
+        std::array::from_fn(|at| self.states.get(at).copied().map(Token::as_str))
     }
 }
 
@@ -261,44 +261,46 @@ const NO_DAY: &str = "9999";
 pub fn waiting(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<&Need>, rows_max: u32) -> Result<Vec<ListedNeed>> {
     let due =
         after.map_or(String::new(), |need| need.due.as_ref().map_or(NO_DAY.to_owned(), |due| due.day.to_string()));
+    let [first, second, third, fourth, fifth] = which.states();
     tx.all(
         sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
              WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
-                 AND CAST($3 AS TEXT) LIKE '%,' || n.state || ',%' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
+                 AND n.state IN ($3, $9, $10, $11, $12) AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
                  AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel'))
                  AND (COALESCE(n.due_on, '9999'), n.id) > ($6, $7)
              ORDER BY COALESCE(n.due_on, '9999'), n.id LIMIT $8"
         ),
         args![
             which.place,
-            which.states(),
+            first,
             which.sorting.map(Token::as_str),
             which.private,
             due,
             after.map_or(Uuid::nil(), |need| need.id.uuid()),
-            rows_max
+            rows_max, second, third, fourth, fifth
         ],
     )
 }
 
 /// The needs that nobody waits for any more, the newest first, after the need `after`.
 pub fn ended(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<NeedId>, rows_max: u32) -> Result<Vec<ListedNeed>> {
+    let [first, second, third, fourth, fifth] = which.states();
     tx.all(
         sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
              WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
-                 AND CAST($3 AS TEXT) LIKE '%,' || n.state || ',%' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
+                 AND n.state IN ($3, $8, $9, $10, $11) AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
                  AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel')) AND n.id < $6
              ORDER BY n.id DESC LIMIT $7"
         ),
         args![
             which.place,
-            which.states(),
+            first,
             which.sorting.map(Token::as_str),
             which.private,
             after.map_or(Uuid::max(), |id| id.uuid()),
-            rows_max
+            rows_max, second, third, fourth, fifth
         ],
     )
 }

@@ -147,7 +147,9 @@ pub fn over(
     let (until, id) = after.map_or(("9999".to_owned(), Uuid::max()), |(day, id)| (day.to_string(), id.uuid()));
     match Bounds::of(within) {
         Bounds::Near(village, whole, hamlet) => tx.all(
-            sql!(Posting, "SELECT {p}, m.title, m.number, l.name
+            sql!(
+                Posting,
+                "SELECT {p}, m.title, m.number, l.name
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                  WHERE p.county_id = $1 AND p.village_id = $6 AND ($7 OR p.place_id IN ($6, $8))
@@ -156,14 +158,27 @@ pub fn over(
             ),
             args![today, until, id, rows_max, village, whole, hamlet],
         ),
-        Bounds::Wide(whole, township) => tx.all(
-            sql!(Posting, "SELECT {p}, m.title, m.number, l.name
+        Bounds::Wide(true, _) => tx.all(
+            sql!(
+                Posting,
+                "SELECT {p}, m.title, m.number, l.name
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
-                 WHERE p.county_id = $1 AND ($6 OR p.township_id = $7) AND p.until_on < $2 AND (p.until_on, p.id) < ($3, $4)
+                 WHERE p.county_id = $1 AND p.until_on < $2 AND (p.until_on, p.id) < ($3, $4)
                  ORDER BY p.until_on DESC, p.id DESC LIMIT $5"
             ),
-            args![today, until, id, rows_max, whole, township],
+            args![today, until, id, rows_max],
+        ),
+        Bounds::Wide(false, township) => tx.all(
+            sql!(
+                Posting,
+                "SELECT {p}, m.title, m.number, l.name
+                 FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
+                     JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
+                 WHERE p.county_id = $1 AND p.township_id = $6 AND p.until_on < $2 AND (p.until_on, p.id) < ($3, $4)
+                 ORDER BY p.until_on DESC, p.id DESC LIMIT $5"
+            ),
+            args![today, until, id, rows_max, township],
         ),
     }
 }

@@ -211,18 +211,31 @@ pub fn list(tx: &mut Tx<'_>, within: Within, after: Option<(Day, ResolutionId)>,
             ),
             args![day, id, rows_max, village, whole, hamlet],
         ),
-        Bounds::Wide(whole, township) => tx.all(
+        Bounds::Wide(true, _) => tx.all(
             sql!(
                 Resolution,
                 "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name
                  FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
                      JOIN place l ON l.county_id = r.county_id AND l.id = r.place_id
                      LEFT JOIN matter s ON s.county_id = m.county_id AND s.id = m.merged_into
-                 WHERE r.county_id = $1 AND ($5 OR r.township_id = $6)
+                 WHERE r.county_id = $1
                    AND COALESCE(s.number, m.number) IS NOT NULL AND (r.resolved_on, r.id) < ($2, $3)
                  ORDER BY r.resolved_on DESC, r.id DESC LIMIT $4"
             ),
-            args![day, id, rows_max, whole, township],
+            args![day, id, rows_max],
+        ),
+        Bounds::Wide(false, township) => tx.all(
+            sql!(
+                Resolution,
+                "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name
+                 FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
+                     JOIN place l ON l.county_id = r.county_id AND l.id = r.place_id
+                     LEFT JOIN matter s ON s.county_id = m.county_id AND s.id = m.merged_into
+                 WHERE r.county_id = $1 AND r.township_id = $5
+                   AND COALESCE(s.number, m.number) IS NOT NULL AND (r.resolved_on, r.id) < ($2, $3)
+                 ORDER BY r.resolved_on DESC, r.id DESC LIMIT $4"
+            ),
+            args![day, id, rows_max, township],
         ),
     }
 }

@@ -62,10 +62,11 @@ pub fn unended(tx: &mut Tx<'_>, today: Day, after: Option<(Day, MeetingId)>) -> 
 
 /// The four venues at which a place of that village met last.
 pub fn venues(tx: &mut Tx<'_>, village: PlaceId, place: PlaceId) -> Result<Vec<String>> {
+    // The state is an expression, so that the village's index leads and not the county's index of states.
     let rows: Vec<(String,)> = tx.all(
         sql!(
             "SELECT venue FROM meeting WHERE county_id = $1 AND village_id = $2 AND place_id = $3 AND held_on IS NOT NULL
-                 AND venue IS NOT NULL AND state = 'closed' GROUP BY venue ORDER BY MAX(held_on) DESC, MAX(created_at) DESC LIMIT 4"
+                 AND venue IS NOT NULL AND state || '' = 'closed' GROUP BY venue ORDER BY MAX(held_on) DESC, MAX(created_at) DESC LIMIT 4"
         ),
         args![village, place],
     )?;

@@ -188,9 +188,7 @@ const WALKS: &[(&str, &str)] = &[
         "SELECT p.name FROM place p WHERE p.county_id = $1 AND p.kind IN",
         "after an upload of outlines, for the places that lack one",
     ),
-    ("SELECT village_id, township_id, SUBSTR(", "the overview is reckoned by the worker, and read by pages as sums"),
-    ("SELECT m.village_id, m.township_id, SUBSTR(", "the same"),
-    ("SELECT p.village_id, p.township_id, ", "the same"),
+    ("SELECT p.village_id, p.township_id, $2, ", "the worker counts the standing facilities for the overview"),
     ("SELECT o.place_id, o.month, ", "places are some hundred rows, and their sums are found by key"),
     ("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1", "the last row of the key"),
     ("SELECT s.account_id,\n", "staff are some thousand rows, and a sheet of links is printed once"),
@@ -281,6 +279,32 @@ fn lists_of_waits_use_the_index_of_their_level_and_count_without_sorting() {
             let sorts = plan.matches("ORDER BY").count();
             assert!(!text.starts_with("SELECT COUNT") || sorts == 0, "{mark}: {plan}");
             assert!(!text.contains("w.due_on > $16") || sorts <= 1, "{mark}: {plan}");
+        }
+    }
+}
+
+#[test]
+fn statements_over_years_of_history_read_one_range_of_an_index() {
+    let ground = ground::on_sqlite();
+    let conn = rusqlite::Connection::open(ground.sqlite.as_ref().unwrap()).unwrap();
+    conn.set_db_config(rusqlite::config::DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true).unwrap();
+    let statements = all();
+    for (mark, range) in [
+        ("SUBSTR(created_on, 1, 7)", "matter_created (county_id=? AND created_on>?"),
+        ("SUBSTR(c.given_on, 1, 7)", "contribution_given (county_id=? AND given_on>?"),
+        ("SUBSTR(i.noted_on, 1, 7)", "inspection_noted (county_id=? AND noted_on>?"),
+        ("n.state IN ($3, ", "need_township (county_id=? AND township_id=? AND state=?"),
+        ("n.door, m.categories, n.category", "need_raised (county_id=? AND village_id=? AND raised_on>?"),
+        ("($9 OR n.id = $7)", "need_private (county_id=? AND raised_on>?"),
+        ("COALESCE(m.number, '') <> ''", "matter_at_work (county_id=? AND (moved_at,id)<"),
+        ("SELECT venue FROM meeting", "meeting_village (county_id=? AND village_id=?"),
+    ] {
+        let found: Vec<&Statement> = statements.iter().filter(|statement| statement.text.contains(mark)).collect();
+        assert!(!found.is_empty(), "{mark}");
+        for statement in found {
+            let mut explained = conn.prepare(&format!("EXPLAIN QUERY PLAN {}", statement.text)).unwrap();
+            let steps: Vec<String> = explained.raw_query().mapped(|step| step.get(3)).map(Result::unwrap).collect();
+            assert!(steps.iter().any(|step| step.contains(range)), "{}: {steps:#?}", statement.place);
         }
     }
 }
