@@ -273,7 +273,15 @@ pub fn list(
     let any = states == ",";
     let category = category.map(Token::as_str);
     match within {
-        Within::County if let Far::Plans(plans) = far => in_plans(tx, plans, category, (at, id), rows_max),
+        Within::County if let Far::Plans([plan]) = far => tx.all(
+            sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+                 WHERE m.county_id = $1 AND m.plan = $4 AND m.number IS NOT NULL AND m.merged_into IS NULL
+                   AND (m.moved_at, m.id) < ($2, $3)
+                   AND (CAST($6 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $6 || ',%')
+                 ORDER BY m.moved_at DESC, m.id DESC LIMIT $5"
+            ),
+            args![at, id, plan.as_str(), rows_max, category],
+        ),
         Within::County if far == Far::AtWork => at_work(tx, None, category, (at, id), rows_max),
         Within::Township(place) if far == Far::AtWork => at_work(tx, Some(place), category, (at, id), rows_max),
         Within::County => tx.all(
@@ -332,31 +340,6 @@ pub fn list(
             args![at, id, any, states, rows_max, category, hamlet, village],
         ),
     }
-}
-
-/// The county's part of [`list`] for some states of the first stage: one page of each state, merged.
-fn in_plans(
-    tx: &mut Tx<'_>,
-    plans: &[PlanState],
-    category: Option<&str>,
-    (at, id): (i64, Uuid),
-    rows_max: u32,
-) -> Result<Vec<ListedMatter>> {
-    let mut lines = Vec::new();
-    for plan in plans {
-        lines.extend(tx.all::<ListedMatter>(
-            sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
-                 WHERE m.county_id = $1 AND m.plan = $4 AND m.number IS NOT NULL AND m.merged_into IS NULL
-                   AND (m.moved_at, m.id) < ($2, $3)
-                   AND (CAST($6 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $6 || ',%')
-                 ORDER BY m.moved_at DESC, m.id DESC LIMIT $5"
-            ),
-            args![at, id, plan.as_str(), rows_max, category],
-        )?);
-    }
-    lines.sort_by_key(|line| std::cmp::Reverse((line.moved_at, line.matter.id.uuid())));
-    lines.truncate(usize::try_from(rows_max).unwrap_or(usize::MAX));
-    Ok(lines)
 }
 
 /// The matters at work in a township, or with `None` in the county. The condition on the stages is that of the index `matter_at_work`.

@@ -248,7 +248,7 @@ pub struct Which<'a> {
 
 impl Which<'_> {
     /// One parameter for each state that a need can have, so that an index finds those that are asked. The rest are NULL.
-    fn states(&self) -> [Option<&'static str>; 5] {
+    fn states(&self) -> [Option<&'static str>; NeedState::ALL.len()] {
         std::array::from_fn(|at| self.states.get(at).copied().map(Token::as_str))
     }
 }
