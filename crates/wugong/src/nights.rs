@@ -17,6 +17,7 @@ use crate::settings::Settings;
 use crate::{Failure, backup, installation, owner};
 use anyhow::{Context, Result, anyhow};
 use clap::Subcommand;
+pub(crate) use folder::no_subfolder;
 use folder::{Damaged, Folder};
 use night::Night;
 use site::frame::W;
@@ -147,7 +148,7 @@ pub(crate) fn reader(settings: &Settings, file: &Path) -> Result<Reader, Failure
 }
 
 /// Whether a file is the index of a night. A folder of nights is an error.
-fn is_night(file: &Path) -> Result<bool, Failure> {
+pub(crate) fn is_night(file: &Path) -> Result<bool, Failure> {
     if Folder::exists(file) {
         let shown = file.display();
         return Err(Failure::unfit(anyhow!("{shown} is a folder; name one night of `wugong nights list {shown}`")));

@@ -1,7 +1,8 @@
 //! `wugong prune-backups`: deletes old archives and nights. It needs no database, so it works after a backup that failed.
 
+use crate::Failure;
 use crate::archive::Reader;
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, anyhow};
 use civic::time::Timestamp;
 use clap::Args;
 use std::path::PathBuf;
@@ -22,7 +23,9 @@ pub struct Prune {
 ///
 /// # Errors
 /// When the folder cannot be read, or a file cannot be deleted. The other files are deleted first.
-pub fn run(prune: &Prune, now: Timestamp) -> Result<String> {
+/// Code 2 for a subfolder of the backups.
+pub fn run(prune: &Prune, now: Timestamp) -> Result<String, Failure> {
+    crate::nights::no_subfolder(&prune.folder)?;
     let shown = prune.folder.display();
     let mut found = Vec::new();
     for entry in std::fs::read_dir(&prune.folder).with_context(|| format!("the folder {shown} cannot be read"))? {
@@ -51,7 +54,7 @@ pub fn run(prune: &Prune, now: Timestamp) -> Result<String> {
         .chain(nights.problems)
         .collect();
     if !failed.is_empty() {
-        bail!("some old backups cannot be deleted: {}", failed.join("; "));
+        return Err(anyhow!("some old backups cannot be deleted: {}", failed.join("; ")).into());
     }
     Ok(format!("Old backups deleted from {shown}: {}.\n{}", found.len(), nights.said))
 }

@@ -3,7 +3,7 @@
 use crate::{Failure, backup, installation};
 use anyhow::{Context, Result, anyhow, bail};
 use civic::hex::{hex, unhex_exact};
-use civic::time::Timestamp;
+use civic::time::{Day, Timestamp};
 use flate2::read::GzDecoder;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -88,6 +88,7 @@ impl Folder {
     /// # Errors
     /// Code 2 when `root` is no folder of pieces, 1 when the lock fails.
     pub fn reading(root: &Path) -> Result<Self, Failure> {
+        no_subfolder(root)?;
         if !Self::exists(root) {
             let shown = root.display();
             return Err(Failure::usage(anyhow!(
@@ -212,6 +213,36 @@ impl Folder {
 /// Whether a file is named like the index of a night.
 pub fn is_index(path: &Path) -> bool {
     path.extension().is_some_and(|end| end == EXTENSION)
+}
+
+/// Whether an index is named as [`Folder::index`] names it. Only such a name tells an age.
+pub fn is_dated(path: &Path) -> bool {
+    let name = path.file_stem().unwrap_or_default().to_string_lossy();
+    let parts = name.strip_prefix("wugong-").and_then(|rest| rest.strip_suffix('Z')?.rsplit_once('-'));
+    parts.is_some_and(|(day, time)| {
+        Day::parse(day).is_some_and(|read| read.to_string() == day)
+            && time.len() == 6
+            && time.bytes().all(|byte| byte.is_ascii_digit())
+    })
+}
+
+/// Refuses `nights` or `pieces` of a folder of pieces with code 2, and names that folder.
+pub fn no_subfolder(path: &Path) -> Result<(), Failure> {
+    let whole = path.canonicalize().unwrap_or_default();
+    match whole.parent() {
+        Some(root)
+            if (whole.ends_with(NIGHTS) || whole.ends_with(PIECES))
+                && Folder::exists(root)
+                && !Folder::exists(path) =>
+        {
+            Err(Failure::usage(anyhow!(
+                "{} is only a part of the backups; name the folder above it, {}",
+                path.display(),
+                root.display()
+            )))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Makes a new file that only its owner can read. It never writes through a link.

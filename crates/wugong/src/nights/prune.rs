@@ -1,13 +1,13 @@
 //! Deletes old nights, and then every piece that no night names.
 
-use super::folder::{Folder, Name};
+use super::folder::{Folder, Name, is_dated};
 use super::night::Night;
 use anyhow::{Context, Result, bail};
 use civic::time::Timestamp;
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// What a prune did to the nights of a folder.
 #[derive(Debug, Default)]
@@ -36,8 +36,22 @@ fn prune(root: &Path, limit: Timestamp, now: Timestamp, pruned: &mut Pruned) -> 
     // The name tells a night's age. A copy of the folder has other file times, and a damaged index tells nothing.
     let (limit, tomorrow) = (folder.index(Timestamp::from_millis(limit.millis().max(0))), now.plus_seconds(86_400));
     let tomorrow = folder.index(tomorrow);
-    let (future, nights): (Vec<PathBuf>, Vec<PathBuf>) =
-        folder.nights()?.into_iter().partition(|path| *path > tomorrow);
+    let mut nights = folder.nights()?;
+    if nights.is_empty() && has_pieces(&folder)? {
+        bail!(
+            "all pieces stay, because {} holds no index of a night. Bring the .night files back, or make a backup",
+            root.display()
+        );
+    }
+    nights.retain(|path| {
+        let why = match (is_dated(path), *path > tomorrow) {
+            (true, false) => return true,
+            (true, true) => "it is dated in the future. Check the clock, or delete that file",
+            (false, _) => "its name tells no age. Save it with `wugong nights archive`, then delete that file",
+        };
+        pruned.problems.push(format!("{} stays, because {why}", path.display()));
+        false
+    });
     let whole = nights.iter().rev().find_map(|path| {
         let night = Night::open(&folder, path).ok()?;
         let sound = night.pieces().into_iter().all(|piece| folder.read(piece).is_ok());
@@ -57,11 +71,18 @@ fn prune(root: &Path, limit: Timestamp, now: Timestamp, pruned: &mut Pruned) -> 
     let swept = sweep(&folder, &named(&folder)?, &mut pruned.problems);
     let swept = swept.with_context(|| format!("the pieces in {}", folder.pieces().display()))?;
     pruned.said = format!("Old nights deleted: {deleted}. Pieces deleted: {swept}.\n");
-    for path in future {
-        let note = format!("{} is dated in the future. Check the clock, or delete that file.\n", path.display());
-        pruned.said.push_str(&note);
-    }
     Ok(())
+}
+
+/// Whether there is any piece. A first backup that failed leaves none.
+fn has_pieces(folder: &Folder) -> Result<bool> {
+    let unread = || format!("the pieces in {}", folder.pieces().display());
+    for (_, shelf) in folder.shelves().with_context(unread)? {
+        if std::fs::read_dir(shelf).with_context(unread)?.next().is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// The pieces that any night needs.

@@ -234,6 +234,26 @@ fn a_prune_keeps_the_newest_whole_night_and_what_an_unreadable_one_may_need() {
     assert!(files(&folder.0.join("pieces")).len() < pieces.len());
     ends(0, place.run(&["nights", "check", root]));
 
+    let undated = ["before-migrate.night", "wugong-keep.night", "wugong-2099-01-04-013000Z.night"];
+    let undated = undated.map(|name| nights[1].with_file_name(name));
+    for path in &undated {
+        fs::copy(&nights[1], path).unwrap();
+    }
+    let said = prune(1, "30").err;
+    assert!(nights[1].exists());
+    for path in &undated {
+        assert!(said.contains(name(path)), "{said}");
+        fs::remove_file(path).expect("it stayed");
+    }
+    let (aside, pieces) = (folder.file("aside"), files(&folder.0.join("pieces")));
+    fs::rename(&nights[1], &aside).unwrap();
+    assert!(prune(1, "30").err.contains("holds no index"));
+    assert_eq!(files(&folder.0.join("pieces")), pieces);
+    fs::rename(&aside, &nights[1]).unwrap();
+    let inner = folder.file("nights");
+    assert!(ends(2, place.run(&["prune-backups", &inner])).err.contains("folder above"));
+    assert!(ends(2, place.run(&["nights", "list", &inner])).err.contains("folder above"));
+
     let newer = archive("wugong-newer.zip", 44);
     prune(0, "30");
     assert!(newer.exists(), "it is the newest backup");
