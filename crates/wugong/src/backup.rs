@@ -292,6 +292,11 @@ pub fn digest_of(name: &str) -> Option<[u8; 32]> {
 
 /// What the terminal says of it.
 pub fn words(made: &Made) -> String {
+    contents(made) + "Keep it where nobody else can read it: people's names and the secret are in it.\n"
+}
+
+/// Its size, and the last seal of each county.
+pub(crate) fn contents(made: &Made) -> String {
     let mut text = format!(
         "{} holds {} rows and {} files ({} KiB).\n",
         made.path.display(),
@@ -306,6 +311,5 @@ pub fn words(made: &Made) -> String {
             county.code, county.name, county.sealed, county.head
         );
     }
-    text.push_str("Keep it where nobody else can read it: people's names and the secret are in it.\n");
     text
 }

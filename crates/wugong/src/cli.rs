@@ -354,25 +354,25 @@ fn run(cli: Cli) -> Result<(), Failure> {
         }
         Command::County(CountyCommand::Create(create)) => say(&crate::county::create(&settings, &create)?),
         Command::County(CountyCommand::Host { host, county }) => {
-            let db = serve::ready(&settings, false)?;
-            let county = installation::county(&db, county.as_deref())?;
-            say(&crate::county::set_host(&db, &county, &host)?)
+            crate::custody::with_county(&settings, county.as_deref(), |db, county| {
+                crate::county::set_host(db, county, &host)
+            })
         }
         Command::County(CountyCommand::Phone { number, county }) => {
-            let db = serve::ready(&settings, false)?;
-            let county = installation::county(&db, county.as_deref())?;
-            say(&crate::county::set_phone(&db, &county, number.as_deref())?)
+            crate::custody::with_county(&settings, county.as_deref(), |db, county| {
+                crate::county::set_phone(db, county, number.as_deref())
+            })
         }
         Command::County(CountyCommand::Link { login, county }) => {
-            let db = serve::ready(&settings, false)?;
-            let county = installation::county(&db, county.as_deref())?;
-            say(&crate::county::link(&settings, &db, &county, &login)?)
+            crate::custody::with_county(&settings, county.as_deref(), |db, county| {
+                crate::county::link(&settings, db, county, &login)
+            })
         }
         Command::County(CountyCommand::Custody(command)) => crate::custody::run(&settings, &command),
         Command::County(CountyCommand::ResetFactors { login, county }) => {
-            let db = serve::ready(&settings, false)?;
-            let county = installation::county(&db, county.as_deref())?;
-            say(&crate::county::reset_factors(&db, &county, &login)?)
+            crate::custody::with_county(&settings, county.as_deref(), |db, county| {
+                crate::county::reset_factors(db, county, &login)
+            })
         }
         Command::County(CountyCommand::Many(command)) => command.run(&settings),
         Command::Verify { file: Some(file), inputs, lang, .. } if !inputs.is_empty() => {

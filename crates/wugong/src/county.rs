@@ -179,6 +179,11 @@ fn read_code(typed: &str) -> String {
     if code.len() == 6 { format!("{code}000000") } else { code }
 }
 
+/// Whether the operator typed this code, in 6 or 12 digits.
+pub(crate) fn is_code(code: &str, typed: &str) -> bool {
+    code == typed || code == read_code(typed)
+}
+
 /// A running server may hold the first county for the only one, and that for a moment longer than its host name is set.
 fn wait_for_servers(there: &[County]) {
     if there.len() == 1 {

@@ -3,18 +3,20 @@
 mod arrive;
 pub(crate) mod changes;
 pub(crate) mod excerpt;
+mod proof;
+mod redirect;
 mod stage;
 
 use crate::backup::{self, Made};
 use crate::cli::say;
 use crate::settings::Settings;
-use crate::{Failure, installation, restore, serve};
+use crate::{Failure, installation, serve};
 use anyhow::{Context, anyhow};
-use axum::http::Uri;
 use civic::id::CountyId;
 use civic::people::sign_in::Secret;
 use civic::retirement::Function;
 use clap::{Args, Subcommand};
+use std::collections::BTreeSet;
 use std::fs::{File, TryLockError};
 use std::path::{Path, PathBuf};
 use store::custody::{Custody, State};
@@ -95,6 +97,7 @@ pub fn run(settings: &Settings, command: &Command) -> Result<(), Failure> {
     match command {
         Command::Backup { target, which } => {
             let (db, county) = find(settings, which)?;
+            vacant(target)?;
             report(&excerpt::write(settings, &db, &county, target)?, "")
         }
         Command::Restore(arrival) => say(&arrive::restore(settings, arrival)?),
@@ -102,9 +105,7 @@ pub fn run(settings: &Settings, command: &Command) -> Result<(), Failure> {
         Command::MoveOut { target, which } => {
             alone(settings, which, |db, county| move_out(settings, db, county, target))
         }
-        Command::Redirect { address, which } => {
-            alone(settings, which, |db, county| redirect(settings, db, county, address))
-        }
+        Command::Redirect { address, which } => redirect::run(settings, which.county.as_deref(), address),
         Command::Close { folder, which } => alone(settings, which, |db, county| close(settings, db, county, folder)),
         Command::Resume { take_back, which } => {
             alone(settings, which, |db, county| resume(settings, db, county, *take_back))
@@ -135,6 +136,32 @@ fn alone(
 /// Where a county stands at this installation.
 pub fn state(db: &Db, county: CountyId) -> store::Result<State> {
     Ok(db.read_now(county, store::custody::get)?.state)
+}
+
+/// Runs a command on the named county and prints its answer. If the county takes no writes, the error says why and what helps.
+pub(crate) fn with_county(
+    settings: &Settings,
+    named: Option<&str>,
+    work: impl FnOnce(&Db, &County) -> Result<String, Failure>,
+) -> Result<(), Failure> {
+    let db = serve::ready(settings, false)?;
+    let county = installation::county(&db, named)?;
+    let failure = match work(&db, &county) {
+        Ok(said) => return say(&said),
+        Err(failure) if failure.is_busy() => failure,
+        Err(failure) => return Err(failure),
+    };
+    let why = match state(&db, county.id) {
+        Ok(State::Paused) => {
+            "is paused. Wait for the command that is at work on it; if that was killed, run `wugong county resume`"
+        }
+        Ok(State::Moved) => {
+            "has moved out. Make the change at its new installation; if it runs nowhere else, `wugong county resume --take-back` opens it"
+        }
+        Ok(State::Closed) => "has closed. `wugong county resume --take-back` opens it again",
+        Ok(State::Open | State::Pausing) | Err(_) => return Err(failure),
+    };
+    Err(anyhow!("nothing was changed, because {} {why}", county.name).into())
 }
 
 /// The key of a county, as the servers have it. It never makes a secret.
@@ -231,7 +258,8 @@ fn seal(db: &Db, county: CountyId) -> store::Result<()> {
 
 /// Says what an archive holds and what comes next. Missing files make the command fail, as they do a backup.
 fn report(made: &Made, next: &str) -> Result<(), Failure> {
-    say(&format!("{}{next}", backup::words(made)))?;
+    let care = "Keep it where nobody else can read it: people's names and the county's key are in it.";
+    say(&format!("{}{care}\n{next}", backup::contents(made)))?;
     if made.missing.is_empty() {
         return Ok(());
     }
@@ -251,8 +279,39 @@ fn no_photo_waits(db: &Db, county: &County) -> Result<(), Failure> {
     }
 }
 
+/// Writes the archive of a move anew, in the place of one that lacks the files `lacked`.
+fn write_again(
+    settings: &Settings,
+    db: &Db,
+    county: &County,
+    target: &Path,
+    lacked: &[String],
+) -> Result<Made, Failure> {
+    let name = target.file_name().unwrap_or_default().to_string_lossy();
+    let beside = target.with_file_name(format!(".{name}.again"));
+    // Left by a command that was killed.
+    let _ = std::fs::remove_file(&beside);
+    let made = excerpt::write(settings, db, county, &beside)?;
+    let lacked: BTreeSet<&String> = lacked.iter().collect();
+    if made.missing.iter().any(|file| !lacked.contains(file)) {
+        std::fs::remove_file(&beside)?;
+        return Err(anyhow!(
+            "{} stays, because it holds files that are unreadable here now; bring those back too",
+            target.display()
+        )
+        .into());
+    }
+    let named = std::fs::rename(&beside, target).and_then(|()| backup::sync_folder(target));
+    named.with_context(|| format!("{} cannot be replaced", target.display()))?;
+    Ok(Made { path: target.to_owned(), ..made })
+}
+
 fn move_out(settings: &Settings, db: &Db, county: &County, target: &Path) -> Result<(), Failure> {
-    vacant(target)?;
+    let earlier = changes::stopped(settings, &db.read_now(county.id, store::custody::get)?)?;
+    let lacked = earlier.and_then(|stopped| proof::lacking(target, county, stopped));
+    if lacked.is_none() {
+        vacant(target)?;
+    }
     excerpt::secret(settings)?;
     if state(db, county.id)? == State::Closed {
         return Err(Failure::usage(anyhow!("{} has closed; `wugong county backup` writes its archive", county.name)));
@@ -263,43 +322,21 @@ fn move_out(settings: &Settings, db: &Db, county: &County, target: &Path) -> Res
         // One may have come while the pause began.
         no_photo_waits(db, county)?;
         seal(db, county.id)?;
-        let made = excerpt::write(settings, db, county, target)?;
+        let stopped = earlier.unwrap_or_else(|| installation::now().millis());
+        let made = match &lacked {
+            Some(lacked) => write_again(settings, db, county, target, lacked)?,
+            None => excerpt::write(settings, db, county, target)?,
+        };
         change(db, county.id, move |old| Custody { state: State::Moved, host: host.clone(), ..old })?;
-        changes::note(settings, db, county.id)?;
+        changes::note_left(settings, db, county.id, Some(stopped))?;
         Ok(made)
     })?;
-    report(
-        &made,
-        "The county takes no more writes here. Run `wugong county move-in` at the new installation, then `wugong county redirect` here.\n",
-    )
-}
-
-/// Scheme, host and port of an address that has nothing else, and the host alone.
-fn origin(address: &str) -> Option<(String, String)> {
-    let address = address.trim().trim_end_matches('/').to_ascii_lowercase();
-    let uri: Uri = address.parse().ok()?;
-    let scheme = uri.scheme_str().filter(|scheme| ["https", "http"].contains(scheme))?;
-    let host = uri.host().filter(|host| !host.is_empty())?;
-    let port = uri.port_u16().map(|port| format!(":{port}")).unwrap_or_default();
-    (address == format!("{scheme}://{host}{port}")).then(|| (address.clone(), host.to_owned()))
-}
-
-fn redirect(settings: &Settings, db: &Db, county: &County, address: &str) -> Result<(), Failure> {
-    let (address, host) = origin(address).ok_or_else(|| {
-        Failure::usage(anyhow!("`{address}` is no address of a site; write it as https://wugong.example.cn"))
-    })?;
-    if state(db, county.id)? != State::Moved {
-        return Err(Failure::usage(anyhow!("{} has not moved out; run `wugong county move-out` first", county.name)));
-    }
-    if county.host.as_deref().is_some_and(|own| own.eq_ignore_ascii_case(&host)) {
-        return Err(Failure::usage(anyhow!(
-            "{host} is the county's name here, so the link would lead to itself. To keep the name, point it at the new servers"
-        )));
-    }
-    let said = format!("Every link of {} now leads to {address}.\n", county.name);
-    change(db, county.id, move |old| Custody { address: Some(address.clone()), ..old })?;
-    changes::note(settings, db, county.id)?;
-    say(&said)
+    let next = if made.missing.is_empty() {
+        "Run `wugong county move-in` at the new installation, then `wugong county redirect` here."
+    } else {
+        "Some files are unreadable. Bring them back and repeat this command before `wugong county move-in`."
+    };
+    report(&made, &format!("The county takes no more writes here. {next}\n"))
 }
 
 fn close(settings: &Settings, db: &Db, county: &County, folder: &Path) -> Result<(), Failure> {
@@ -329,6 +366,7 @@ fn close(settings: &Settings, db: &Db, county: &County, folder: &Path) -> Result
     installation::make_private(folder)?;
     let made = paused(db, county.id, || {
         seal(db, county.id)?;
+        let stopped = installation::now().millis();
         // One log line for each copied page would bury what the command says.
         let silent = tracing::subscriber::NoSubscriber::default();
         let pages = folder.join(format!("public-{code}"));
@@ -341,7 +379,7 @@ fn close(settings: &Settings, db: &Db, county: &County, folder: &Path) -> Result
             note: note.clone(),
             ..old
         })?;
-        changes::note(settings, db, county.id)?;
+        changes::note_left(settings, db, county.id, Some(stopped))?;
         Ok(made)
     })?;
     report(
@@ -390,46 +428,28 @@ fn delete_copies(settings: &Settings, county: &County, proof: &Path) -> anyhow::
 fn forget(settings: &Settings, db: &Db, county: &County, archive: &Path) -> Result<(), Failure> {
     let custody = db.read_now(county.id, store::custody::get)?;
     if custody.state != State::Closed && custody.address.is_none() {
-        return Err(Failure::usage(anyhow!("{} is neither closed nor redirected, so its data stays", county.name)));
+        let why = match custody.state {
+            State::Moved => "has moved out, but its links lead nowhere yet; run `wugong county redirect` first",
+            _ => "has neither moved out nor closed, so its data stays",
+        };
+        return Err(Failure::usage(anyhow!("{} {why}", county.name)));
     }
-    let head = db.read_now(county.id, store::record::export::head)?;
-    if !restore::as_promised(&arrive::open(settings, archive)?.manifest, &county.id.to_string(), head) {
-        return Err(Failure::usage(anyhow!(
-            "{} does not hold {} up to its last seal. `wugong county backup` writes an archive that does",
-            archive.display(),
-            county.name
-        )));
+    proof::check(settings, db, county, &custody, archive)?;
+    let mut said = format!("The rows of {} are deleted. A worker deletes its files within eight days.\n", county.name);
+    if custody.state == State::Moved {
+        let label = redirect::label(&custody);
+        said.push_str(&format!("To correct its redirect, run `wugong county redirect ADDRESS --county {label}`.\n"));
+    }
+    if installation::counties(db)?.len() == 1 {
+        said.push_str(
+            "No county is left, so no new backup replaces the last one, and no prune deletes it. Stop the timer with \
+             `systemctl disable --now wugong-backup.timer`, and delete the backups and their copies. Keep the archive that you named.\n",
+        );
     }
     delete_copies(settings, county, archive)?;
     changes::note_forgotten(settings, custody)?;
     store::copy::county::remove(&settings.database, county.id).context("the rows of the county")?;
     // The new version tells the servers.
     change(db, county.id, |old| Custody { wrapped_key: None, ..old })?;
-    say(&format!("The rows of {} are deleted. A worker deletes its files within eight days.\n", county.name))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_address_is_a_site_and_nothing_else() {
-        assert_eq!(
-            origin(" https://New.example.cn/ "),
-            Some(("https://new.example.cn".into(), "new.example.cn".into()))
-        );
-        assert_eq!(origin("http://127.0.0.1:8081").unwrap().0, "http://127.0.0.1:8081");
-        for bad in [
-            "",
-            "new.example.cn",
-            "ftp://a.cn",
-            "https://a.cn/x",
-            "https://a.cn?x",
-            "https://u@a.cn",
-            "https://a.cn:x",
-            "https://a b",
-        ] {
-            assert_eq!(origin(bad), None, "{bad}");
-        }
-    }
+    say(&said)
 }

@@ -25,6 +25,10 @@ impl Failure {
     pub fn is_said(&self) -> bool {
         self.error.to_string().is_empty()
     }
+    /// Whether the store answered "busy". It does so too for a county that takes no writes.
+    pub(crate) fn is_busy(&self) -> bool {
+        matches!(self.error.downcast_ref::<store::Error>(), Some(store::Error::Busy))
+    }
     /// The record was altered; what exactly was printed already.
     pub fn altered() -> Self {
         Self { code: 3, error: anyhow::anyhow!("the record does not add up") }

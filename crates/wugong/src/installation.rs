@@ -159,7 +159,9 @@ pub fn county(db: &Db, named: Option<&str>) -> Result<County> {
         },
         Some(word) => all
             .iter()
-            .find(|c| c.division_code == word || c.name == word || c.host.as_deref() == Some(word))
+            .find(|c| {
+                crate::county::is_code(&c.division_code, word) || c.name == word || c.host.as_deref() == Some(word)
+            })
             .cloned()
             .ok_or_else(|| anyhow!("there is no county {word}; there are: {}", list())),
     }

@@ -4,6 +4,7 @@ use super::address;
 use super::create_all::CreateAll;
 use super::setting::{self, SetGateway, SetQuietHours};
 use crate::cli::say;
+use crate::custody::with_county;
 use crate::settings::Settings;
 use crate::{Failure, installation, serve};
 use clap::Subcommand;
@@ -40,28 +41,18 @@ pub enum Many {
 impl Many {
     /// Runs the command and prints its answer.
     pub(crate) fn run(&self, settings: &Settings) -> Result<(), Failure> {
-        let open = |named: Option<&str>| -> Result<(Db, County), Failure> {
-            let db = serve::ready(settings, false)?;
-            let county = installation::county(&db, named)?;
-            Ok((db, county))
-        };
         match self {
             Self::CreateAll(create) => create.run(settings),
             Self::Address { address: typed, county } => {
-                let (db, county) = open(county.as_deref())?;
-                match typed {
-                    Some(typed) => say(&address::change(settings, &db, &county, typed)?),
-                    None => say(&format!("{}\n", address::of(settings, county.host.as_deref()))),
-                }
+                with_county(settings, county.as_deref(), |db, county| match typed {
+                    Some(typed) => address::change(settings, db, county, typed),
+                    None => Ok(format!("{}\n", address::of(settings, county.host.as_deref()))),
+                })
             }
             Self::Gateway(set) => {
-                let (db, county) = open(set.county.as_deref())?;
-                say(&set.run(settings, &db, &county)?)
+                with_county(settings, set.county.as_deref(), |db, county| set.run(settings, db, county))
             }
-            Self::QuietHours(set) => {
-                let (db, county) = open(set.county.as_deref())?;
-                say(&set.run(&db, &county)?)
-            }
+            Self::QuietHours(set) => with_county(settings, set.county.as_deref(), |db, county| set.run(db, county)),
             Self::List { json } => list(settings, *json),
         }
     }

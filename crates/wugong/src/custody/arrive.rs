@@ -53,8 +53,9 @@ fn choose(reader: &Reader, named: Option<&str>, here: &[County]) -> Result<Count
     let all = &reader.manifest.counties;
     let by_host =
         |id: &str, word: &str| here.iter().any(|one| one.host.as_deref() == Some(word) && one.id.to_string() == id);
-    let mut found =
-        all.iter().filter(|of| named.is_none_or(|word| of.code == word || of.name == word || by_host(&of.id, word)));
+    let mut found = all.iter().filter(|of| {
+        named.is_none_or(|word| crate::county::is_code(&of.code, word) || of.name == word || by_host(&of.id, word))
+    });
     match (found.next(), found.next()) {
         (Some(of), None) => {
             CountyId::parse(&of.id).ok_or_else(|| Failure::unfit(anyhow!("{} is no id of a county", of.id)))
@@ -104,6 +105,18 @@ pub(super) fn move_in(settings: &Settings, arrival: &Arrival, host: Option<&str>
         && !matches!(super::state(&db, id)?, State::Moved | State::Closed)
     {
         return refused(format!("{} is here already; `wugong county restore` takes it back to an archive", live.name));
+    }
+    if let Some(live) = live {
+        let kept = db.read_now(id, store::record::export::head)?.map_or(0, |(sealed, _)| sealed);
+        let brought = reader.manifest.counties.iter().find(|of| of.id == id.to_string()).map_or(0, |of| of.sealed);
+        if brought < kept {
+            return refused(format!(
+                "the archive has fewer sealed entries ({brought}) than the copy of {} here ({kept}). Take a new archive with \
+                 `wugong county move-out` where the county runs. If it runs nowhere else, `wugong county resume --take-back` opens this \
+                 copy, and `wugong county restore` can then take it back to the older archive",
+                live.name
+            ));
+        }
     }
     if !others.is_empty() && db.engine() == Engine::Sqlite {
         return refused("a SQLite file holds one county; several need PostgreSQL".to_owned());

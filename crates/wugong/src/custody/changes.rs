@@ -26,6 +26,9 @@ struct Change {
     note: Option<String>,
     /// The county's rows are deleted.
     forgotten: bool,
+    /// Milliseconds. The county has taken no write since. Only for one that has left.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    stopped: Option<i64>,
 }
 
 fn parse(line: &str) -> Option<(CountyId, State, Change)> {
@@ -41,18 +44,33 @@ pub(crate) fn is_one(line: &str) -> bool {
 
 /// Notes the custody that a county has now.
 pub(super) fn note(settings: &Settings, db: &Db, county: CountyId) -> Result<()> {
-    append(settings, db.read_now(county, store::custody::get)?, false)
+    note_left(settings, db, county, None)
+}
+
+/// As [`note`], with the millisecond since which the county has taken no write, if that is known.
+pub(super) fn note_left(settings: &Settings, db: &Db, county: CountyId, stopped: Option<i64>) -> Result<()> {
+    append(settings, db.read_now(county, store::custody::get)?, false, stopped)
+}
+
+/// The millisecond since which a county that has left has taken no write. `None` if the log has no line for its present custody.
+pub(super) fn stopped(settings: &Settings, custody: &Custody) -> Result<Option<i64>> {
+    let log = crate::backup::there(&settings.data.join(erase_again::NAME))?.unwrap_or_default();
+    let text = String::from_utf8_lossy(&log);
+    let present = text.lines().filter_map(parse).filter(|(county, state, change)| {
+        state.has_left() && (*county, *state, change.version) == (custody.county, custody.state, custody.version)
+    });
+    Ok(present.map(|(.., change)| change.stopped.unwrap_or(change.at)).max())
 }
 
 /// Notes that a county is forgotten, before its rows go: afterwards nobody could repeat the command.
 pub(super) fn note_forgotten(settings: &Settings, before: Custody) -> Result<()> {
-    append(settings, Custody { version: before.version + 1, ..before }, true)
+    append(settings, Custody { version: before.version + 1, ..before }, true, None)
 }
 
-fn append(settings: &Settings, custody: Custody, forgotten: bool) -> Result<()> {
+fn append(settings: &Settings, custody: Custody, forgotten: bool, stopped: Option<i64>) -> Result<()> {
     let Custody { county, state, host, address, note, version, .. } = custody;
     let at = installation::now().millis();
-    let change = Change { at, custody: state.as_str().to_owned(), version, host, address, note, forgotten };
+    let change = Change { at, custody: state.as_str().to_owned(), version, host, address, note, forgotten, stopped };
     let line = format!("{county} {}\n", serde_json::to_string(&change)?);
     let path = settings.data.join(erase_again::NAME);
     let mut options = std::fs::OpenOptions::new();

@@ -7,12 +7,14 @@ use civic::people::resident;
 use civic::record::Verb;
 use civic::retirement::{Function, announce};
 use civic::time::Day;
+use sha2::{Digest, Sha256};
 use site::frame::{Sealed, county_secret};
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 use store::custody::State;
+use store::files::{File, FileKind, Folder};
 use store::people::county::County;
 use store::people::{county_setting, subscription};
 use store::{Db, Options, Quiet};
@@ -142,7 +144,8 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     let source = if backup == ["backup"] { night(program) } else { archive.clone() };
     by_hand(&db, &county, "UPDATE subscription SET next_on = '2099-01-04' WHERE county_id = $1");
     by_hand(&db, &county, "UPDATE job SET state = 'done' WHERE county_id = $1 AND kind = 'roster.remind'");
-    run(program, 0, &["county", "gateway", GATEWAY, "--county", code]);
+    run(program, 0, &["county", "gateway", GATEWAY, "--county", &code[..6]]);
+    run(program, 2, &["county", "backup", &archive, "--county", code]);
     assert_eq!(ask(program, &need(host, &village, 2)).0, 303);
     installation::deed(&db, &county, move |deed| {
         let need = deed.get(first)?;
@@ -159,7 +162,7 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
 
     meanwhile();
     let safety = file(program, "safety.zip");
-    run(program, 0, &["county", "restore", &source, "--county", code, "--safety", &safety]);
+    run(program, 0, &["county", "restore", &source, "--county", &code[..6], "--safety", &safety]);
     assert!(!program.data.join("night.restoring").exists());
     assert_eq!(db.read_now(county.id, county_setting::gateway).unwrap().unwrap().url, GATEWAY);
     for sent in [
@@ -224,17 +227,33 @@ fn moves(name: &str, from: Option<String>, to: Option<String>) {
     installation::deed(&db, &county, move |deed| deed.tx.run(photo, store::args![[0_u8; 32]])).unwrap();
     assert!(run(&old, 2, &["county", "move-out", &archive]).contains("confirm or delete"));
     by_hand(&db, &county, "DELETE FROM pile_photo WHERE county_id = $1");
+    installation::deed(&db, &county, |deed| {
+        let (digest, media_type) = (Sha256::digest(b"a picture").into(), "image/png".into());
+        let away = File { id: deed.id(), digest, media_type, bytes_len: 9, kind: FileKind::Scan, created_at: deed.now };
+        store::files::put(deed.tx, &away)
+    })
+    .unwrap();
 
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
     let outside = Arc::new(Outside::default());
     runtime.spawn(person(old.address, 0, outside.clone()));
     wait_for("a need", || outside.count.load(Ordering::SeqCst) > 0);
-    run(&old, 0, &["county", "move-out", &archive]);
+    assert!(run(&old, 1, &["county", "move-out", &archive]).contains("repeat this command"));
     wait_for("a refusal", || outside.again.load(Ordering::SeqCst) > 0);
     drop(runtime);
     let late = db.write_now(county.id, |tx| Ok::<_, store::Error>(tx.commit_quiet(Quiet::Nothing, ())));
     assert_eq!(late, Err(store::Error::Busy), "the store itself refuses");
     assert_eq!(ask(&old, &get("/", "old.example.cn")).0, 200, "public pages stay until the redirect");
+    let lacking = file(&old, "lacking.zip");
+    std::fs::copy(&archive, &lacking).unwrap();
+    Folder::open(&old.data.join("files")).unwrap().keep(b"a picture").unwrap();
+    run(&old, 0, &["county", "move-out", &archive]);
+    assert!(Reader::open(Path::new(&archive)).unwrap().manifest.missing.is_empty());
+    run(&old, 2, &["county", "move-out", &archive]);
+    for [command, value] in [["quiet-hours", "22-6"], ["host", "c.example.cn"]] {
+        assert!(run(&old, 1, &["county", command, value]).contains("has moved out"));
+    }
+    assert!(run(&old, 2, &["county", "move-in", &before]).contains("fewer sealed entries"));
 
     let data = old.data.join("new");
     let database = to.unwrap_or_else(|| data.join("wugong.db").display().to_string());
@@ -262,7 +281,10 @@ fn moves(name: &str, from: Option<String>, to: Option<String>) {
     let sealed = there.read_now(county.id, county_setting::gateway).unwrap().unwrap().sealed_secret;
     assert!(Sealed::GATEWAY.open(&key, GATEWAY, &sealed).is_some(), "the worker opens it with the county's old key");
 
-    run(&old, 2, &["county", "forget", &archive]);
+    assert!(run(&old, 2, &["county", "forget", &archive]).contains("county redirect"));
+    assert!(run(&old, 2, &["county", "redirect", &format!("http://{}", old.address)]).contains("lead to itself"));
+    let own = ["county", "redirect", "https://old.example.cn:443", "--base-url", "https://old.example.cn"];
+    assert!(run(&old, 2, &own).contains("lead to itself"));
     run(&old, 2, &["county", "resume"]);
     run(&old, 0, &["county", "redirect", "https://new.example.cn"]);
     let leads_on = || {
@@ -270,7 +292,9 @@ fn moves(name: &str, from: Option<String>, to: Option<String>) {
         assert_eq!((status, to), (308, format!("https://new.example.cn{slip}")));
     };
     leads_on();
-    let proof = night(&old);
+    for (unfit, why) in [(&night(&old), "is a night"), (&before, "was made before"), (&lacking, "lacks 1 files")] {
+        assert!(run(&old, 2, &["county", "forget", unfit]).contains(why), "{why}");
+    }
     assert_eq!(
         count(&db, &county, "SELECT COUNT(*) FROM backup WHERE county_id = $1"),
         1,
@@ -286,16 +310,17 @@ fn moves(name: &str, from: Option<String>, to: Option<String>) {
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();
         std::fs::write(path, "rows").unwrap();
     }
-    run(&old, 0, &["county", "forget", &proof]);
+    assert!(run(&old, 0, &["county", "forget", &archive]).contains("wugong-backup.timer"));
+    run(&old, 0, &["county", "redirect", "https://right.example.cn"]);
     assert_eq!(copies.map(|path| path.exists()), [false, false, true]);
     let (again, said) = restored(&old, &before);
-    assert!(said.contains("is moved to https://new.example.cn. Its rows are not here."), "{said}");
+    assert!(said.contains("is moved to https://right.example.cn. Its rows are not here."), "{said}");
     assert!(!run(&again, 0, &["county", "list"]).contains(FIRST));
     assert!(installation::counties(&db).unwrap().is_empty());
     assert_eq!(count(&db, &county, NEEDS), 0);
     old.kill();
     old.start();
-    assert_eq!(ask(&old, &get("/m/1?a=b", "old.example.cn")).1, "https://new.example.cn/m/1?a=b");
+    assert_eq!(ask(&old, &get("/m/1?a=b", "old.example.cn")).1, "https://right.example.cn/m/1?a=b");
 }
 
 #[test]
@@ -321,7 +346,15 @@ fn closes(name: &str, database: Option<String>) {
         deed.put(&notice.unwrap(), Verb::Post)
     })
     .unwrap();
+    // This archive has the last seal, as one from before a secret ballot has.
+    while db.read_now(county.id, store::record::seal::any).unwrap() {
+        db.write_now(county.id, store::record::seal::waiting).unwrap();
+    }
+    let early = file(&program, "early.zip");
+    run(&program, 0, &["county", "backup", &early]);
     run(&program, 0, &["county", "close", &folder]);
+    assert!(run(&program, 2, &["county", "forget", &early]).contains("was made before"));
+    assert!(run(&program, 1, &["county", "phone", "12345"]).contains("has closed"));
     let gone = || ask(&program, &get("/", "a.example.cn"));
     assert!(gone().0 == 410 && gone().2.contains("镇便民中心"));
     assert!(Path::new(&folder).join(format!("public-{FIRST}/index.html")).exists());
