@@ -54,7 +54,7 @@ impl Tally {
     }
 }
 
-/// What was counted of one county.
+/// The counters of one county.
 #[derive(Default)]
 struct OfCounty {
     classes: [u64; 5],

@@ -1,5 +1,5 @@
-//! The fence before a county that is paused, moved or closed. Whoever asks here holds the county's write lock, and so does whoever raises
-//! the fence. So a write commits before the fence stands, or it is refused.
+//! Refuses writes to a county that is paused, moved or closed. The driver checks the fence under the county's write lock.
+//! The command that raises the fence takes the same lock. So a write either commits before that command, or is refused.
 
 #![expect(clippy::disallowed_types, reason = "the driver asks outside of any unit of work")]
 

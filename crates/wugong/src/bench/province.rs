@@ -236,7 +236,7 @@ impl Running {
         Ok(Spent { program: millis(processor_time(self.server.id())?), database })
     }
 
-    /// What was spent since `before`, for one of so many `units`.
+    /// The processor time since `before`, divided by `units`.
     fn since(&self, before: Spent, units: f64) -> Result<Spent> {
         let now = self.spent()?;
         Ok(Spent {

@@ -29,7 +29,7 @@ fn place(address: &str) -> Option<(String, Option<u16>)> {
     Some((host.to_owned(), uri.port_u16().filter(|port| ![80, 443].contains(port))))
 }
 
-/// What is left to name a forgotten county by: its host name, or else its id.
+/// The name of a forgotten county in commands: its host name, or else its id.
 pub(super) fn label(custody: &Custody) -> String {
     custody.host.clone().unwrap_or_else(|| custody.county.to_string())
 }

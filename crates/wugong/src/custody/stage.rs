@@ -44,7 +44,7 @@ pub(super) struct Stage {
     pub(super) county: County,
     /// Its key; `None` if the archive was made before its installation had a secret.
     pub(super) key: Option<Secret>,
-    /// What was found, for the terminal.
+    /// The report on the archive, which the command prints.
     pub(super) said: String,
     /// Persons and texts that were erased again.
     pub(super) erased: usize,

@@ -183,7 +183,7 @@ pub(super) fn grow(book: &mut Book, course: &mut Course<'_>, resolution: &Resolu
     grow_to(book, course, resolution, (far, yuan))
 }
 
-/// A project that is told to its very end. What was chosen must cost at least [`LEAST_YUAN`].
+/// Takes a project through all its steps. The chosen option must cost at least [`LEAST_YUAN`].
 pub(super) fn complete(book: &mut Book, course: &mut Course<'_>, resolution: &Resolution) -> Result<()> {
     let yuan = course.story.options.first().map_or(0, |choice| choice.yuan);
     grow_to(book, course, resolution, (Far::Ended(End::Accounted), yuan))

@@ -142,8 +142,8 @@ impl Worker {
         requests.serve(|county, _| Ok(self.exchange_in(county)? > 0))
     }
 
-    /// Does some jobs of the next county on an agenda of [`Work::Jobs`]; `false` when none is due. What is due on the agenda of
-    /// [`Work::Alerts`] goes before each job.
+    /// Does some jobs of the next county on an agenda of [`Work::Jobs`]; `false` when none is due.
+    /// Before each job, it sends the alerts that are due.
     pub fn next_jobs(&self, jobs: &mut Agenda, alerts: &mut Agenda, port: &dyn Port) -> bool {
         let mut urgent = || {
             while alerts.serve(|county, _| {

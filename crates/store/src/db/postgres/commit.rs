@@ -42,7 +42,7 @@ pub(super) fn run(client: &mut postgres::Client, writes: bool, mirrored: bool) -
         return Ok(());
     };
     Err(match error.code() {
-        // What was only read can be read again.
+        // A read-only transaction is safe to repeat.
         _ if !writes => Failed::Nothing,
         Some(state) if conflict(state) => Failed::Nothing,
         Some(state) if state.code() == "XX000" && HEARD.get() == Heard::Race => Failed::Nothing,
