@@ -37,7 +37,7 @@ pub mod wait;
 pub mod week;
 pub mod wording;
 
-pub use frame::{App, Route, Setup, router};
+pub use frame::{App, Front, Route, Setup, router};
 
 /// Every route of the site, with the action it needs.
 pub fn routes() -> Vec<Route> {

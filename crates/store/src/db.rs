@@ -183,6 +183,8 @@ struct Inner {
     counters: Arc<Counters>,
     /// Where a server answers stamps.
     stamps: Option<postgres::Stamps>,
+    /// SQLite's write-ahead log, for stamps. SQLite puts no lock on that file, and deletes it only when the last connection closes.
+    log: std::sync::OnceLock<std::fs::File>,
     hints: Arc<hints::Hints>,
 }
 
@@ -202,13 +204,14 @@ impl Db {
     pub fn open(options: &Options) -> Result<Self> {
         let counters = Arc::new(Counters::default());
         let hints: Arc<hints::Hints> = Arc::default();
+        let log = std::sync::OnceLock::new();
         let threads = options.threads.clamp(1, 64);
         let (write, writes) = crossbeam_channel::bounded(QUEUE_MAX);
         if options.url.starts_with("postgres://") || options.url.starts_with("postgresql://") {
             let stamps = Some(postgres::start(&options.url, threads, &writes, &counters)?);
             let (url, read) = (options.url.clone(), write.clone());
             Ok(Self(
-                Arc::new(Inner { engine: Engine::Postgres, url, write, read, counters, stamps, hints }),
+                Arc::new(Inner { engine: Engine::Postgres, url, write, read, counters, stamps, log, hints }),
                 Fences::Hold,
             ))
         } else {
@@ -217,7 +220,7 @@ impl Db {
             sqlite::start(&path, threads, writes, &reads, &counters)?;
             let url = options.url.clone();
             Ok(Self(
-                Arc::new(Inner { engine: Engine::Sqlite, url, write, read, counters, stamps: None, hints }),
+                Arc::new(Inner { engine: Engine::Sqlite, url, write, read, counters, stamps: None, log, hints }),
                 Fences::Hold,
             ))
         }
@@ -366,8 +369,11 @@ impl Db {
         reason = "compared with the time of a file, and with nothing that a rule looks at"
     )]
     fn log_stamp(&self) -> Option<Stamp> {
-        let path = self.0.url.strip_prefix("sqlite:").unwrap_or(&self.0.url);
-        let log = std::fs::metadata(format!("{path}-wal")).ok()?;
+        if self.0.log.get().is_none() {
+            let path = self.0.url.strip_prefix("sqlite:").unwrap_or(&self.0.url);
+            let _ = self.0.log.set(std::fs::File::open(format!("{path}-wal")).ok()?);
+        }
+        let log = self.0.log.get()?.metadata().ok()?;
         let time = log.modified().ok()?;
         let age = std::time::SystemTime::now().duration_since(time).ok()?;
         (age > FILE_TICK).then(|| Stamp(Sign::Log { generation: self.generation(), len: log.len(), time }))

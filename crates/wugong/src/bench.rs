@@ -41,12 +41,15 @@ use table::Table;
 const READERS: usize = 16;
 /// People who send needs, and needs of a commit of the baseline.
 const WRITERS: usize = 64;
-/// The least part of a bare handler's rate.
-const READ_GOAL: f64 = 0.25;
 /// The least part of the rate without HTTP.
 const WRITE_GOAL: f64 = 0.5;
 /// The least part of the small county's rate of needs that the large one reaches.
 const COUNTY_GOAL: f64 = 0.5;
+
+/// The least part of a bare handler's rate. On PostgreSQL each kept page asks the server whether anything has changed.
+fn read_goal(database: &str) -> f64 {
+    if database.starts_with("postgres") { 0.35 } else { 0.5 }
+}
 
 /// The demo county that is read and written into.
 const SMALL: [&str; 2] = ["--size", "small"];
@@ -95,6 +98,8 @@ pub enum Part {
     Book,
     /// The cost of a county among 1, 10 and 100
     Province,
+    /// With --history only: a backup while people write
+    Backup,
 }
 
 /// How long a load lasts, and how often it takes turns with its baseline.
@@ -217,7 +222,7 @@ fn small(
     let server = demo(&[], &SMALL, place, database)?;
     let found = pages::Pages::find(server.address)?;
     if reads {
-        pages::against_bare(table, &server, &found, times, place)?;
+        pages::against_bare(table, &server, &found, read_goal(database), times, place)?;
     }
     if writes {
         // The baseline gets the same county in a database of its own, so that nobody seals or reads beside it.

@@ -11,7 +11,8 @@ use civic::time::Zone;
 use hyper_util::rt::{TokioExecutor, TokioTimer};
 use hyper_util::server::conn::auto::Builder;
 use site::frame::Passage;
-use site::{App, Setup};
+use site::{App, Front, Setup};
+use std::convert::Infallible;
 use std::io::Write;
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -122,12 +123,12 @@ pub fn serve(settings: &Settings, db: Db, days: Option<Arc<Days>>, worker: bool,
     runtime.spawn(beside(app.clone()));
     let running = worker.then(|| Worker::new(app.clone()).start(port(settings)));
     let patience = Duration::from_secs(settings.shutdown_seconds);
-    let router = site::router(app.clone());
+    let front = Front::new(app.clone());
     tracing::info!(%address, base_url, engine = installation::engine(db.engine()), "serving");
     let mut out = std::io::stdout();
     let _ = out.write_all(greeting(&base_url).as_bytes()).and_then(|()| out.flush());
     let served = runtime.block_on(async {
-        let served = until_told(listener, router, patience, stop).await;
+        let served = until_told(listener, front, patience, stop).await;
         site::frame::write_openings(&app).await;
         served
     });
@@ -143,6 +144,7 @@ pub fn serve(settings: &Settings, db: Db, days: Option<Arc<Days>>, worker: bool,
         tracing::warn!(%error, "the write-ahead log stays for the next start");
     }
     tracing::info!("stopped");
+    crate::log::flush();
     served
 }
 
@@ -151,13 +153,14 @@ const OPENINGS_EVERY: Duration = Duration::from_millis(500);
 /// Between two looks at the machine, in the turns above.
 const MACHINE_TURNS: u32 = 60;
 
-/// What goes on beside the answers: writes down who opened what, and looks at disk and memory for the operator's page.
+/// What goes on beside the answers: writes down who opened what, empties the log, and looks at disk and memory for the operator's page.
 async fn beside(app: App) {
     for turn in 0_u32.. {
         if turn % MACHINE_TURNS == 0 {
             let room = machine::room(&app.setup().data).ok().map(|room| (room.free, room.whole));
             app.measures().machine(room, machine::memory());
         }
+        crate::log::flush();
         site::frame::write_openings(&app).await;
         tokio::time::sleep(OPENINGS_EVERY).await;
     }
@@ -183,18 +186,15 @@ fn check_rules(app: &App, db: &Db) -> Result<()> {
 /// An idle connection is closed after the same time.
 pub const HEAD_WAIT: Duration = Duration::from_secs(10);
 
-async fn until_told(
-    listener: std::net::TcpListener,
-    router: axum::Router,
-    patience: Duration,
-    mut stop: Stop,
-) -> Result<()> {
+async fn until_told(listener: std::net::TcpListener, front: Front, patience: Duration, mut stop: Stop) -> Result<()> {
     let handle = axum_server::Handle::new();
     let mut server = axum_server::from_tcp(listener)?.handle(handle.clone());
     // HTTP/2 is the business of the server before this one, which speaks TLS; here it would be a door without these limits.
     *server.http_builder() = Builder::new(TokioExecutor::new()).http1_only();
     server.http_builder().http1().timer(TokioTimer::new()).header_read_timeout(HEAD_WAIT);
-    let served = server.serve(router.into_make_service_with_connect_info::<SocketAddr>());
+    let served = server.serve(tower::service_fn(move |peer: SocketAddr| {
+        std::future::ready(Ok::<_, Infallible>(front.for_peer(peer)))
+    }));
     let mut server = tokio::spawn(served);
     tokio::select! {
         ended = &mut server => return Ok(ended??),

@@ -249,7 +249,7 @@ impl App {
     }
 
     /// A county known from before. `now` asks for a fresh list: a command may have added a county, or changed a host name or a number.
-    fn known(&self, host: &str, now: Option<Timestamp>) -> Option<Arc<County>> {
+    pub(super) fn known(&self, host: &str, now: Option<Timestamp>) -> Option<Arc<County>> {
         let known = self.0.counties.read().ok()?;
         let (read_at, counties) = (known.0, &known.1);
         if now.is_some_and(|now| now.millis().saturating_sub(read_at.millis()).abs() >= ONLY_MS) {

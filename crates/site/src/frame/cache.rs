@@ -2,12 +2,13 @@
 //! write: it is only given out while the database's stamp is the one that it was rendered under. Without a stamp nothing is kept.
 //! They are kept packed for browsers that take that, which is all of them: packing a page costs more than finding it.
 
-use super::visit::{Look, Theme};
-use super::words::Lang;
+use super::cookie::cookie;
+use super::visit::{REQUEST_ID, manner};
 use axum::body::{Body, Bytes, to_bytes};
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::Response;
-use civic::id::CountyId;
+use civic::id::{CountyId, RetirementId};
+use civic::retirement::Retirement;
 use civic::time::Day;
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -15,6 +16,7 @@ use std::collections::HashMap;
 use std::io::Write;
 use std::sync::{Arc, Mutex};
 use store::Stamp;
+use store::people::county::County;
 
 /// Pages kept at most; past that, or past [`BYTES_MAX`], all are dropped, since a crawl through old pages should not push out
 /// anything in particular.
@@ -30,28 +32,80 @@ const PACKED_MIN: usize = 256;
 #[derive(Clone, Copy)]
 pub(super) struct Keepable;
 
-struct Kept {
+/// What a public page depends on besides the data.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct Key {
+    county: CountyId,
+    today: Day,
+    /// Language, look and theme.
+    manner: [u8; 3],
+    packed: bool,
+    /// The notices can be some seconds older than the stamp; a page with the old ones must not outlive them.
+    notices: Vec<RetirementId>,
+    /// The address with its query, the place looked at last, and the county's host name and telephone number, which can be as old.
+    lines: String,
+}
+
+impl Key {
+    /// The key of the page at `here`, a path with its query, for a request with these headers.
+    pub(super) fn new(county: &County, notices: &[Retirement], today: Day, here: &str, headers: &HeaderMap) -> Self {
+        let (lang, look, theme) = manner(headers);
+        let [place, host, phone] =
+            [cookie(headers, "place"), county.host.as_deref(), county.phone.as_deref()].map(Option::unwrap_or_default);
+        Self {
+            county: county.id,
+            today,
+            manner: [lang as u8, look as u8, theme as u8],
+            packed: takes_packed(headers),
+            notices: notices.iter().map(|one| one.id).collect(),
+            lines: [here, place, host, phone].join("\n"),
+        }
+    }
+}
+
+/// One page with all headers of its answer.
+pub(super) struct Kept {
     stamp: Stamp,
+    route: String,
     headers: HeaderMap,
     body: Bytes,
 }
 
 impl Kept {
     /// About what it holds of the memory under that key.
-    fn weight(&self, key: &str) -> usize {
+    fn weight(&self, key: &Key) -> usize {
         let headers: usize = self.headers.iter().map(|(name, value)| name.as_str().len() + value.len()).sum();
-        key.len() + self.body.len() + headers
+        key.lines.len() + self.body.len() + headers
+    }
+
+    /// The page, if it is still what a fresh one would be.
+    pub(super) fn page(&self, stamp: &Stamp) -> Option<Response> {
+        (self.stamp == *stamp).then(|| {
+            let mut response = Response::new(Body::from(self.body.clone()));
+            *response.headers_mut() = self.headers.clone();
+            response
+        })
+    }
+
+    /// The route that made it, with `{name}` for what varies.
+    pub(super) fn route(&self) -> &str {
+        &self.route
+    }
+
+    /// Whether it is compressed, so that no layer has anything to add.
+    pub(super) fn is_packed(&self) -> bool {
+        self.headers.contains_key(header::CONTENT_ENCODING)
     }
 }
 
 #[derive(Default)]
 struct Pages {
-    all: HashMap<String, Arc<Kept>>,
+    all: HashMap<Key, Arc<Kept>>,
     bytes: usize,
 }
 
 impl Pages {
-    fn put(&mut self, key: String, kept: Kept) {
+    fn put(&mut self, key: Key, kept: Kept) {
         let weight = kept.weight(&key);
         if let Some(before) = self.all.remove(&key) {
             self.bytes = self.bytes.saturating_sub(before.weight(&key));
@@ -71,36 +125,19 @@ impl Pages {
 pub struct Cache(Mutex<Pages>);
 
 impl Cache {
-    /// What a public page depends on besides the data: the county, the address with its query, how it is shown, the day, the place
-    /// looked at last, and whether it may be sent packed.
-    pub(super) fn key(
-        county: CountyId,
-        here: &str,
-        manner: (Lang, Look, Theme),
-        today: Day,
-        place: &str,
-        packed: bool,
-    ) -> String {
-        let (lang, look, theme) = manner;
-        format!("{packed}\n{county}\n{here}\n{}\n{look:?}\n{theme:?}\n{today}\n{place}", lang.tag())
+    /// The page that was kept last under that key. It may be stale.
+    pub(super) fn find(&self, key: &Key) -> Option<Arc<Kept>> {
+        self.0.lock().ok()?.all.get(key).cloned()
     }
 
-    /// The kept page, if it is still what a fresh one would be.
-    pub(super) fn get(&self, key: &str, stamp: &Stamp) -> Option<Response> {
-        let kept = self.0.lock().ok()?.all.get(key).filter(|kept| kept.stamp == *stamp).cloned()?;
-        let mut response = Response::new(Body::from(kept.body.clone()));
-        *response.headers_mut() = kept.headers.clone();
-        Some(response)
-    }
-
-    /// Keeps an answer that may be kept, and gives it back, `packed` where that is wanted. `asked` says that its handler asked whether
+    /// Keeps an answer that may be kept, and gives it back, packed where that is wanted. `asked` says that its handler asked whether
     /// it may be shown. A page that sets a cookie is meant for one reader and is not kept; but the place looked at last is the
     /// address's own, whoever reads it.
     pub(super) async fn keep(
         &self,
-        key: String,
-        stamp: Stamp,
-        (asked, packed): (bool, bool),
+        (key, stamp): (Key, Stamp),
+        route: &str,
+        asked: bool,
         response: Response,
     ) -> Response {
         let own = response.headers().get_all(header::SET_COOKIE).iter().any(|c| !c.as_bytes().starts_with(b"place="));
@@ -113,7 +150,7 @@ impl Cache {
         let Ok(mut body) = to_bytes(body, usize::MAX).await else {
             return Response::from_parts(parts, Body::empty());
         };
-        if packed
+        if key.packed
             && body.len() >= PACKED_MIN
             && let Some(smaller) = pack(&body)
         {
@@ -125,7 +162,9 @@ impl Cache {
         if body.len() <= PAGE_BYTES_MAX
             && let Ok(mut pages) = self.0.lock()
         {
-            let kept = Kept { stamp, headers: parts.headers.clone(), body: body.clone() };
+            let mut kept = Kept { stamp, route: route.to_owned(), headers: parts.headers.clone(), body: body.clone() };
+            // Each answer replaces it, and so need not make its headers grow.
+            kept.headers.insert(REQUEST_ID, HeaderValue::from_static(""));
             pages.put(key, kept);
         }
         Response::from_parts(parts, Body::from(body))
@@ -180,12 +219,18 @@ mod tests {
     #[test]
     fn kept_pages_never_weigh_more_than_their_bound() {
         let (stamp, body) = (stamp(), Bytes::from(vec![b'x'; PAGE_BYTES_MAX]));
+        let county = CountyId::from(uuid::Uuid::nil());
+        let today = civic::time::Zone::china().day(civic::time::Timestamp::from_millis(0));
         let mut pages = Pages::default();
         for n in 0..1000 {
             // Half of them under a key that is as long as a request's head may be.
-            let key = if n % 2 == 0 { format!("/{n}") } else { format!("/{n}{}", "x".repeat(60_000)) };
+            let lines = if n % 2 == 0 { format!("/{n}") } else { format!("/{n}{}", "x".repeat(60_000)) };
+            let key = Key { county, today, manner: [0; 3], packed: true, notices: Vec::new(), lines };
             for _ in 0..2 {
-                pages.put(key.clone(), Kept { stamp: stamp.clone(), headers: HeaderMap::new(), body: body.clone() });
+                pages.put(
+                    key.clone(),
+                    Kept { stamp: stamp.clone(), route: String::new(), headers: HeaderMap::new(), body: body.clone() },
+                );
             }
             let held: usize = pages.all.iter().map(|(key, kept)| kept.weight(key)).sum();
             assert_eq!(held, pages.bytes, "what is taken out is taken off");

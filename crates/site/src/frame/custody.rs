@@ -69,7 +69,7 @@ impl Custodies {
     }
 
     /// A pause is looked at anew with each request, so that it ends together with its command.
-    fn fresh(&self, county: CountyId, now: Timestamp) -> bool {
+    pub(super) fn fresh(&self, county: CountyId, now: Timestamp) -> bool {
         let seen = self.seen.read().unwrap_or_else(PoisonError::into_inner);
         let settled = |one: &Custody| matches!(one.state, State::Open | State::Closed) || one.address.is_some();
         seen.all.get(&county).is_none_or(settled)

@@ -60,12 +60,19 @@ pub(super) type Standing = Arc<[Retirement]>;
 pub(crate) struct Notices(RwLock<HashMap<CountyId, (Timestamp, Standing)>>);
 
 impl Notices {
+    /// The notices of a county, unless it is time to read them again.
+    pub(super) fn known(&self, county: CountyId, now: Timestamp) -> Option<Standing> {
+        let all = self.0.read().ok()?;
+        let (at, known) = all.get(&county)?;
+        (now.millis().saturating_sub(at.millis()).abs() < ONLY_MS).then(|| known.clone())
+    }
+
     /// The notices of a county. While the database is away, the last known ones.
     pub(super) async fn of(&self, app: &App, county: CountyId, now: Timestamp) -> Standing {
-        let known = match self.0.read().ok().and_then(|all| all.get(&county).cloned()) {
-            Some((at, known)) if now.millis().saturating_sub(at.millis()).abs() < ONLY_MS => return known,
-            stale => stale.map(|(_, known)| known).unwrap_or_default(),
-        };
+        if let Some(known) = self.known(county, now) {
+            return known;
+        }
+        let known = self.0.read().ok().and_then(|all| Some(all.get(&county)?.1.clone())).unwrap_or_default();
         // Other requests use what is known while this one reads.
         self.keep(county, now, &known);
         let read = app.db().read(county, store::retirement::standing).await.map_or(known, Standing::from);

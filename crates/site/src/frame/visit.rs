@@ -1,7 +1,7 @@
 //! A visit: one request with everything that the frame knows of it.
 
 use super::app::App;
-use super::cache::{self, Cache};
+use super::cache::Key;
 use super::cookie::cookie;
 use super::error::{Error, Result};
 use super::fields::Fields;
@@ -15,7 +15,7 @@ use super::shared::Shared;
 use super::words::{Lang, W};
 use axum::extract::{FromRequest, FromRequestParts, MatchedPath, Request, State};
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use civic::hex::hex;
@@ -53,6 +53,24 @@ pub enum Theme {
     Light,
     /// Dark.
     Dark,
+}
+
+/// The header that names a request as the log does.
+pub(super) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
+
+/// How the reader wants pages shown, by the cookies.
+pub(super) fn manner(headers: &HeaderMap) -> (Lang, Look, Theme) {
+    let look = match cookie(headers, "look") {
+        Some("elder") => Look::Elder,
+        Some("max") => Look::ElderMax,
+        _ => Look::Plain,
+    };
+    let theme = match cookie(headers, "theme") {
+        Some("light") => Theme::Light,
+        Some("dark") => Theme::Dark,
+        _ => Theme::System,
+    };
+    (cookie(headers, "lang").and_then(Lang::parse).unwrap_or_default(), look, theme)
 }
 
 /// The action that a route declared.
@@ -451,18 +469,7 @@ async fn answer(
     *reached = Some(county.id);
     let zone = App::zone(&county);
     let today = zone.day(started);
-    let lang = cookie(headers, "lang").and_then(Lang::parse).unwrap_or_default();
-    let look = match cookie(headers, "look") {
-        Some("elder") => Look::Elder,
-        Some("max") => Look::ElderMax,
-        _ => Look::Plain,
-    };
-    let theme = match cookie(headers, "theme") {
-        Some("light") => Theme::Light,
-        Some("dark") => Theme::Dark,
-        _ => Theme::System,
-    };
-    let packed = cache::takes_packed(headers);
+    let (lang, look, theme) = manner(headers);
     let token = session::token(app, headers).map(str::to_owned);
     let reads = method == Method::GET || method == Method::HEAD;
     let from = if reads { From::Here } else { origin::from(headers, &host, &app.address(&county, "")) };
@@ -483,17 +490,9 @@ async fn answer(
     // The stamp is taken before anything is read: a write in between makes the page stale at once and not later.
     let may_be_kept = matches!(loaded, Ok(None)) && method == Method::GET && kept.0.contains(route.as_str());
     let stamp = if may_be_kept { app.db().stamp().await } else { None };
-    let keep = stamp.map(|stamp| {
-        let place = cookie(headers, "place").unwrap_or_default();
-        let mut key = Cache::key(county.id, &here, (lang, look, theme), today, place, packed);
-        // The notices can be some seconds older than the stamp; a page with the old ones must not outlive them.
-        key.extend(notices.iter().map(|one| format!("\n{}", one.id)));
-        // The same holds for the county's address and telephone number.
-        key.extend(county.host.iter().chain(&county.phone).map(|one| format!("\n{one}")));
-        (key, stamp)
-    });
+    let keep = stamp.map(|stamp| (Key::new(&county, &notices, today, &here, headers), stamp));
     if let Some((key, stamp)) = &keep {
-        let found = app.cache().get(key, stamp);
+        let found = app.cache().find(key).and_then(|kept| kept.page(stamp));
         app.measures().page(county.id, found.is_some());
         // It was asked for when it was made; only such pages are kept.
         if let Some(page) = found {
@@ -559,9 +558,10 @@ async fn answer(
             }
             match keep {
                 None => response,
-                Some((key, stamp)) => {
-                    let asked = visit.asked.load(Ordering::SeqCst);
-                    app.cache().keep(key, stamp, (asked, packed), response).await
+                Some(keep) => {
+                    // The front gives a kept page out as it is.
+                    secure(app, &mut response);
+                    app.cache().keep(keep, &route, visit.asked.load(Ordering::SeqCst), response).await
                 }
             }
         }
@@ -607,7 +607,7 @@ fn answered(
 /// Names the request in its answer, as the log does.
 fn numbered(mut response: Response, request_id: String) -> Response {
     if let Ok(value) = HeaderValue::try_from(request_id) {
-        response.headers_mut().insert("x-request-id", value);
+        response.headers_mut().insert(REQUEST_ID, value);
     }
     response
 }

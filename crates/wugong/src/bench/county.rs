@@ -6,7 +6,7 @@ use super::load::{keep_busy, moment, on_runtime, steady, whole};
 use super::pages::{Pages, against_bare};
 use super::table::Table;
 use super::write::request;
-use super::{READERS, Times, demo, serve};
+use super::{READERS, Times, demo, read_goal, serve};
 use crate::machine;
 use anyhow::{Context, Result, ensure};
 use std::path::Path;
@@ -43,7 +43,7 @@ pub fn large(table: &mut Table, times: Times, folder: &Path) -> Result<()> {
     table.beside("start to the first answer", began.elapsed().as_secs_f64(), "s", 1.0);
 
     let pages = Pages::find(server.address)?;
-    cached(table, &server, &pages, times, folder)?;
+    cached(table, &server, &pages, read_goal(&database), times, folder)?;
 
     super::signed::against_public(table, &server, &database, &pages, times)?;
 
@@ -57,8 +57,8 @@ pub fn large(table: &mut Table, times: Times, folder: &Path) -> Result<()> {
 }
 
 /// Reads the pages against the bare handler, and then all of them in turn at half of that load.
-pub fn cached(table: &mut Table, server: &Server, pages: &Pages, times: Times, folder: &Path) -> Result<()> {
-    let rates = against_bare(table, server, pages, times, folder)?;
+pub fn cached(table: &mut Table, server: &Server, pages: &Pages, goal: f64, times: Times, folder: &Path) -> Result<()> {
+    let rates = against_bare(table, server, pages, goal, times, folder)?;
     // As many of each as went through while nothing else was asked, halved.
     let each: f64 = rates.iter().map(|rate| 1.0 / rate.per_second()).sum();
     let half = whole(rates.len()) / each / 2.0;
@@ -101,7 +101,7 @@ pub fn backup(
         let next = move |person: usize, turn: usize| {
             (!ended.load(Ordering::SeqCst)).then(|| request(&host, &village, person + 100, turn))
         };
-        keep_busy(address, WRITERS, Duration::from_secs(600), next, move |answer| {
+        keep_busy(address, WRITERS, Duration::MAX, next, move |answer| {
             refused.fetch_add(usize::from(answer.status != 303), Ordering::SeqCst);
             true
         })

@@ -6,7 +6,7 @@ use super::curve::Asked;
 use super::load::{keep_busy, moment, steady, whole};
 use super::pages::Pages;
 use super::table::Table;
-use super::{Bench, Part, READERS, Times, demo, serve, signed, write};
+use super::{Bench, Part, READERS, Times, demo, read_goal, serve, signed, write};
 use crate::{installation, machine};
 use anyhow::{Context, Result, ensure};
 use civic::decide::code::PublicNumber;
@@ -55,8 +55,9 @@ pub enum Engine {
 
 /// An error if the other options do not go with a history.
 pub(super) fn check(bench: &Bench) -> Result<()> {
-    let fits = bench.only.iter().all(|part| matches!(part, Part::Pages | Part::Writes));
-    ensure!(bench.past.history.is_none() || fits, "with --history, --only takes `pages` or `writes`");
+    let fits = bench.only.iter().all(|part| matches!(part, Part::Pages | Part::Writes | Part::Backup));
+    ensure!(bench.past.history.is_none() || fits, "with --history, --only takes `pages`, `writes` or `backup`");
+    ensure!(bench.past.history.is_some() || !bench.only.contains(&Part::Backup), "--only backup needs --history");
     let wanted = bench.past.history_engine == Some(Engine::Postgres) || bench.past.history_postgres.is_some();
     ensure!(!wanted || !bench.postgres.is_empty(), "a history on PostgreSQL needs the two databases of --postgres");
     Ok(())
@@ -68,6 +69,7 @@ struct Run {
     times: Times,
     reads: bool,
     writes: bool,
+    backup: bool,
     /// The folder of the county, and one that the bench deletes afterwards.
     place: PathBuf,
     scratch: PathBuf,
@@ -96,9 +98,9 @@ pub(super) fn measure(table: &mut Table, bench: &Bench, matters: u32, times: Tim
                 continue;
             }
         };
-        let (reads, writes) = (asked(Part::Pages), asked(Part::Writes));
-        let copied = writes && engine == Engine::Sqlite && past.history_folder.is_some();
-        let run = Run { matters, times, reads, writes, place, scratch, database, small, copied };
+        let (reads, writes, backup) = (asked(Part::Pages), asked(Part::Writes), asked(Part::Backup));
+        let copied = (writes || backup) && engine == Engine::Sqlite && past.history_folder.is_some();
+        let run = Run { matters, times, reads, writes, backup, place, scratch, database, small, copied };
         let done = run.all(table);
         table.ended(&format!("the history on {name}"), done);
         let _ = std::fs::remove_dir_all(&run.scratch);
@@ -128,7 +130,7 @@ impl Run {
             let done = self.read(table, &server, &database, &pages, more);
             table.ended("the pages over the history", done);
         }
-        if self.writes { self.write(table, server, &database, &pages.village) } else { Ok(()) }
+        self.write(table, server, &database, &pages.village)
     }
 
     /// Makes the county unless it is there.
@@ -155,7 +157,7 @@ impl Run {
     }
 
     fn read(&self, table: &mut Table, server: &Server, database: &str, pages: &Pages, more: Vec<Asked>) -> Result<()> {
-        county::cached(table, server, pages, self.times, &self.scratch)?;
+        county::cached(table, server, pages, read_goal(database), self.times, &self.scratch)?;
         signed::against_public(table, server, database, pages, self.times)?;
         let public = pages.all.iter().chain(&pages.wide).cloned();
         let public = public.map(|(name, path)| Asked { name, paths: vec![path], session: None });
@@ -165,10 +167,18 @@ impl Run {
     }
 
     fn write(&self, table: &mut Table, server: Server, database: &str, village: &str) -> Result<()> {
-        write::against_small(table, &server, village, (&self.scratch.join("small"), &self.small), self.times)?;
-        let done = county::backup(table, &server, village, (&self.place, &self.scratch), database);
-        table.ended("the backup of the history", done);
-        memory(table, &server, "memory after the writes")?;
+        if self.writes {
+            write::against_small(table, &server, village, (&self.scratch.join("small"), &self.small), self.times)?;
+            memory(table, &server, "memory after the writes")?;
+        }
+        if self.backup {
+            let done = county::backup(table, &server, village, (&self.place, &self.scratch), database);
+            table.ended("the backup of the history", done);
+            memory(table, &server, "memory after the backup")?;
+        }
+        if !self.writes {
+            return Ok(());
+        }
         write::before_statements(table, server, village, database, self.times)?;
         if database.starts_with("postgres") { Ok(()) } else { write::syncs(table, &self.place, village, database) }
     }

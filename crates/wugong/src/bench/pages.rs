@@ -5,7 +5,7 @@ use super::child::Server;
 use super::http::{Connection, browse, get};
 use super::load::{Rate, keep_busy, on_runtime};
 use super::table::{Table, Turn, middle};
-use super::{READ_GOAL, READERS, Times};
+use super::{READERS, Times};
 use anyhow::{Context, Result, bail, ensure};
 use std::net::SocketAddr;
 use std::path::Path;
@@ -112,13 +112,14 @@ pub fn against_bare(
     table: &mut Table,
     server: &Server,
     pages: &Pages,
+    goal: f64,
     times: Times,
     folder: &Path,
 ) -> Result<Vec<Rate>> {
     let mut rates = Vec::new();
     for (name, path) in &pages.all {
         let turn = read(server, path, times, folder).with_context(|| format!("reading {path}"))?;
-        table.ratio(name, &turn, READ_GOAL);
+        table.ratio(name, &turn, goal);
         rates.push(turn.ours);
     }
     Ok(rates)

@@ -52,6 +52,7 @@ mod first_hour;
 mod follow_up;
 mod formats;
 mod frame;
+mod front;
 mod harm_ballot;
 mod harm_complaint;
 mod harm_few;
