@@ -385,39 +385,41 @@ impl Worker {
     /// Opens the sheets of the affairs that villages owe since a period ended; says in how many villages.
     #[doc(hidden)]
     pub fn open_disclosures(&self) -> Result<usize> {
-        let mut opened = 0;
-        for county in &self.counties()? {
-            opened += site::programme::disclosure::sweep(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
-        }
-        Ok(opened)
+        self.counties()?.iter().map(|county| self.open_disclosures_in(county)).sum()
+    }
+
+    fn open_disclosures_in(&self, county: &County) -> Result<usize> {
+        site::programme::disclosure::sweep(&self.0, county).map_err(told)
     }
 
     /// Lets late needs and faults climb one rung, and answers how many did.
     #[doc(hidden)]
     pub fn escalate(&self) -> Result<usize> {
-        let mut moved = 0;
-        for county in &self.counties()? {
-            moved += site::decide::referral::sweep(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
-        }
-        Ok(moved)
+        self.counties()?.iter().map(|county| self.escalate_in(county)).sum()
+    }
+
+    fn escalate_in(&self, county: &County) -> Result<usize> {
+        site::decide::referral::sweep(&self.0, county).map_err(told)
     }
 
     /// Queues the weekly digests of late work.
     #[doc(hidden)]
     pub fn send_digests(&self) -> Result<()> {
-        for county in &self.counties()? {
-            site::decide::work::send_digests(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
-        }
-        Ok(())
+        self.counties()?.iter().try_for_each(|county| self.send_digests_in(county))
+    }
+
+    fn send_digests_in(&self, county: &County) -> Result<()> {
+        site::decide::work::send_digests(&self.0, county).map_err(told)
     }
 
     /// Asks "is it mended?" where that is due.
     #[doc(hidden)]
     pub fn follow_up(&self) -> Result<()> {
-        for county in &self.counties()? {
-            site::decide::follow_up::sweep(&self.0, county).map_err(|e| anyhow::anyhow!("{e:?}"))?;
-        }
-        Ok(())
+        self.counties()?.iter().try_for_each(|county| self.follow_up_in(county))
+    }
+
+    fn follow_up_in(&self, county: &County) -> Result<()> {
+        site::decide::follow_up::sweep(&self.0, county).map_err(told)
     }
 
     /// Posts and polls the Open311 requests that are due, and answers how many it tried.

@@ -104,10 +104,10 @@ impl Worker {
             return Ok(());
         }
         let rows = self.sweep_in(county)?;
-        let owing = site::programme::disclosure::sweep(&self.0, county).map_err(super::told)?;
-        site::decide::referral::sweep(&self.0, county).map_err(super::told)?;
-        site::decide::work::send_digests(&self.0, county).map_err(super::told)?;
-        site::decide::follow_up::sweep(&self.0, county).map_err(super::told)?;
+        let owing = self.open_disclosures_in(county)?;
+        self.escalate_in(county)?;
+        self.send_digests_in(county)?;
+        self.follow_up_in(county)?;
         visited.swept = Some(today);
         tracing::info!(county = county.division_code, owing, rows, "swept");
         Ok(())
