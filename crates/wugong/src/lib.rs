@@ -15,6 +15,7 @@ pub mod doctor;
 pub mod dossier;
 pub mod erase_again;
 mod failure;
+mod http_client;
 pub mod installation;
 pub mod log;
 pub mod look_alikes;

@@ -164,13 +164,7 @@ impl Gateway {
     }
 
     fn agent() -> ureq::Agent {
-        let config = ureq::Agent::config_builder()
-            .timeout_global(Some(PATIENCE))
-            // A message that is sent on to another address would carry the secret there.
-            .max_redirects(0)
-            .http_status_as_error(false)
-            .build();
-        config.into()
+        crate::http_client::proxied(PATIENCE)
     }
 }
 

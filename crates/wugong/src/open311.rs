@@ -18,14 +18,8 @@ pub struct Http {
 impl Http {
     /// With no origins, nothing can be called.
     pub fn new(origins: Vec<String>) -> Self {
-        let config = ureq::Agent::config_builder()
-            .timeout_global(Some(PATIENCE))
-            // A redirect or a proxy would carry the key to a host that the operator did not name.
-            .max_redirects(0)
-            .proxy(None)
-            .http_status_as_error(false)
-            .build();
-        Self { agent: config.into(), origins }
+        // A proxy would carry the key to a host that the operator did not name.
+        Self { agent: crate::http_client::direct(PATIENCE), origins }
     }
 }
 

@@ -40,10 +40,7 @@ struct Http;
 
 impl Transport for Http {
     fn call(&self, call: &Call<'_>) -> Result<(u16, Vec<u8>), String> {
-        // A redirect would carry the client's secret to another address.
-        let config =
-            ureq::Agent::config_builder().timeout_global(Some(PATIENCE)).max_redirects(0).http_status_as_error(false);
-        let agent: ureq::Agent = config.build().into();
+        let agent = crate::http_client::proxied(PATIENCE);
         let response = match call.form {
             None => agent.get(call.url).header("accept", "application/json").call(),
             Some(form) => {

@@ -3,7 +3,7 @@
 use super::{Findings, PATIENCE, call};
 use crate::county::{address, setting};
 use crate::settings::Settings;
-use crate::{installation, region};
+use crate::{http_client, installation, region};
 use site::frame::Sealed;
 use std::collections::HashMap;
 use store::Db;
@@ -69,13 +69,7 @@ pub(super) fn examine(f: &mut Findings, settings: &Settings, db: &Db) {
 /// server reach its own public address.
 fn reached(f: &mut Findings, settings: &Settings, county: &County) {
     let (name, address) = (&county.name, address::of(settings, county.host.as_deref()));
-    let config = ureq::Agent::config_builder()
-        .timeout_global(Some(PATIENCE))
-        .max_redirects(0)
-        .proxy(None)
-        .http_status_as_error(false)
-        .build();
-    let problem = match ureq::Agent::from(config).get(format!("{address}/healthz")).call() {
+    let problem = match http_client::direct(PATIENCE).get(format!("{address}/healthz")).call() {
         Ok(mut response) if response.status().is_success() => {
             if response.body_mut().read_to_string().is_ok_and(|body| body.trim() == "ok") {
                 return f.good("address", format!("{name}: {address} answers"));
