@@ -15,9 +15,11 @@ use site::App;
 use site::frame::{Fields, SESSION_COOKIE};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
+use store::agenda::Work;
 use store::decide::remit;
 use wugong::open311::Http;
-use wugong::work::Worker;
+use wugong::work::{Agenda, Steady, Worker};
 
 const THEIR_KEY: &str = "their-secret-xyz";
 const WORDS: &str = "我屋里三天没来水";
@@ -177,6 +179,27 @@ fn a_referred_need_is_posted_once_and_the_closing_note_is_the_offices_answer() {
         assert!(town.messages().last().unwrap().text.starts_with("水管站"));
         link.page().hides(THEIR_KEY);
         assert_eq!((town.tables_with(THEIR_KEY), town.verify().problems), (vec![], vec![]));
+    });
+}
+
+#[test]
+fn a_queued_request_wakes_the_idle_thread_that_posts_it() {
+    on_both(|town| {
+        let (link, mock) = Link::mocked(town, "001", "");
+        // This clock stands still, so no survey follows the first one. Only a hint can bring the request.
+        let steady: Steady = Arc::new(|| 0_u64);
+        let worker = Worker::new(link.app.clone());
+        let mut requests = Agenda::new(&worker, Work::Exchange, steady);
+        assert!(!worker.next_exchange(&mut requests));
+        assert_eq!(town.statements(|| worker.next_exchange(&mut requests)), (false, 0));
+        let (posted, ended) = std::sync::mpsc::channel();
+        std::thread::spawn(move || {
+            requests.wait(Duration::from_secs(86_400));
+            let _ = posted.send(worker.next_exchange(&mut requests));
+        });
+        link.referred();
+        assert_eq!(ended.recv_timeout(Duration::from_secs(120)), Ok(true), "the thread wakes and finds work");
+        assert_eq!(mock.got("POST requests.xml").len(), 1);
     });
 }
 
