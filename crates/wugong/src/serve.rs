@@ -37,7 +37,7 @@ pub fn ready(settings: &Settings, migrate: bool) -> std::result::Result<Db, Fail
 pub type Greeting<'g> = &'g dyn Fn(&str) -> String;
 
 /// Puts the application together: what the pages and the worker work with.
-pub(crate) fn assemble(settings: &Settings, db: &Db, days: Option<Arc<Days>>, base_url: String) -> Result<App> {
+pub fn assemble(settings: &Settings, db: &Db, days: Option<Arc<Days>>, base_url: String) -> Result<App> {
     installation::make_private(&settings.data)?;
     let files = Folder::open(&settings.data.join("files")).context("the folder of files cannot be made")?;
     let today = Zone::china().day(installation::now());

@@ -1,10 +1,30 @@
-//! An upgrade without stopping. The program before is the binary, under the load of 32 people. The program after is this test: the
-//! same store with further migrations, which writes into what they add. So the test does not depend on the last real migration.
+//! An upgrade without stopping, while people send needs to both programs.
+//!
+//! The program before is the binary. The program after runs in this process: the same site and worker, with further migrations of the
+//! test's own. So the test does not depend on the last real migration. Unlike a real newer program, it also serves before they run.
 
-use crate::kill::{Program, Server, under_load, verifies};
-use store::migrate::{self, Migration};
-use store::{Db, Error, Options, Quiet};
-use wugong::installation::now;
+use crate::kill::{Outside, Program, Server, every_acknowledged_need_is_there_once, person, verifies};
+use crate::program::free_address;
+use crate::standby::until;
+use civic::id::CountyId;
+use site::App;
+use std::net::SocketAddr;
+use std::ops::Range;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use store::migrate::{self, Migration, Presence};
+use store::{Db, Error, Quiet};
+use tokio::runtime::Runtime;
+use tokio::task::JoinHandle;
+use wugong::bench::http::{Connection, get};
+use wugong::installation::{self, now};
+use wugong::settings::{Flags, Settings};
+use wugong::work::{Running, Worker};
+
+/// People on each side.
+const PEOPLE: usize = 6;
+/// Needs that each side must acknowledge between two steps of the upgrade.
+const BETWEEN: usize = 2 * PEOPLE;
 
 const LATER: [Migration; 5] = [
     Migration {
@@ -30,9 +50,42 @@ const LATER: [Migration; 5] = [
 const STOPS: Migration =
     Migration { number: 9006, name: "9006_stops", text: "-- Stop all servers: a table goes.\nDROP TABLE later;" };
 
-/// The program after takes up the needs that it has not seen yet, and says how many.
-fn take_up(db: &Db) -> u64 {
-    let county = db.shared_now(false, store::people::county::ids).unwrap()[0];
+fn runtime() -> Runtime {
+    tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap()
+}
+
+/// The program after, put together as `wugong serve` does it.
+struct After {
+    runtime: Runtime,
+    app: App,
+    worker: Running,
+    _presence: Presence,
+}
+
+impl After {
+    fn start(settings: &Settings, db: &Db, address: SocketAddr) -> Self {
+        let presence = migrate::attend(db).unwrap();
+        let app = wugong::serve::assemble(settings, db, None, format!("http://{address}")).unwrap();
+        let worker = Worker::new(app.clone()).start(wugong::messages::port(settings));
+        let after = Self { runtime: runtime(), app, worker, _presence: presence };
+        after.listen(address);
+        after
+    }
+
+    fn listen(&self, address: SocketAddr) {
+        let listener = self.runtime.block_on(tokio::net::TcpListener::bind(address)).unwrap();
+        let pages = site::router(self.app.clone()).into_make_service_with_connect_info::<SocketAddr>();
+        self.runtime.spawn(async move { axum::serve(listener, pages).await });
+    }
+
+    fn stop(self) {
+        drop(self.runtime);
+        self.worker.stop();
+    }
+}
+
+/// The program after writes into what it added: it takes up the needs that it has not seen yet, and says how many.
+fn take_up(db: &Db, county: CountyId) -> u64 {
     let written = db.write_now(county, |tx| {
         tx.run(
             "INSERT INTO later (county_id, id) SELECT county_id, id FROM need WHERE county_id = $1 AND later = 0",
@@ -44,36 +97,117 @@ fn take_up(db: &Db) -> u64 {
     written.unwrap()
 }
 
+/// The people who send needs to one address. Any answer but "saved" or "try again" fails the test.
+struct Side {
+    address: SocketAddr,
+    outside: Arc<Outside>,
+    people: Vec<JoinHandle<()>>,
+}
+
+impl Side {
+    fn start(load: &Runtime, address: SocketAddr, numbers: Range<usize>) -> Self {
+        let outside = Arc::new(Outside::default());
+        let people = numbers.map(|number| load.spawn(person(address, number, outside.clone()))).collect();
+        Self { address, outside, people }
+    }
+
+    /// Waits until further needs are acknowledged, and answers the path of a slip among them.
+    fn new_slip(&self) -> String {
+        let known = self.outside.acknowledged.lock().unwrap().clone();
+        until("further needs are acknowledged", || {
+            assert!(self.people.iter().all(|person| !person.is_finished()), "somebody gave up at {}", self.address);
+            self.outside.count.load(Ordering::SeqCst) >= known.len() + BETWEEN
+        });
+        let all = self.outside.acknowledged.lock().unwrap();
+        let (_, to) = all.iter().find(|(form, _)| !known.contains_key(*form)).unwrap();
+        to.split('?').next().unwrap().to_owned()
+    }
+
+    fn shows(&self, load: &Runtime, slip: &str) {
+        let (status, page) = load.block_on(async {
+            let mut connection = Connection::open(self.address).await.unwrap();
+            let answer = connection.send(&get(slip, &self.address.to_string())).await.unwrap();
+            (answer.status, String::from_utf8(answer.body()).unwrap())
+        });
+        assert!(status == 200 && page.contains(&format!("{slip}/slip")), "{slip} at {}: {page}", self.address);
+    }
+
+    /// Lets each person finish the form that is under way.
+    fn stop(self, load: &Runtime) -> Arc<Outside> {
+        self.outside.stop.store(true, Ordering::SeqCst);
+        for person in self.people {
+            load.block_on(person).unwrap();
+        }
+        self.outside
+    }
+}
+
+/// Ends the server as its service manager does.
+fn terminate(program: &mut Program) {
+    let child = program.child.as_mut().unwrap();
+    assert!(std::process::Command::new("kill").args(["-TERM", &child.id().to_string()]).status().unwrap().success());
+    until("the program before ends", || child.try_wait().unwrap().is_some());
+    assert!(child.wait().unwrap().success(), "{}", program.log());
+    program.child = None;
+}
+
 fn upgraded_under_load(mut before: Program) {
-    let after = Db::open(&Options { url: before.database.clone(), threads: 1 }).unwrap();
+    let flags = Flags {
+        data: Some(before.data.display().to_string()),
+        database: Some(before.database.clone()),
+        behind_proxy: Some("true".to_owned()),
+        ..Flags::default()
+    };
+    let settings = Settings::read(&flags, &Default::default(), None).unwrap();
+    let (db, address) = (installation::open(&settings).unwrap(), free_address());
+    let county = installation::county(&db, None).unwrap().id;
+    let after = After::start(&settings, &db, address);
+    before.start();
+    let load = runtime();
+    let (old, new) = (Side::start(&load, before.address, 0..PEOPLE), Side::start(&load, address, PEOPLE..2 * PEOPLE));
+    let both_serve = || {
+        new.shows(&load, &old.new_slip());
+        old.shows(&load, &new.new_slip());
+    };
+    both_serve();
+
     let with_stop = [LATER.as_slice(), &[STOPS]].concat();
+    let refused = migrate::with_later(&db, &with_stop, now()).unwrap_err().to_string();
+    assert!(refused.contains("9006_stops") && refused.contains("Stop all servers"), "{refused}");
+    // One at a time, so that both programs meet each schema with statements that they prepared under the one before.
+    for known in 1..=LATER.len() {
+        assert_eq!(migrate::with_later(&db, &LATER[..known], now()), Ok(1));
+        both_serve();
+    }
+    let taken = take_up(&db, county);
+    assert!(taken > 0);
+
+    // The program before backs up what it does not know, and starts again on the newer schema.
     let archive = before.data.join("by-the-program-before.zip");
-    let mut taken = 0;
-    // Needs are acknowledged before and after each round. Any answer but "saved" or "try again" fails the test.
-    under_load(&mut before, 2, |before, round| {
-        if round == 0 {
-            let refused = migrate::with_later(&after, &with_stop, now()).unwrap_err().to_string();
-            assert!(refused.contains("Stop all servers"), "{refused}");
-            assert_eq!(migrate::with_later(&after, &LATER, now()), Ok(LATER.len()));
-        }
-        let new = take_up(&after);
-        assert!(new > 0, "the program before goes on with the statements that it had prepared");
-        taken += new;
-        if round == 1 {
-            let saved = before.command(&["backup", archive.to_str().unwrap()]).output().unwrap();
-            assert!(saved.status.success(), "{}", String::from_utf8_lossy(&saved.stderr));
-            before.kill();
-            before.start();
-        }
-    });
+    let saved = before.command(&["backup", archive.to_str().unwrap()]).output().unwrap();
+    assert!(saved.status.success(), "{}", String::from_utf8_lossy(&saved.stderr));
+    before.kill();
+    before.start();
+    both_serve();
+
+    // The program after takes over the address, as a proxy would arrange it. Forms that got no answer come to it again.
+    terminate(&mut before);
+    after.listen(before.address);
+    both_serve();
+    let (all, more) = (old.stop(&load), new.stop(&load));
+    all.acknowledged.lock().unwrap().append(&mut more.acknowledged.lock().unwrap());
+    until("the worker of the program after seals", || !db.read_now(county, store::record::seal::any).unwrap());
+    after.stop();
+
+    every_acknowledged_need_is_there_once(&before, &all);
+    assert_eq!(taken + take_up(&db, county), all.acknowledged.lock().unwrap().len() as u64);
+    verifies(&before);
     let manifest = wugong::archive::Reader::open(&archive).unwrap().manifest;
     assert_eq!(manifest.schema.last().unwrap().1, "9005_table");
     assert_eq!(manifest.tables.iter().find(|table| table.name == "later").unwrap().rows, taken);
-    take_up(&after);
-    verifies(&before);
 
     // No server runs any more.
-    assert_eq!(migrate::with_later(&after, &with_stop, now()), Ok(1));
+    assert_eq!(migrate::with_later(&db, &with_stop, now()), Ok(1));
     let refused = before.command(&["serve"]).output().unwrap();
     assert_eq!(refused.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&refused.stderr).contains("newer program"));

@@ -20,7 +20,8 @@ const THREADS: usize = 3;
 /// Only what never happens takes this long.
 const PATIENCE: Duration = Duration::from_secs(120);
 
-fn until(what: &str, mut done: impl FnMut() -> bool) {
+/// Waits until `done` says so.
+pub fn until(what: &str, mut done: impl FnMut() -> bool) {
     let began = Instant::now();
     while !done() {
         assert!(began.elapsed() < PATIENCE, "never: {what}");
