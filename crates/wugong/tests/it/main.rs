@@ -15,6 +15,7 @@
 mod acceptance;
 mod account;
 mod again;
+mod analysis;
 mod announcement;
 mod audit;
 mod award;
