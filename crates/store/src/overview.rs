@@ -284,11 +284,12 @@ impl Months {
 /// What was counted of a place and of those below: the townships of a county, the villages of a township, or with `deep` both. From the
 /// month `from` on.
 pub fn below(tx: &mut Tx<'_>, own: PlaceId, deep: bool, from: &str) -> Result<BTreeMap<PlaceId, Months>> {
+    // CROSS JOIN makes SQLite begin with the places. Otherwise it reads the sums of every place and year.
     let rows: Vec<Row> = tx.all(
         sql!(
-            "SELECT o.place_id, o.month, o.what, o.n FROM place p JOIN overview o ON o.county_id = p.county_id AND o.place_id = p.id
+            "SELECT o.place_id, o.month, o.what, o.n FROM place p CROSS JOIN overview o
              WHERE p.county_id = $1 AND (p.id = $2 OR p.parent_id = $2 OR ($3 AND (p.township_id = $2 OR p.root_id = $2)))
-                 AND o.month >= $4 ORDER BY o.place_id, o.month, o.what LIMIT 1000000"
+                 AND o.county_id = $1 AND o.place_id = p.id AND o.month >= $4 LIMIT 1000000"
         ),
         args![own, deep, from],
     )?;
