@@ -138,6 +138,8 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     420 "0420_open_jobs"
     425 "0425_only_adds"
     430 "0430_ten_years"
+    445 "0445_need_counts"
+    446 "0446_late_lists"
 };
 
 /// Programs that do not know this migration hold no [`Presence`].

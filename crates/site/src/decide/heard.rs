@@ -11,7 +11,6 @@ use civic::few::{self, Figure};
 use civic::id::PlaceId;
 use civic::people::place::Level;
 use civic::people::standing::{Action, Visibility};
-use civic::time::Day;
 use std::collections::BTreeMap;
 use store::decide::heard::{self, Heard};
 use store::people::place;
@@ -101,8 +100,8 @@ async fn show(visit: Visit, asked: Fields) -> Result<Response> {
     let own = line.first().ok_or(Error::Hidden)?;
     let years = [today.year(), today.year() - 1];
     let year = years.into_iter().find(|year| asked.is("year", &year.to_string())).unwrap_or(today.year());
-    let (id, (from, until)) = (own.id, Day::new(year, 1, 1).zip(Day::new(year, 12, 31)).ok_or(Error::Hidden)?);
-    let rows = visit.read(move |tx| Ok(heard::between(tx, id, from, until)?)).await?;
+    let id = own.id;
+    let rows = visit.read(move |tx| Ok(heard::in_year(tx, id, year)?)).await?;
     let (w, level) = (visit.w(), own.kind.level());
     Page(HeardPage {
         title: w.t1("heard-of", "name", &own.name),

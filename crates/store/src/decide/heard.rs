@@ -4,10 +4,8 @@ use crate::{FromRow, Reader, Result, Tx, args, sql};
 use civic::decide::matter::Category;
 use civic::decide::need::Door;
 use civic::id::PlaceId;
-use civic::time::Day;
-use civic::token;
 
-/// Needs of one village that are alike. Several rows can share village, door and category.
+/// The needs of one village that share door and category.
 #[derive(Clone, Debug)]
 pub struct Heard {
     /// Code and name.
@@ -20,27 +18,23 @@ pub struct Heard {
 }
 
 impl FromRow for Heard {
-    const TABLE: &'static str = "need";
+    const TABLE: &'static str = "heard_count";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
         let (township, village, door) = ((row.get()?, row.get()?), (row.get()?, row.get()?), row.token()?);
-        let (sorted, guessed): (String, _) = (row.get()?, row.token_or_none()?);
-        let sorted = token::split::<Category>(&sorted).unwrap_or_default().first().copied();
-        Ok(Self { township, village, door, category: sorted.or(guessed).unwrap_or(Category::Other), n: row.get()? })
+        Ok(Self { township, village, door, category: row.token()?, n: row.get()? })
     }
 }
 
-/// The needs raised between two days, both included, in a village, a township or the county. Withdrawn and private ones are left out.
-pub fn between(tx: &mut Tx<'_>, place: PlaceId, from: Day, until: Day) -> Result<Vec<Heard>> {
+/// The needs raised in a calendar year in a village, a township or the county. Withdrawn and private ones are left out.
+/// It reads kept counts, so its cost depends on the number of villages alone.
+pub fn in_year(tx: &mut Tx<'_>, place: PlaceId, year: i16) -> Result<Vec<Heard>> {
     tx.all(
         sql!(
-            "SELECT t.code, t.name, v.code, v.name, n.door, m.categories, n.category, COUNT(*)
-             FROM place v CROSS JOIN place t CROSS JOIN need n CROSS JOIN matter m
-             WHERE v.county_id = $1 AND v.id = v.village_id AND $2 IN (v.id, v.township_id, v.root_id) AND t.county_id = $1 AND t.id = v.township_id
-                 AND n.county_id = $1 AND n.village_id = v.id AND m.county_id = $1 AND m.id = n.matter_id
-                 AND n.raised_on >= $3 AND n.raised_on <= $4 AND n.state <> 'withdrawn' AND n.desk = 'village'
-                 AND (n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel'))
-             GROUP BY t.code, t.name, v.code, v.name, n.door, m.categories, n.category LIMIT 500000"
+            "SELECT t.code, t.name, v.code, v.name, h.door, h.category, h.n
+             FROM heard_count h CROSS JOIN place v CROSS JOIN place t
+             WHERE h.county_id = $1 AND h.year = $3 AND h.n > 0 AND v.county_id = $1 AND v.id = h.village_id
+                 AND $2 IN (v.id, v.township_id, v.root_id) AND t.county_id = $1 AND t.id = v.township_id LIMIT 500000"
         ),
-        args![place, from, until],
+        args![place, i64::from(year)],
     )
 }

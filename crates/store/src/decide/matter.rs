@@ -99,8 +99,10 @@ impl Kept for Matter {
 
     fn change(&self, tx: &mut Tx<'_>, now: Timestamp) -> Result<()> {
         // The place changes only during sorting, within one village. So the levels stay, and no count holds the old place.
-        let (before, after) = (counted(&tx.get(self.id)?), counted(self));
+        let old = tx.get(self.id)?;
+        let (before, after) = (counted(&old), counted(self));
         kept::update(tx, self)?;
+        super::need_count::follow_matter(tx, &old, self)?;
         moved(tx, self.id, now)?;
         if before != after {
             for (states, more) in [(before, -1), (after, 1)] {
@@ -232,7 +234,7 @@ pub enum Far<'a> {
 
 impl Far<'_> {
     /// Its states as one text with marks around each, so that one statement does whatever is asked; nothing takes all.
-    fn words(self) -> String {
+    pub(super) fn words(self) -> String {
         let at = |stage: &Stage, states: &[StageState]| -> String {
             states.iter().map(|state| format!("{}.{},", stage.as_str(), state.as_str())).collect()
         };
@@ -272,6 +274,9 @@ pub fn list(
     let states = far.words();
     let any = states == ",";
     let category = category.map(Token::as_str);
+    if let Some(rows) = super::matter_few::list(tx, within, far, category, (at, id), rows_max)? {
+        return Ok(rows);
+    }
     match within {
         Within::County if let Far::Plans([plan]) = far => tx.all(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
@@ -282,8 +287,6 @@ pub fn list(
             ),
             args![at, id, plan.as_str(), rows_max, category],
         ),
-        Within::County if far == Far::AtWork => at_work(tx, None, category, (at, id), rows_max),
-        Within::Township(place) if far == Far::AtWork => at_work(tx, Some(place), category, (at, id), rows_max),
         Within::County => tx.all(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.number IS NOT NULL AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3)
@@ -340,26 +343,6 @@ pub fn list(
             args![at, id, any, states, rows_max, category, hamlet, village],
         ),
     }
-}
-
-/// The matters at work in a township, or with `None` in the county. The condition on the stages is that of the index `matter_at_work`.
-/// The one on the number is an expression, so that SQLite cannot take the index of all public matters instead.
-fn at_work(
-    tx: &mut Tx<'_>,
-    township: Option<PlaceId>,
-    category: Option<&str>,
-    (at, id): (i64, Uuid),
-    rows_max: u32,
-) -> Result<Vec<ListedMatter>> {
-    tx.all(
-        sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
-             WHERE m.county_id = $1 AND (m.build = 'open' OR m.manage = 'open' OR m.evaluate = 'open' OR m.share = 'open')
-               AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5)
-               AND (CAST($7 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $7 || ',%')
-             ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
-        ),
-        args![at, id, township.is_none(), township, rows_max, category],
-    )
 }
 
 /// The id behind the alias in a link to the next page. If that matter has moved since, the page begins with all matters of that moment.

@@ -1,5 +1,6 @@
 //! Needs.
 
+use super::need_count::{self, Setting};
 use crate::kept::{self, Field, Kept, fixed, open};
 use crate::people::consent;
 use crate::record::entry::erase_salt;
@@ -127,7 +128,15 @@ impl Kept for Need {
     const MISPLACED: Option<&str> = kept::misplaced::<Self>();
 
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        kept::insert_at(tx, self, self.place)
+        let setting = Setting::of(tx, self)?;
+        kept::insert(tx, self, args![setting.township, setting.village])?;
+        need_count::add(tx, self, setting)
+    }
+
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        let before = tx.get(self.id)?;
+        kept::update(tx, self)?;
+        need_count::follow_need(tx, &before, self)
     }
 
     fn entail(&self, deed: &mut Deed<'_, '_>, verb: Verb) -> Result<()> {
@@ -285,6 +294,35 @@ pub fn waiting(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<&Need>, rows_ma
 
 /// The needs that nobody waits for any more, the newest first, after the need `after`.
 pub fn ended(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<NeedId>, rows_max: u32) -> Result<Vec<ListedNeed>> {
+    let (sorting, after) = (which.sorting.map(Token::as_str), after.map_or(Uuid::max(), |id| id.uuid()));
+    // A village and a township each have an index in this order. A hamlet's needs are few enough to sort.
+    if let [state @ (NeedState::Answered | NeedState::Withdrawn)] = which.states {
+        let (township, village) = super::matter::levels(tx, which.place)?;
+        if village == Some(which.place) {
+            return tx.all(
+                sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
+                         JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
+                     WHERE n.county_id = $1 AND n.village_id = $2 AND n.state = $3 AND n.state NOT IN ('raised', 'sorted', 'merged')
+                         AND n.desk = 'village' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
+                         AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel')) AND n.id < $6
+                     ORDER BY n.id DESC LIMIT $7"
+                ),
+                args![which.place, state.as_str(), sorting, which.private, after, rows_max],
+            );
+        }
+        if township == Some(which.place) {
+            return tx.all(
+                sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
+                         JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
+                     WHERE n.county_id = $1 AND n.township_id = $2 AND n.state = $3 AND n.state NOT IN ('raised', 'sorted', 'merged')
+                         AND n.desk = 'village' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
+                         AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel')) AND n.id < $6
+                     ORDER BY n.id DESC LIMIT $7"
+                ),
+                args![which.place, state.as_str(), sorting, which.private, after, rows_max],
+            );
+        }
+    }
     let [first, second, third, fourth, fifth] = which.states();
     tx.all(
         sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
@@ -294,14 +332,7 @@ pub fn ended(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<NeedId>, rows_max
                  AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel')) AND n.id < $6
              ORDER BY n.id DESC LIMIT $7"
         ),
-        args![
-            which.place,
-            first,
-            which.sorting.map(Token::as_str),
-            which.private,
-            after.map_or(Uuid::max(), |id| id.uuid()),
-            rows_max, second, third, fourth, fifth
-        ],
+        args![which.place, first, sorting, which.private, after, rows_max, second, third, fourth, fifth],
     )
 }
 
@@ -310,7 +341,7 @@ pub fn ended(tx: &mut Tx<'_>, which: &Which<'_>, after: Option<NeedId>, rows_max
 pub struct Tally {
     pub state: NeedState,
     pub all: i64,
-    /// How many of these should have been answered before today.
+    /// How many of these should have been answered before today; 0 for a state in which nobody waits.
     pub overdue: i64,
 }
 
@@ -321,14 +352,18 @@ impl FromRow for Tally {
     }
 }
 
-/// How many needs of a hamlet, a village or a township stand in which state.
+/// How many needs of a hamlet, a village or a township stand in which state, in no order. It counts the open ones, and reads the kept
+/// counts of the others.
 pub fn tally(tx: &mut Tx<'_>, place: PlaceId, private: bool, today: Day) -> Result<Vec<Tally>> {
     tx.all(
         sql!(
-            "SELECT n.state, COUNT(*), CAST(SUM(CASE WHEN n.due_on < $3 THEN 1 ELSE 0 END) AS BIGINT) FROM need n
+            "SELECT n.state || '', COUNT(*), CAST(SUM(CASE WHEN n.due_on < $3 THEN 1 ELSE 0 END) AS BIGINT) FROM need n
              WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
-                 AND ($4 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel'))
-             GROUP BY n.state ORDER BY n.state LIMIT 10"
+                 AND n.state IN ('raised', 'sorted', 'merged') AND ($4 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel'))
+             GROUP BY n.state || ''
+             UNION ALL
+             SELECT c.state, CAST(SUM(c.n) AS BIGINT), CAST(0 AS BIGINT) FROM need_count c
+             WHERE c.county_id = $1 AND c.within_id = $2 AND c.n > 0 AND ($4 OR NOT c.private) GROUP BY c.state LIMIT 10"
         ),
         args![place, today, private],
     )

@@ -46,10 +46,10 @@ pub enum Problem {
         /// The row.
         id: Uuid,
     },
-    /// A row of the search index, the waits or the kept balances is missing, or does not follow from its noun.
+    /// A row of the search index, the waits, the kept balances or the kept counts is missing, or does not follow from its noun.
     Index {
         table: &'static str,
-        /// The id of the noun.
+        /// The id of the noun; for a count, that of its place.
         id: Uuid,
     },
     /// The record speaks of a row that is not there.
@@ -155,6 +155,7 @@ pub fn county(db: &Db, county: CountyId) -> Result<Report> {
         report
             .problems
             .extend(crate::wait::differing(db, county)?.into_iter().map(|id| Problem::Index { table: "wait", id }));
+        report.problems.extend(db.read_now(county, crate::decide::need_count::verify)?);
     }
     Ok(report)
 }

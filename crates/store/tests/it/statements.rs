@@ -170,7 +170,7 @@ const WALKS: &[(&str, &str)] = &[
         "SELECT o.id, o.kind, o.name, ",
         "the register: a county has some hundred organisations, and it is cut after every page",
     ),
-    ("SELECT t.code, t.name, v.code, ", "places are some thousand rows; the needs of each village are found by index"),
+    ("WITH recount AS ", "verify counts every need again"),
     ("SELECT o.kind, o.branch,", "the register counts all of them"),
     (
         "SELECT id FROM place WHERE county_id = $1 AND abbreviation",
@@ -294,9 +294,18 @@ fn statements_over_years_of_history_read_one_range_of_an_index() {
         ("SUBSTR(c.given_on, 1, 7)", "contribution_given (county_id=? AND given_on>?"),
         ("SUBSTR(i.noted_on, 1, 7)", "inspection_noted (county_id=? AND noted_on>?"),
         ("n.state IN ($3, ", "need_township (county_id=? AND township_id=? AND state=?"),
-        ("n.door, m.categories, n.category", "need_raised (county_id=? AND village_id=? AND raised_on>?"),
+        ("h.door, h.category, h.n", "heard_count_1 (county_id=? AND year=?"),
+        ("FROM need_count c", "need_township (county_id=? AND township_id=? AND state=?"),
+        ("n.village_id = $2 AND n.state = $3", "need_ended_village (county_id=? AND village_id=? AND state=? AND id<?"),
+        (
+            "n.township_id = $2 AND n.state = $3",
+            "need_ended_township (county_id=? AND township_id=? AND state=? AND id<?",
+        ),
+        ("m.plan NOT IN ('raised', 'closed') AND (m.moved_at", "matter_unclosed (county_id=? AND (moved_at,id)<"),
+        ("WHEN 'build' THEN m.build", "matter_staged (county_id=? AND (moved_at,id)<"),
+        ("CROSS JOIN overview o", "overview_1 (county_id=? AND place_id=? AND month>?"),
         ("($9 OR n.id = $7)", "need_private (county_id=? AND raised_on>?"),
-        ("COALESCE(m.number, '') <> ''", "matter_at_work (county_id=? AND (moved_at,id)<"),
+        ("OR m.share = 'open')", "matter_at_work (county_id=? AND (moved_at,id)<"),
         ("SELECT venue FROM meeting", "meeting_village (county_id=? AND village_id=?"),
     ] {
         let found: Vec<&Statement> = statements.iter().filter(|statement| statement.text.contains(mark)).collect();

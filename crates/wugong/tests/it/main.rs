@@ -87,6 +87,7 @@ mod minutes;
 mod month_end;
 mod months;
 mod need;
+mod need_count;
 mod need_work;
 mod newcomer;
 mod nights;
