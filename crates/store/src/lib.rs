@@ -8,6 +8,7 @@
 //! `docs/adding-a-noun.md`.
 
 pub mod agenda;
+pub mod attic;
 pub mod backup;
 pub mod build;
 pub mod cash;

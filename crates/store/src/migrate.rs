@@ -138,6 +138,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     420 "0420_open_jobs"
     425 "0425_only_adds"
     430 "0430_ten_years"
+    440 "0440_attic"
 };
 
 /// Programs that do not know this migration hold no [`Presence`].

@@ -66,7 +66,9 @@ pub fn last_used(tx: &mut Tx<'_>) -> Result<Vec<(Function, Timestamp)>> {
     let rows: Vec<(String, Timestamp)> = tx.all(
         sql!(
             "SELECT noun, MAX(at) FROM entry
-             WHERE county_id = $1 AND noun IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11) AND post IS NOT NULL GROUP BY noun LIMIT 10"
+             WHERE county_id = $1 AND noun IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11) AND post IS NOT NULL GROUP BY noun
+             UNION ALL SELECT noun, MAX(at) FROM attic_entry
+             WHERE county_id = $1 AND noun IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11) AND post IS NOT NULL GROUP BY noun LIMIT 20"
         ),
         &Function::ALL.iter().flat_map(|one| one.nouns()).map(|noun| Value::from(noun.as_str())).collect::<Vec<_>>(),
     )?;

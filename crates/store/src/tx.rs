@@ -77,6 +77,8 @@ pub enum Quiet {
     Job,
     /// Entries were sealed.
     Seal,
+    /// Old entries or closed matters went to the attic.
+    Attic,
     /// A backup was made.
     Backup,
     /// The operator paused, moved or closed a county. An entry would make its record differ from the one in its last archive.

@@ -191,6 +191,12 @@ enum RecordCommand {
     Dossier(crate::dossier::Take),
     /// Write the cash books of a place and period into an archive that `wugong verify FILE` checks
     Bundle(crate::audit_bundle::Take),
+    /// Move old entries and long closed matters to the attic now, instead of leaving that to the worker; safe while the county runs
+    Attic {
+        /// Which county, by code, name or host; otherwise all
+        #[arg(long)]
+        county: Option<String>,
+    },
 }
 
 /// The demo's own options.
@@ -398,6 +404,7 @@ fn run(cli: Cli) -> Result<(), Failure> {
             if whole { Ok(()) } else { Err(Failure::altered()) }
         }
         Command::Record(RecordCommand::Export { file, county }) => export(&settings, &file, county.as_deref()),
+        Command::Record(RecordCommand::Attic { county }) => crate::attic::run(&settings, county.as_deref()),
         Command::Record(RecordCommand::Bundle(take)) => {
             say(&crate::audit_bundle::run(&settings, &take, &words(take.lang.as_deref()))?)
         }
@@ -486,7 +493,7 @@ fn words(named: Option<&str>) -> W {
 }
 
 /// The county that is named, or every one.
-fn one_or_all(db: &Db, named: Option<&str>) -> Result<Vec<County>, Failure> {
+pub(crate) fn one_or_all(db: &Db, named: Option<&str>) -> Result<Vec<County>, Failure> {
     Ok(match named {
         Some(_) => vec![installation::county(db, named)?],
         None => installation::some_counties(db)?,

@@ -2,6 +2,7 @@
 //! `main.rs`, so that the tests can reach everything that it is made of.
 
 pub mod archive;
+mod attic;
 pub mod audit_bundle;
 pub mod backup;
 pub mod bench;

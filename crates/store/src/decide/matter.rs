@@ -1,7 +1,7 @@
 //! Matters: the spine.
 
 use crate::kept::{self, Field, Kept, fixed, open};
-use crate::{Error, FromRow, Reader, Result, Tx, args, sql, wait};
+use crate::{FromRow, Reader, Result, Tx, args, sql, wait};
 use civic::decide::code::PublicNumber;
 use civic::decide::matter::{Category, Matter, PlanState};
 use civic::decide::picture::Picture;
@@ -373,19 +373,20 @@ fn behind(tx: &mut Tx<'_>, moved_at: Timestamp, alias: Uuid) -> Result<Uuid> {
 
 /// As [`moved`], for an act of a resident: an objection, a fault report, a pledge. Feeds and the API publish this time, so it is only the day.
 pub fn moved_by_resident(tx: &mut Tx<'_>, id: MatterId, now: Timestamp) -> Result<()> {
-    tx.run(
-        sql!("UPDATE matter SET moved_at = $3 WHERE county_id = $1 AND id = $2 AND moved_at < $3"),
+    let in_attic: Option<(bool,)> = tx.optional(
+        sql!("UPDATE matter SET moved_at = $3 WHERE county_id = $1 AND id = $2 AND moved_at < $3 RETURNING in_attic"),
         args![id, now.whole_day()],
     )?;
-    Ok(())
+    if in_attic == Some((true,)) { crate::attic::bring_back(tx, id) } else { Ok(()) }
 }
 
 /// Notes that something happened to a matter that did not change its own row (a meeting over it, an answer).
 pub fn moved(tx: &mut Tx<'_>, id: MatterId, now: Timestamp) -> Result<()> {
-    match tx.run(sql!("UPDATE matter SET moved_at = $3 WHERE county_id = $1 AND id = $2"), args![id, now])? {
-        0 => Err(Error::Missing),
-        _ => Ok(()),
-    }
+    let (in_attic,): (bool,) = tx.one(
+        sql!("UPDATE matter SET moved_at = $3 WHERE county_id = $1 AND id = $2 RETURNING in_attic"),
+        args![id, now],
+    )?;
+    if in_attic { crate::attic::bring_back(tx, id) } else { Ok(()) }
 }
 
 /// How many public matters are how far: their state in the first stage and in those after it.

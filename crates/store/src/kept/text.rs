@@ -133,6 +133,7 @@ impl<K: Kept> Statements<K> {
     pub(crate) const UNRECORDED: &Text = &Self::around(
         "SELECT t.id FROM ",
         " t WHERE t.county_id = $1 AND NOT EXISTS (SELECT 1 FROM entry e WHERE e.county_id = $1 AND e.noun = $2 AND e.noun_id = t.id)
+         AND NOT EXISTS (SELECT 1 FROM attic_entry a WHERE a.county_id = $1 AND a.noun = $2 AND a.noun_id = t.id)
          AND NOT EXISTS (SELECT 1 FROM roll_import_row i WHERE i.county_id = $1 AND i.noun = $2 AND i.noun_id = t.id) ORDER BY t.id LIMIT 1000",
     );
 

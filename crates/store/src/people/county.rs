@@ -90,7 +90,8 @@ pub fn all(tx: &mut Tx<'_>) -> Result<Vec<County>> {
 /// Whether the county of this unit of work has no entry of its own: its id if so.
 pub(crate) const UNRECORDED: &str = sql!(
     "SELECT c.id FROM county c WHERE c.id = $1 AND NOT EXISTS
-         (SELECT 1 FROM entry e WHERE e.county_id = $1 AND e.noun = $2 AND e.noun_id = c.id) LIMIT 1"
+         (SELECT 1 FROM entry e WHERE e.county_id = $1 AND e.noun = $2 AND e.noun_id = c.id)
+         AND NOT EXISTS (SELECT 1 FROM attic_entry a WHERE a.county_id = $1 AND a.noun = $2 AND a.noun_id = c.id) LIMIT 1"
 );
 
 /// Whether a county other than that of this unit of work has this code or this host name.

@@ -201,12 +201,17 @@ pub struct LifeStep {
 pub fn lives(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<LifeStep>> {
     let entries: Vec<(OrganisationId, String)> = tx.all(
         sql!(
-            "SELECT e.noun_id, e.facts
+            "SELECT e.noun_id AS noun_id, e.facts, e.turn AS turn
              FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
                  JOIN entry e ON e.county_id = o.county_id AND e.noun = 'organisation' AND e.noun_id = o.id
              WHERE o.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
                  AND o.kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies')
-             ORDER BY e.noun_id, e.turn LIMIT 20000"
+             UNION ALL SELECT e.noun_id, e.facts, e.turn
+             FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
+                 JOIN attic_entry e ON e.county_id = o.county_id AND e.noun = 'organisation' AND e.noun_id = o.id
+             WHERE o.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
+                 AND o.kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies')
+             ORDER BY noun_id, turn LIMIT 20000"
         ),
         args![place],
     )?;

@@ -223,6 +223,7 @@ fn check(tx: &mut Tx<'_>, import: &RollImport) -> Result<(Vec<Problem>, i64)> {
             sql!(
                 "SELECT i.noun, i.noun_id, i.salt, i.digest,
                      (SELECT COUNT(*) FROM entry e WHERE e.county_id = $1 AND e.noun = i.noun AND e.noun_id = i.noun_id)
+                     + (SELECT COUNT(*) FROM attic_entry a WHERE a.county_id = $1 AND a.noun = i.noun AND a.noun_id = i.noun_id)
                  FROM roll_import_row i WHERE i.county_id = $1 AND i.import_id = $2 AND (i.noun, i.noun_id) > ($3, $4)
                  ORDER BY i.noun, i.noun_id LIMIT $5"
             ),

@@ -19,6 +19,9 @@ fn of<K: Kept>() -> Vec<Mention> {
 /// Every field in which a person stands, in the order of [`Holding`].
 pub fn mentions() -> Vec<Mention> {
     let mut all: Vec<Mention> = nouns::every!(self::of).into_iter().flatten().chain(private()).collect();
+    // An entry keeps its terms in the attic.
+    let record = all.iter().copied().find(|one| one.holding == Holding::Record && one.fields.starts_with("entry."));
+    all.extend(record.map(|one| Mention { fields: "attic_entry.noun_id, facts, actor", ..one }));
     all.sort_by_key(|one| (one.holding, one.fields));
     all
 }

@@ -1,6 +1,6 @@
 //! Dossiers: what belongs to one matter, read in one moment, and that it was taken.
 
-use super::entry::{ListedEntry, Stored, last_of, matters_of, salts_of, seal_before};
+use super::entry::{Either, ListedEntry, Stored, last_of, seal_before};
 use super::export::{line, withheld};
 use super::verify::{self};
 use crate::files::{self, File};
@@ -20,7 +20,7 @@ use std::fmt::Write as _;
 use uuid::Uuid;
 
 /// Entries read in one statement.
-const PAGE: i64 = 500;
+const PAGE: u16 = 500;
 
 /// A photo or a paper of the matter.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,7 +55,10 @@ pub fn count(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<i64> {
     let mut all = 0;
     for matter in matters {
         all += tx.number(
-            sql!("SELECT COUNT(*) FROM entry_matter WHERE county_id = $1 AND matter_id = $2"),
+            sql!(
+                "SELECT COUNT(*) + (SELECT COUNT(*) FROM attic_matter WHERE county_id = $1 AND matter_id = $2)
+                 FROM entry_matter WHERE county_id = $1 AND matter_id = $2"
+            ),
             args![*matter],
         )?;
     }
@@ -68,17 +71,21 @@ fn entries(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<BTreeMap<Uuid, Store
     for matter in matters {
         let mut after = Uuid::nil();
         loop {
-            let page: Vec<Stored> = tx.all(
+            let page: Vec<Either> = tx.all(
                 sql!(
-                    "SELECT e.id, e.at, e.turn, e.verb, e.noun, e.noun_id, e.post, e.actor, e.facts, e.seq, e.hash_kind, e.hash
+                    "SELECT e.id AS id, e.at, e.turn, e.verb, e.noun, e.noun_id, e.post, e.actor, e.facts, e.seq, e.hash_kind, e.hash, NULL
                      FROM entry_matter m JOIN entry e ON e.county_id = m.county_id AND e.id = m.entry_id
-                     WHERE m.county_id = $1 AND m.matter_id = $2 AND m.entry_id > $3 ORDER BY m.entry_id LIMIT $4"
+                     WHERE m.county_id = $1 AND m.matter_id = $2 AND m.entry_id > $3
+                     UNION ALL SELECT e.id, e.at, e.turn, e.verb, e.noun, e.noun_id, e.post, e.actor, e.facts, e.seq, e.hash_kind, e.hash, e.salts
+                     FROM attic_matter m JOIN attic_entry e ON e.county_id = m.county_id AND e.seq = m.seq
+                     WHERE m.county_id = $1 AND m.matter_id = $2 AND e.id > $3 ORDER BY id LIMIT $4"
                 ),
                 args![*matter, after, PAGE],
             )?;
-            let Some(last) = page.last() else { break };
-            after = last.entry.id.uuid();
-            found.extend(page.into_iter().map(|stored| (stored.entry.id.uuid(), stored)));
+            let next = page.get(usize::from(PAGE) - 1).map(|Either(last)| last.entry.id.uuid());
+            found.extend(page.into_iter().map(|Either(stored)| (stored.entry.id.uuid(), stored)));
+            let Some(next) = next else { break };
+            after = next;
         }
     }
     Ok(found)
@@ -100,7 +107,7 @@ pub fn collect(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Option<Collected
             let _ = writeln!(collected.things, "{thing}");
             continue;
         }
-        last.insert((*noun, *id), (stored.entry.id, stored.entry.facts.clone()));
+        last.insert((*noun, *id), stored.clone());
         entries.entry(stored.entry.id.uuid()).or_insert(stored);
     }
     let mut entries: Vec<Stored> = entries.into_values().collect();
@@ -110,7 +117,7 @@ pub fn collect(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Option<Collected
     entries.sort_by_key(|stored| stored.seq);
     collected.entries = i64::try_from(entries.len()).unwrap_or(i64::MAX);
     for mut stored in entries {
-        stored.entry.matters = matters_of(tx, stored.entry.id)?;
+        stored.entry.matters = stored.matters(tx)?;
         let (seq, entry) = (stored.seq.unwrap_or_default(), &stored.entry);
         let before = before(tx, seq)?;
         if given(entry) != Given::Whole {
@@ -138,19 +145,15 @@ fn before(tx: &mut Tx<'_>, seq: i64) -> Result<Hash> {
 }
 
 /// Reads every thing again as `verify` does, with its texts.
-fn things(
-    tx: &mut Tx<'_>,
-    last: &BTreeMap<(Noun, Uuid), (civic::id::EntryId, String)>,
-    collected: &mut Collected,
-) -> Result<()> {
+fn things(tx: &mut Tx<'_>, last: &BTreeMap<(Noun, Uuid), Stored>, collected: &mut Collected) -> Result<()> {
     let checks = verify::checks();
     let mut read = Vec::new();
     let mut drafts: BTreeSet<String> = BTreeSet::new();
-    for ((noun, id), (entry, sealed)) in last {
-        let sealed: Map<String, Json> = serde_json::from_str(sealed).unwrap_or_default();
+    for ((noun, id), stored) in last {
+        let sealed: Map<String, Json> = serde_json::from_str(&stored.entry.facts).unwrap_or_default();
         cited(&sealed, collected);
         let Some(check) = checks.iter().find(|check| check.noun == *noun) else { continue };
-        let salts = salts_of(tx, *entry)?;
+        let salts = stored.salts(tx)?;
         let salt = |field: &str| salts.iter().find(|(known, _)| known == field).map(|(_, salt)| *salt);
         let Some(facts) = (check.again)(tx, *id, &salt)? else { continue };
         let facts: Map<String, Json> = serde_json::from_str(&facts.canonical()).unwrap_or_default();
@@ -250,7 +253,7 @@ pub fn sealed(tx: &mut Tx<'_>, id: DossierId) -> Result<Option<((i64, Hash), Str
     let Some(mut stored) = last_of(tx, Noun::Dossier, id.uuid())? else { return Err(Error::Missing) };
     let hash = stored.hash.as_ref().and_then(|hash| <[u8; 32]>::try_from(hash.as_slice()).ok()).map(Hash);
     let (Some(seq), Some(hash)) = (stored.seq, hash) else { return Ok(None) };
-    stored.entry.matters = matters_of(tx, stored.entry.id)?;
+    stored.entry.matters = stored.matters(tx)?;
     let before = before(tx, seq)?;
     Ok(Some(((seq, hash), line(&stored, Some(&before)))))
 }

@@ -1,5 +1,8 @@
-//! Entries: written with their noun, read back for timelines and for checking.
+//! Entries: written with their noun, read back for timelines and for checking. A reader looks in `entry` and in the [`crate::attic`].
 
+pub use super::salts::{Salts, erase_salt, erase_salts};
+
+use super::salts;
 use crate::{Error, FromRow, Reader, Result, Tx, args, sql};
 use civic::id::{EntryId, MatterId};
 use civic::people::standing::Post;
@@ -12,12 +15,15 @@ use uuid::Uuid;
 /// Writes one entry. Its turn is the next one of its noun: two writers of the same noun at the same instant cannot both have
 /// it, and the second one is answered with a clash or run again.
 pub(crate) fn put(tx: &mut Tx<'_>, entry: &Entry) -> Result<()> {
-    let last: Option<(i64, Timestamp)> = tx.optional(
+    let lasts: Vec<(i64, Timestamp)> = tx.all(
         sql!(
-            "SELECT turn, at FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1"
+            "SELECT turn, at FROM (SELECT turn, at FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1) h
+             UNION ALL
+             SELECT turn, at FROM (SELECT turn, at FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1) a"
         ),
         args![entry.noun.as_str(), entry.noun_id],
     )?;
+    let last = lasts.into_iter().max();
     let (turn, at) = last.map_or((1, entry.at), |(turn, last)| (turn + 1, not_before(last, entry.at)));
     tx.run(
         sql!(
@@ -64,9 +70,39 @@ pub struct Stored {
     pub hash_kind: Option<String>,
     /// Its seal.
     pub hash: Option<Vec<u8>>,
+    /// Its salts, if it lies in the attic.
+    pub(super) packed: Option<Vec<u8>>,
 }
 
 impl Stored {
+    /// Its salts that are still there. Ask in the transaction that read the entry: afterwards it may have moved.
+    pub fn salts(&self, tx: &mut Tx<'_>) -> Result<Salts> {
+        let Some(packed) = &self.packed else { return salts::of_hot(tx, self.entry.id) };
+        salts::unpack(packed).ok_or_else(|| self.bad_salts())
+    }
+
+    pub(super) fn bad_salts(&self) -> Error {
+        Error::Corrupt { table: "attic_entry", column: "salts".to_owned(), id: self.entry.id.to_string() }
+    }
+
+    /// Its matters, in order. Ask in the transaction that read the entry.
+    pub fn matters(&self, tx: &mut Tx<'_>) -> Result<Vec<MatterId>> {
+        let rows: Vec<(MatterId,)> = if self.packed.is_some() {
+            tx.all(
+                sql!(
+                    "SELECT matter_id FROM attic_matter WHERE county_id = $1 AND seq = $2 ORDER BY matter_id LIMIT 1000"
+                ),
+                args![self.seq],
+            )
+        } else {
+            tx.all(
+                sql!("SELECT matter_id FROM entry_matter WHERE county_id = $1 AND entry_id = $2 ORDER BY matter_id LIMIT 1000"),
+                args![self.entry.id],
+            )
+        }?;
+        Ok(rows.into_iter().map(|(id,)| id).collect())
+    }
+
     /// How it was sealed.
     pub fn kind(&self) -> Option<HashKind> {
         self.hash_kind.as_deref().and_then(HashKind::parse)
@@ -99,7 +135,10 @@ pub(super) fn seal_before(tx: &mut Tx<'_>, seq: i64) -> Result<Option<Hash>> {
         return Ok(Some(Hash::START));
     }
     let row: Option<(Vec<u8>,)> = tx.optional(
-        sql!("SELECT hash FROM entry WHERE county_id = $1 AND seq = $2 AND hash IS NOT NULL"),
+        sql!(
+            "SELECT hash FROM entry WHERE county_id = $1 AND seq = $2 AND hash IS NOT NULL
+             UNION ALL SELECT hash FROM attic_entry WHERE county_id = $1 AND seq = $2 AND hash IS NOT NULL LIMIT 1"
+        ),
         args![seq - 1],
     )?;
     Ok(row.and_then(|(hash,)| <[u8; 32]>::try_from(hash).ok()).map(Hash))
@@ -119,7 +158,19 @@ impl FromRow for Stored {
         let actor = actor.map(|a| <[u8; 32]>::try_from(a).map_err(|_| row.corrupt())).transpose()?;
         let facts = row.get()?;
         let entry = Entry { id, at, verb, noun, noun_id, post, actor, matters: Vec::new(), facts, salts: Vec::new() };
-        Ok(Self { entry, turn, seq: row.get()?, hash_kind: row.get()?, hash: row.get()? })
+        Ok(Self { entry, turn, seq: row.get()?, hash_kind: row.get()?, hash: row.get()?, packed: None })
+    }
+}
+
+/// An entry of either table. After its own columns come its packed salts, or NULL for a hot one.
+pub(super) struct Either(pub(super) Stored);
+
+impl FromRow for Either {
+    const TABLE: &'static str = "entry";
+    fn from_row(row: &mut Reader<'_>) -> Result<Self> {
+        let mut stored = Stored::from_row(row)?;
+        stored.packed = row.get()?;
+        Ok(Self(stored))
     }
 }
 
@@ -159,10 +210,13 @@ pub fn of_matter(
     let (at, id) = after.map_or((-1, Uuid::nil()), |(at, id)| (at.millis(), id.uuid()));
     tx.all(
         sql!(
-            "SELECT e.id, e.at, e.verb, e.noun, e.noun_id, e.post
+            "SELECT e.id AS id, e.at AS at, e.verb, e.noun, e.noun_id, e.post
              FROM entry_matter m JOIN entry e ON e.county_id = m.county_id AND e.id = m.entry_id
              WHERE m.county_id = $1 AND m.matter_id = $2 AND (e.at, e.id) > ($3, $4)
-             ORDER BY e.at, e.id LIMIT $5"
+             UNION ALL SELECT e.id, e.at, e.verb, e.noun, e.noun_id, e.post
+             FROM attic_matter m JOIN attic_entry e ON e.county_id = m.county_id AND e.seq = m.seq
+             WHERE m.county_id = $1 AND m.matter_id = $2 AND (e.at, e.id) > ($3, $4)
+             ORDER BY at, id LIMIT $5"
         ),
         args![matter, at, id, rows_max],
     )
@@ -179,7 +233,10 @@ pub fn last_sealed(tx: &mut Tx<'_>) -> Result<Option<Timestamp>> {
 /// The number of entries that are dated after `after` and up to `until`, and the latest of their times. It reads the whole record.
 pub fn dated(tx: &mut Tx<'_>, after: Timestamp, until: Timestamp) -> Result<(i64, Option<Timestamp>)> {
     tx.one(
-        sql!("SELECT COUNT(*), MAX(at) FROM entry WHERE county_id = $1 AND at > $2 AND at <= $3"),
+        sql!(
+            "SELECT COUNT(*), MAX(at) FROM (SELECT at FROM entry WHERE county_id = $1 AND at > $2 AND at <= $3
+                 UNION ALL SELECT at FROM attic_entry WHERE county_id = $1 AND at > $2 AND at <= $3) e"
+        ),
         args![after, until],
     )
 }
@@ -191,62 +248,16 @@ pub fn unsealed_since(tx: &mut Tx<'_>) -> Result<Option<Timestamp>> {
     Ok(at.map(|(at,)| at))
 }
 
-/// The last entry of a noun, with the salts of its texts that are still there.
+/// The last entry of a noun.
 pub fn last_of(tx: &mut Tx<'_>, noun: Noun, noun_id: Uuid) -> Result<Option<Stored>> {
-    tx.optional(
+    let lasts: Vec<Either> = tx.all(
         sql!(
-            "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash FROM entry
-             WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1"
+            "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL FROM (
+                 SELECT * FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1) h
+             UNION ALL SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts FROM (
+                 SELECT * FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1) a"
         ),
         args![noun.as_str(), noun_id],
-    )
-}
-
-/// The salts of one entry by field.
-pub fn salts_of(tx: &mut Tx<'_>, entry: EntryId) -> Result<Vec<(String, [u8; 16])>> {
-    let rows: Vec<(String, Vec<u8>)> = tx.all(
-        sql!("SELECT field, salt FROM entry_salt WHERE county_id = $1 AND entry_id = $2 ORDER BY field LIMIT 100"),
-        args![entry],
     )?;
-    rows.into_iter()
-        .map(|(field, salt)| {
-            <[u8; 16]>::try_from(salt).map(|salt| (field, salt)).map_err(|_| Error::Corrupt {
-                table: "entry_salt",
-                column: "salt".to_owned(),
-                id: entry.to_string(),
-            })
-        })
-        .collect()
-}
-
-/// The matters of one entry, in order.
-pub fn matters_of(tx: &mut Tx<'_>, entry: EntryId) -> Result<Vec<MatterId>> {
-    let rows: Vec<(MatterId,)> = tx.all(
-        sql!("SELECT matter_id FROM entry_matter WHERE county_id = $1 AND entry_id = $2 ORDER BY matter_id LIMIT 1000"),
-        args![entry],
-    )?;
-    Ok(rows.into_iter().map(|(id,)| id).collect())
-}
-
-/// Deletes the salts of every text of a noun, so that its digests say nothing any more. The caller deletes the texts and
-/// writes the entry that says so.
-pub fn erase_salts(tx: &mut Tx<'_>, noun: Noun, noun_id: Uuid) -> Result<u64> {
-    tx.run(
-        sql!(
-            "DELETE FROM entry_salt WHERE county_id = $1 AND field <> 'actor' AND entry_id IN
-             (SELECT id FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3)"
-        ),
-        args![noun.as_str(), noun_id],
-    )
-}
-
-/// As [`erase_salts`] for one field: a phone number that has done its service.
-pub fn erase_salt(tx: &mut Tx<'_>, noun: Noun, noun_id: Uuid, field: &str) -> Result<u64> {
-    tx.run(
-        sql!(
-            "DELETE FROM entry_salt WHERE county_id = $1 AND field = $4 AND entry_id IN
-             (SELECT id FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3)"
-        ),
-        args![noun.as_str(), noun_id, field],
-    )
+    Ok(lasts.into_iter().map(|Either(stored)| stored).max_by_key(|stored| stored.turn))
 }

@@ -1,7 +1,7 @@
 //! The sealed record as lines of JSON, to be checked elsewhere (docs/formats/record.md). Every entry has a line. Personal entries and
 //! those of other places stand there as digests, and look alike. No salt is in the file.
 
-use super::entry::{Stored, seal_before};
+use super::entry::{Either, Stored, seal_before};
 use crate::{Error, Result, Tx, args, sql};
 use civic::hex::hex;
 use civic::id::{MatterId, PlaceId};
@@ -103,22 +103,28 @@ pub fn lines(tx: &mut Tx<'_>, after: i64, until: i64) -> Result<(String, i64)> {
 /// The next lines after the entry `after`, at most [`PAGE`] and none beyond `until`, and the last number. Empty when there are no more.
 pub fn lines_of(tx: &mut Tx<'_>, scope: &Scope, after: i64, until: i64) -> Result<(String, i64)> {
     let to = until.min(after.saturating_add(PAGE));
-    let entries: Vec<Stored> = tx.all(
+    let entries: Vec<Either> = tx.all(
         sql!(
-            "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash FROM entry
-             WHERE county_id = $1 AND seq > $2 AND seq <= $3 ORDER BY seq LIMIT $4"
+            "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL
+             FROM entry WHERE county_id = $1 AND seq > $2 AND seq <= $3
+             UNION ALL SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts
+             FROM attic_entry WHERE county_id = $1 AND seq > $2 AND seq <= $3 ORDER BY seq LIMIT $4"
         ),
         args![after, to, PAGE],
     )?;
     // The matters of the whole page in one statement; an entry names few. Only a public matter comes with its place.
-    let rows: Vec<(Uuid, MatterId, Option<Uuid>)> = tx.all(
+    let mut rows: Vec<(Uuid, MatterId, Option<Uuid>)> = tx.all(
         sql!(
             "SELECT m.entry_id, m.matter_id, t.place_id FROM entry e JOIN entry_matter m ON m.county_id = e.county_id AND m.entry_id = e.id
              LEFT JOIN matter t ON t.county_id = m.county_id AND t.id = m.matter_id AND t.number IS NOT NULL
-             WHERE e.county_id = $1 AND e.seq > $2 AND e.seq <= $3 ORDER BY e.seq, m.matter_id LIMIT 500000"
+             WHERE e.county_id = $1 AND e.seq > $2 AND e.seq <= $3
+             UNION ALL SELECT e.id, m.matter_id, t.place_id FROM attic_matter m JOIN attic_entry e ON e.county_id = m.county_id AND e.seq = m.seq
+             LEFT JOIN matter t ON t.county_id = m.county_id AND t.id = m.matter_id AND t.number IS NOT NULL
+             WHERE m.county_id = $1 AND m.seq > $2 AND m.seq <= $3 AND e.seq > $2 AND e.seq <= $3 LIMIT 500000"
         ),
         args![after, to],
     )?;
+    rows.sort_unstable();
     let mut matters: BTreeMap<Uuid, Vec<MatterId>> = BTreeMap::new();
     let mut covered = BTreeSet::new();
     for (entry, matter, place) in rows {
@@ -129,7 +135,7 @@ pub fn lines_of(tx: &mut Tx<'_>, scope: &Scope, after: i64, until: i64) -> Resul
     }
     let (mut text, mut last) = (String::new(), after);
     let mut before = seal_before(tx, after.saturating_add(1))?;
-    for mut stored in entries {
+    for Either(mut stored) in entries {
         stored.entry.matters = matters.remove(&stored.entry.id.uuid()).unwrap_or_default();
         last = stored.seq.unwrap_or(last);
         let entry = &stored.entry;

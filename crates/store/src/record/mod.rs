@@ -5,6 +5,7 @@ pub mod dossier;
 pub mod entry;
 pub mod export;
 pub mod proof;
+pub(crate) mod salts;
 pub mod seal;
 pub(crate) mod upgrade;
 pub mod verify;

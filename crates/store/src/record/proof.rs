@@ -1,6 +1,6 @@
 //! The last entry of one row, as a line that a stranger can check without the rest of the record.
 
-use super::entry::{last_of, matters_of, salts_of, seal_before};
+use super::entry::{last_of, seal_before};
 use super::export::line;
 use crate::{Kept, Result, Tx};
 use civic::record::IN_NAME_OF;
@@ -22,8 +22,8 @@ pub fn of<K: Kept>(tx: &mut Tx<'_>, one: &K) -> Result<Option<Proof>> {
         return Ok(Some(Proof { line: "null".to_owned(), differs: Vec::new() }));
     };
     let Some(seq) = stored.seq else { return Ok(None) };
-    stored.entry.matters = matters_of(tx, stored.entry.id)?;
-    let salts = salts_of(tx, stored.entry.id)?;
+    stored.entry.matters = stored.matters(tx)?;
+    let salts = stored.salts(tx)?;
     let read = |facts: &str| serde_json::from_str::<Map<String, Json>>(facts).unwrap_or_default();
     let sealed = read(&stored.entry.facts);
     let kept = |field: &str| salts.iter().find(|(known, _)| known == field).map(|(_, salt)| *salt);

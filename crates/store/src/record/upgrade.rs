@@ -3,7 +3,7 @@
 //!
 //! It touches only what verifies. A row or an entry that somebody altered stays as it is, so `verify` still names it.
 
-use super::entry::{Stored, last_of, matters_of, salts_of, seal_before};
+use super::entry::{Stored, last_of, seal_before};
 use super::verify::{Check, Found, checks, differing};
 use crate::evaluate::survey;
 use crate::{Db, Done, Error, Quiet, Result, Tx, args, sql};
@@ -34,8 +34,8 @@ const NOUNS: [Noun; 8] = [
 /// The digest of what remains of each cleared entry, by number.
 type Cleared = BTreeMap<i64, Hash>;
 
-/// Whether the record begins with a seal of the old kind and has no anchor.
-fn is_due(tx: &mut Tx<'_>) -> Result<bool> {
+/// Whether the record begins with a seal of the old kind and has no anchor. Nothing goes to the attic meanwhile.
+pub(crate) fn is_due(tx: &mut Tx<'_>) -> Result<bool> {
     let first: Option<(Option<String>,)> =
         tx.optional(sql!("SELECT hash_kind FROM entry WHERE county_id = $1 AND seq > 0 ORDER BY seq LIMIT 1"), &[])?;
     let county = tx.county().uuid();
@@ -127,15 +127,15 @@ fn mend(tx: &mut Tx<'_>, check: &Check, id: Uuid, now: Timestamp, cleared: &mut 
         return Ok(None);
     }
     for stored in &mut history {
-        stored.entry.matters = matters_of(tx, stored.entry.id)?;
+        stored.entry.matters = stored.matters(tx)?;
         if let Some(seq) = stored.seq
             && seal_before(tx, seq)?.and_then(|before| stored.follows(before)) != stored.seal()
         {
             return Ok(None);
         }
     }
-    let last = history.last().ok_or(Error::Missing)?.entry.clone();
-    let salts = salts_of(tx, last.id)?;
+    let newest = history.last().ok_or(Error::Missing)?;
+    let (last, salts) = (newest.entry.clone(), newest.salts(tx)?);
     let salt = |field: &str| salts.iter().find(|(known, _)| known == field).map(|(_, salt)| *salt);
     let row = (check.again)(tx, id, &salt)?.ok_or(Error::Missing)?;
     // Today's program records a zero or nothing in these fields where too few took part.

@@ -1,7 +1,8 @@
 //! Checks the record: the chain of seals, and every fact row against its last entry. It says sealed, waiting or altered, and
 //! names the row and the field.
 
-use super::entry::{Stored, last_of, matters_of, salts_of};
+use super::entry::{Stored, last_of};
+use super::salts;
 use crate::kept::text::Statements;
 use crate::kept::{self, Kept, Salts};
 use crate::people::county;
@@ -11,10 +12,11 @@ use civic::record::anchor::Anchor;
 use civic::record::{Entry, Facts, Hash, Noun, Recorded, Shown, entry_digest};
 use civic::token::Token;
 use serde_json::{Map, Value as Json};
+use std::collections::BTreeMap;
 use uuid::Uuid;
 
 /// Entries read in one unit of work.
-const PAGE: i64 = 500;
+const PAGE: u16 = 500;
 
 /// Something that does not add up.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -226,7 +228,13 @@ pub fn without_index(db: &Db, county: CountyId) -> Result<Report> {
     report.waiting = db.read_now(county, waiting)?;
     // The walk begins at 1. A number below would hide an entry from it and from sealing, and yet speak for its row as the last one.
     let below: Vec<(i64,)> = db.read_now(county, |tx| {
-        tx.all(sql!("SELECT seq FROM entry WHERE county_id = $1 AND seq < 1 ORDER BY seq LIMIT 1000"), &[])
+        tx.all(
+            sql!(
+                "SELECT seq FROM entry WHERE county_id = $1 AND seq < 1
+                 UNION ALL SELECT seq FROM attic_entry WHERE county_id = $1 AND seq < 1 ORDER BY seq LIMIT 1000"
+            ),
+            &[],
+        )
     })?;
     report.problems.extend(below.into_iter().map(|(seq,)| Problem::Chain { seq }));
     for check in checks() {
@@ -251,15 +259,7 @@ fn rows(db: &Db, county: CountyId, check: &Check, report: &mut Report) -> Result
     let mut after = Uuid::nil();
     loop {
         let (problems, same, last) = db.read_now(county, move |tx| {
-            let last: Vec<Found> = tx.all(
-                sql!(
-                    "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash FROM entry e
-                     WHERE county_id = $1 AND noun = $2 AND noun_id > $3 AND turn =
-                         (SELECT MAX(turn) FROM entry m WHERE m.county_id = $1 AND m.noun = $2 AND m.noun_id = e.noun_id)
-                     ORDER BY noun_id LIMIT $4"
-                ),
-                args![noun.as_str(), after, PAGE],
-            )?;
+            let last = last_after(tx, noun, after)?;
             let mut problems = Vec::new();
             let mut same = 0;
             for found in &last {
@@ -274,7 +274,7 @@ fn rows(db: &Db, county: CountyId, check: &Check, report: &mut Report) -> Result
                     }
                     Err(error) => return Err(error.clone()),
                 };
-                let salts = salts_of(tx, stored.entry.id)?;
+                let salts = stored.salts(tx)?;
                 let salt = |field: &str| salts.iter().find(|(f, _)| f == field).map(|(_, salt)| *salt);
                 match again(tx, found.noun_id, &salt) {
                     Ok(None) => problems.push(Problem::Gone { noun, id: found.noun_id }),
@@ -357,16 +357,84 @@ impl FromRow for Found {
     }
 }
 
+/// As [`Found`], from the attic: its packed salts follow.
+struct InAttic(Found);
+
+impl FromRow for InAttic {
+    const TABLE: &'static str = "attic_entry";
+    fn from_row(row: &mut Reader<'_>) -> Result<Self> {
+        let mut found = Found::from_row(row)?;
+        found.stored = found.stored.and_then(|mut stored| {
+            stored.packed = row.get::<Vec<u8>>().ok().filter(|packed| salts::unpack(packed).is_some());
+            if stored.packed.is_some() { Ok(stored) } else { Err(stored.bad_salts()) }
+        });
+        Ok(Self(found))
+    }
+}
+
+/// The last entry of a full page. The page says nothing of what comes after it.
+fn end(page: &[Found]) -> Option<&Found> {
+    page.get(usize::from(PAGE) - 1)
+}
+
+/// The next sealed entries of both tables, with their matters. A number that stands in both tables comes twice.
 fn sealed_after(tx: &mut Tx<'_>, seq: i64) -> Result<Vec<Found>> {
-    let mut page: Vec<Found> = tx.all(
+    let old: Vec<InAttic> = tx.all(
         sql!(
-            "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash
-             FROM entry WHERE county_id = $1 AND seq > $2 ORDER BY seq LIMIT $3"
+            "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts
+             FROM attic_entry WHERE county_id = $1 AND seq > $2 ORDER BY seq LIMIT $3"
         ),
         args![seq, PAGE],
     )?;
+    let mut page: Vec<Found> = old.into_iter().map(|InAttic(found)| found).collect();
+    let until = end(&page).and_then(|found| found.seq).unwrap_or(i64::MAX);
+    let hot: Vec<Found> = tx.all(
+        sql!(
+            "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash
+             FROM entry WHERE county_id = $1 AND seq > $2 AND seq <= $3 ORDER BY seq LIMIT $4"
+        ),
+        args![seq, until, PAGE],
+    )?;
+    let until = end(&hot).and_then(|found| found.seq).unwrap_or(until);
+    page.retain(|found| found.seq <= Some(until));
+    page.extend(hot);
+    page.sort_by_key(|found| found.seq);
     for stored in page.iter_mut().filter_map(|found| found.stored.as_mut().ok()) {
-        stored.entry.matters = matters_of(tx, stored.entry.id)?;
+        stored.entry.matters = stored.matters(tx)?;
     }
     Ok(page)
+}
+
+/// The last entry of each of the next rows of a noun, in the order of their ids.
+fn last_after(tx: &mut Tx<'_>, noun: Noun, after: Uuid) -> Result<Vec<Found>> {
+    let old: Vec<InAttic> = tx.all(
+        sql!(
+            "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts FROM attic_entry e
+             WHERE county_id = $1 AND noun = $2 AND noun_id > $3 AND turn =
+                 (SELECT MAX(turn) FROM attic_entry m WHERE m.county_id = $1 AND m.noun = $2 AND m.noun_id = e.noun_id)
+             ORDER BY noun_id LIMIT $4"
+        ),
+        args![noun.as_str(), after, PAGE],
+    )?;
+    let old: Vec<Found> = old.into_iter().map(|InAttic(found)| found).collect();
+    let until = end(&old).map_or(Uuid::max(), |found| found.noun_id);
+    let hot: Vec<Found> = tx.all(
+        sql!(
+            "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash FROM entry e
+             WHERE county_id = $1 AND noun = $2 AND noun_id > $3 AND noun_id <= $4 AND turn =
+                 (SELECT MAX(turn) FROM entry m WHERE m.county_id = $1 AND m.noun = $2 AND m.noun_id = e.noun_id)
+             ORDER BY noun_id LIMIT $5"
+        ),
+        args![noun.as_str(), after, until, PAGE],
+    )?;
+    let until = end(&hot).map_or(until, |found| found.noun_id);
+    let mut last: BTreeMap<Uuid, Found> = hot.into_iter().map(|found| (found.noun_id, found)).collect();
+    let turn = |found: &Found| found.stored.as_ref().ok().map(|stored| stored.turn);
+    for found in old.into_iter().filter(|found| found.noun_id <= until) {
+        // After a clock went back, a later turn can have the lower number.
+        if last.get(&found.noun_id).is_none_or(|hot| turn(hot).is_some() && turn(hot) < turn(&found)) {
+            last.insert(found.noun_id, found);
+        }
+    }
+    Ok(last.into_values().collect())
 }

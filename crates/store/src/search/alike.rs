@@ -1,6 +1,7 @@
 //! The index of look-alikes. Every key begins with the village, so a report costs the same in a county of any size.
 
 use super::Item;
+use super::compose::compose;
 use crate::decide::{matter, need};
 use crate::{FromRow, Reader, Result, Tx, Value, args, sql};
 use civic::decide::look_alike::{ASKED_MAX, Candidate, Gist, NEAR, Sought};
@@ -11,11 +12,17 @@ use std::collections::BTreeSet;
 type Row = (PlaceId, String, String);
 
 /// The row that a matter's hit gives. Answers and topics stay out, because a new need does not resemble them.
+/// A closed matter in the attic has no row. Its own mark says so, and no clock.
 fn row(tx: &mut Tx<'_>, matter: MatterId, item: Option<&Item>) -> Result<Option<Row>> {
     let Some(item) = item else { return Ok(None) };
-    let (village,): (Option<PlaceId>,) =
-        tx.one(sql!("SELECT village_id FROM place WHERE county_id = $1 AND id = $2"), args![item.place])?;
-    let Some(village) = village else { return Ok(None) };
+    let (village, in_attic): (Option<PlaceId>, bool) = tx.one(
+        sql!(
+            "SELECT village_id, EXISTS (SELECT 1 FROM matter m WHERE m.county_id = $1 AND m.id = $3 AND m.in_attic AND m.plan = 'closed')
+             FROM place WHERE county_id = $1 AND id = $2"
+        ),
+        args![item.place, matter],
+    )?;
+    let Some(village) = village.filter(|_| !in_attic) else { return Ok(None) };
     let needs: Vec<String> = need::of_matter(tx, matter)?.into_iter().filter_map(|need| need.public_text).collect();
     let (gist, words) = Gist::of(&item.title, &needs.join("。"));
     Ok(Some((village, gist.write(), Vec::from_iter(words).join(" "))))
@@ -74,6 +81,18 @@ pub(super) fn follow(tx: &mut Tx<'_>, matter: MatterId, item: Option<&Item>) -> 
     .map(drop)
 }
 
+/// Takes out a matter that went to the attic. Its hit stays in the search.
+pub(crate) fn leave_alikes(tx: &mut Tx<'_>, matter: MatterId) -> Result<()> {
+    follow(tx, matter, None)
+}
+
+/// Indexes a matter that came back from the attic.
+pub(crate) fn join_alikes(tx: &mut Tx<'_>, matter: MatterId) -> Result<()> {
+    // A merged matter is found in the hit of another.
+    let own = compose(tx, matter.uuid())?.filter(|(_, id, _)| *id == matter.uuid());
+    follow(tx, matter, own.and_then(|(_, _, item)| item).as_ref())
+}
+
 impl FromRow for Candidate {
     const TABLE: &'static str = "look_alike";
     fn from_row(row: &mut Reader<'_>) -> Result<Self> {
@@ -94,7 +113,7 @@ pub enum Points {
 
 /// The living public matters of a village that may be the same as a report, best first.
 ///
-/// It weighs the 60 matters that share the most words with the report, whatever their age, and the 60 newest near its point.
+/// It weighs the 60 matters that share the most words with the report, unless they are in the attic, and the 60 newest near its point.
 pub fn alike(tx: &mut Tx<'_>, village: PlaceId, sought: &Sought, points: Points) -> Result<Vec<MatterId>> {
     let (keys, mut candidates) = (sought.keys(), Vec::new());
     if !keys.is_empty() {

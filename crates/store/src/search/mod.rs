@@ -16,6 +16,7 @@ mod shared;
 mod texts;
 
 pub use alike::{Points, alike};
+pub(crate) use alike::{join_alikes, leave_alikes};
 pub use compose::{follow, together};
 pub use find::{After, Asked, COUNTED_MAX, Hit, Hits, find};
 pub use latest::latest;

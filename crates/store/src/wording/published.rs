@@ -2,6 +2,7 @@
 
 use super::tables::{TABLES, Table};
 use super::{clearance, known};
+use crate::record::author::{self, Signed};
 use crate::record::entry::erase_salts;
 use crate::{Deed, Result, Tx, args, sql};
 use civic::id::{AccountId, PlaceId, RemovalId};
@@ -64,16 +65,8 @@ pub fn find(tx: &mut Tx<'_>, place: PlaceId, sought: &[String]) -> Result<Vec<Te
 
 /// The posts in which a text was written, each with the account if that is one of `among`.
 pub fn writers(tx: &mut Tx<'_>, text: &Text, among: &[AccountId]) -> Result<Vec<(Option<Post>, Option<AccountId>)>> {
-    let rows: Vec<(String, Vec<u8>, Vec<u8>)> = tx.all(
-        sql!(
-            "SELECT e.post, e.actor, s.salt FROM entry e JOIN entry_salt s ON s.county_id = e.county_id AND s.entry_id = e.id
-             WHERE e.county_id = $1 AND e.noun = $2 AND e.noun_id = $3 AND e.verb <> 'erase' AND e.post IS NOT NULL AND s.field = 'actor'
-             ORDER BY e.turn LIMIT 200"
-        ),
-        args![text.noun.as_str(), text.id],
-    )?;
-    let writer = |(post, actor, salt): (String, Vec<u8>, Vec<u8>)| {
-        let salt = <[u8; 16]>::try_from(salt).unwrap_or_default();
+    let rows = author::signed(tx, text.noun, text.id)?;
+    let writer = |(post, actor, salt): Signed| {
         (Post::parse(&post), among.iter().copied().find(|account| actor == actor_commitment(&salt, *account)))
     };
     Ok(rows.into_iter().map(writer).collect())

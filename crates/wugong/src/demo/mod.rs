@@ -137,6 +137,10 @@ pub fn generate(
     {
         summary.entries += sealed;
     }
+    if size.history > 0 {
+        progress("moving what is old to the attic");
+        store::attic::all(db, summary.county, now).context("moving what is old to the attic")?;
+    }
     db.write_now(summary.county, |tx| {
         tx.much(false)?;
         Ok::<_, store::Error>(tx.commit_quiet(Quiet::Nothing, ()))

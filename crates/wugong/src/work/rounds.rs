@@ -9,6 +9,7 @@ use civic::people::subscription::sends_at;
 use civic::time::{Day, Timestamp, Zone};
 use site::App;
 use std::collections::BTreeMap;
+use store::attic;
 use store::people::county::County;
 use store::people::subscription;
 
@@ -33,12 +34,14 @@ struct Visited {
     /// The state in which that round left nothing to do.
     settled: Option<State>,
     swept: Option<Day>,
+    /// The day on which nothing was left for the attic.
+    attic: Option<Day>,
 }
 
 /// When a worker last did what it does once in a while. A worker that begins does everything.
 #[derive(Clone, Debug, Default)]
 pub struct Last {
-    /// The last look at which nothing failed.
+    /// The last look at which nothing failed and nothing was left for the attic.
     looked: Option<Timestamp>,
     counties: BTreeMap<CountyId, Visited>,
     files: Option<Day>,
@@ -53,13 +56,14 @@ fn recent(at: Option<Timestamp>, now: Timestamp) -> bool {
 impl Worker {
     /// Looks at the counties every ten minutes and at midnight, and does what is due in each. What fails in one county keeps nothing
     /// else back, is an error in the end, and is tried again at the next call. `stop` is asked between counties.
+    /// Each county moves one batch to the attic in a call, and the next call goes on at once.
     pub fn rounds(&self, last: &mut Last, stop: &dyn Fn() -> bool) -> Result<()> {
         let now = self.0.now();
         if recent(last.looked, now) {
             return Ok(());
         }
         let (counties, heads) = (self.counties()?, self.db().shared_now(false, store::agenda::heads)?);
-        let mut failed = Ok(());
+        let (mut failed, mut more) = (Ok(()), false);
         for county in &counties {
             if stop() {
                 return failed;
@@ -68,11 +72,16 @@ impl Worker {
             let state =
                 State { day: zone.day(now), head: heads.get(&county.id).copied(), weekly: sends_at(now, &zone) };
             // What is to be deleted today does not wait for a round that fails.
-            for done in [self.round(county, state, now, visited), self.daily(county, state.day, visited)] {
+            for done in [
+                self.round(county, state, now, visited),
+                self.daily(county, state.day, visited),
+                self.attic(county, state.day, now, visited),
+            ] {
                 if let Err(error) = done {
                     failed = Err(anyhow::anyhow!("county {}: {error}", county.division_code));
                 }
             }
+            more |= visited.attic != Some(state.day);
         }
         let today = Zone::china().day(now);
         if last.files != Some(today) {
@@ -81,7 +90,7 @@ impl Worker {
             // A forgotten county leaves more files than one sweep takes. The next look goes on.
             last.files = (files < SWEEP_FILES).then_some(today);
         }
-        failed.map(|()| last.looked = Some(now))
+        failed.map(|()| last.looked = (!more).then_some(now))
     }
 
     fn round(&self, county: &County, state: State, now: Timestamp, visited: &mut Visited) -> Result<()> {
@@ -96,6 +105,21 @@ impl Worker {
             state.weekly && !self.db().read_now(county.id, move |tx| subscription::due(tx, state.day, 1))?.is_empty();
         visited.at = Some(now);
         visited.settled = (ended == 0 && !unsent).then_some(state);
+        Ok(())
+    }
+
+    fn attic(&self, county: &County, today: Day, now: Timestamp, visited: &mut Visited) -> Result<()> {
+        if visited.attic == Some(today) {
+            return Ok(());
+        }
+        let moved = self.db().write_now(county.id, move |tx| attic::batch(tx, now, attic::BATCH_MAX))?;
+        visited.attic = (!moved.more).then_some(today);
+        tracing::debug!(
+            county = county.division_code,
+            entries = moved.entries,
+            matters = moved.matters,
+            "moved to the attic"
+        );
         Ok(())
     }
 
