@@ -11,6 +11,7 @@
 )]
 
 mod analysis;
+mod attic;
 mod away;
 mod citus;
 mod cut;

@@ -152,7 +152,9 @@ const WALKS: &[(&str, &str)] = &[
         "few, and all of them are read",
     ),
     ("SELECT id, pack, pack_version, toml FROM overlay", "the same"),
-    ("SELECT COUNT(*), MAX(at) FROM entry ", "only `wugong doctor` asks"),
+    ("SELECT COUNT(*), MAX(at) FROM (SELECT at FROM entry ", "only `wugong doctor` asks"),
+    ("SELECT turn, at FROM (", "it scans its own two rows: a noun's last entry in each table"),
+    ("SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL FROM (", "the same"),
     ("UPDATE poll_ballot SET asked_on = $3 ", "only for a message that a gateway delayed past midnight"),
     ("SELECT state, COUNT(*) FROM job ", "for the operator; done jobs are forgotten"),
     ("DELETE FROM rate_limit ", "once a day, for those that are forgotten"),
@@ -325,6 +327,47 @@ fn every_statement_stays_in_its_county_and_within_bounds() {
     for (begins, _) in SHARED {
         assert!(all().iter().any(|statement| statement.text.starts_with(begins)), "nothing begins like this: {begins}");
     }
+}
+
+/// Statements that read the hot tables of the record without the attic: the file, a part of the text, and the reason.
+const HOT_ONLY: &[(&str, &str, &str)] = &[
+    ("", "seq IS NULL", "only sealed entries move"),
+    ("attic.rs", "", "it moves them"),
+    ("record/upgrade.rs", "", "nothing moves before the upgrade"),
+    ("record/entry.rs", "SELECT at FROM entry WHERE county_id = $1 AND seq = $2", "the last sealed entry stays"),
+    ("metrics.rs", "e.seq = h.seq", "the same"),
+    ("serial.rs", "ORDER BY id DESC LIMIT 1", "it asks for the newest entry"),
+    ("record/entry.rs", "SELECT matter_id FROM entry_matter", "`Stored` knows where its entry lies"),
+    ("record/salts.rs", "SELECT field, salt FROM entry_salt", "the same"),
+    ("record/salts.rs", "DELETE FROM entry_salt", "`erase_packed` follows"),
+    ("record/verify.rs", "SELECT seq, hash, id, noun_id, ", "it is merged with a page of the attic"),
+];
+
+/// Whether a statement reads or changes a hot table of the record, and does not look into the attic.
+fn forgets_the_attic(text: &str) -> bool {
+    let tokens = tokens(text);
+    let names = |tables: &[&str]| {
+        let lead = |word: &str| ["FROM", "JOIN", "UPDATE", ","].contains(&word);
+        tokens.windows(2).any(|two| lead(&two[0]) && tables.contains(&two[1].as_str()))
+    };
+    (names(&["entry", "entry_salt"]) && !names(&["attic_entry"]))
+        || (names(&["entry_matter"]) && !names(&["attic_matter"]))
+}
+
+#[test]
+fn a_statement_that_reads_the_record_also_reads_the_attic() {
+    assert!(forgets_the_attic("SELECT 1 FROM matter m, entry e"));
+    assert!(forgets_the_attic("SELECT 1 FROM attic_entry a JOIN entry_matter m"));
+    assert!(!forgets_the_attic("SELECT 1 FROM entry UNION ALL SELECT 1 FROM attic_entry"));
+    let (mut wrong, mut excused) = (Vec::new(), BTreeSet::new());
+    for Statement { place, text, .. } in all().into_iter().filter(|statement| forgets_the_attic(&statement.text)) {
+        match HOT_ONLY.iter().position(|(file, part, _)| place.starts_with(file) && text.contains(part)) {
+            Some(at) => drop(excused.insert(at)),
+            None => wrong.push(format!("{place}: old entries lie in `attic_entry` and `attic_matter`\n    {text}")),
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert_eq!(excused.len(), HOT_ONLY.len(), "an excuse that nobody needs");
 }
 
 #[test]

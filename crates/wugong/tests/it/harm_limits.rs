@@ -153,7 +153,8 @@ fn left_alone_for_years_the_program_decides_nothing_about_a_person() {
         assert_eq!(waiting(), before, "every request still waits for a person");
         // No row changed without an entry, so the entries are everything that the program did.
         assert_eq!(town.verify().problems, []);
-        let sql = "SELECT DISTINCT noun || ' ' || verb FROM entry WHERE county_id = $1 AND seq > $2";
+        let sql = "SELECT DISTINCT noun || ' ' || verb FROM entry WHERE county_id = $1 AND seq > $2
+                   UNION SELECT noun || ' ' || verb FROM attic_entry WHERE county_id = $1 AND seq > $2";
         let did: Vec<(String,)> = town.read(move |tx| tx.all(sql, store::args![head]));
         explained("done_by_the_program", &did.into_iter().map(|(step,)| step).collect());
     });

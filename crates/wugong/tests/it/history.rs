@@ -36,6 +36,10 @@ fn ten_years_of_history_verify_owe_nothing_and_are_found_by_search_and_link() {
                     WHERE w.county_id = $1 AND w.post IS NOT NULL AND w.until_on >= '2026-11-24' AND m.created_on < '2026-01-01'";
         assert_eq!(number(owed), 0, "old matters stand on work lists");
 
+        let hot = number("SELECT COUNT(*) FROM entry WHERE county_id = $1");
+        assert!(hot < report.sealed && number("SELECT COUNT(*) FROM matter WHERE county_id = $1 AND in_attic") > 0);
+        assert_eq!(store::attic::all(&town.db, made.county, town.now()).unwrap(), store::attic::Moved::default());
+
         // The oldest story is one that was built.
         let oldest = "SELECT number, title FROM matter WHERE county_id = $1 AND number IS NOT NULL ORDER BY created_on, id LIMIT 1";
         let (public, title) = town.db.read_now(made.county, move |tx| tx.one::<(String, String)>(oldest, &[])).unwrap();
@@ -51,8 +55,8 @@ fn ten_years_of_history_verify_owe_nothing_and_are_found_by_search_and_link() {
         let largest = store::about::largest(town.db.url(), 10).unwrap();
         assert!(largest.len() == 10 && largest.is_sorted_by(|a, b| a.bytes >= b.bytes), "{largest:?}");
         // On a cluster the rows lie in shards, which this does not see.
-        let entries = largest.iter().find(|one| one.table == "entry");
-        let all = town.db.shared_now(false, |tx| tx.number("SELECT COUNT(*) FROM entry", &[])).unwrap();
+        let entries = largest.iter().find(|one| one.table == "attic_entry");
+        let all = town.db.shared_now(false, |tx| tx.number("SELECT COUNT(*) FROM attic_entry", &[])).unwrap();
         assert!(entries.map_or(town.db.engine() == Engine::Postgres, |one| one.rows == all), "{largest:?}");
     });
     assert!(heads.borrow().windows(2).all(|two| two[0] == two[1]), "one seed made two histories");

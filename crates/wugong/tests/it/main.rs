@@ -16,6 +16,7 @@ mod acceptance;
 mod account;
 mod again;
 mod announcement;
+mod attic;
 mod audit;
 mod award;
 mod backup;

@@ -26,6 +26,17 @@ use uuid::Uuid;
 use wugong::messages::Port;
 use wugong::work::{Last, Round, Worker};
 
+/// A statement in which `whole` stands for the hot entries and those in the attic.
+macro_rules! whole {
+    ($sql:literal) => {
+        concat!(
+            "WITH whole AS (SELECT seq, at, turn, verb, noun, noun_id, post FROM entry WHERE county_id = $1
+             UNION ALL SELECT seq, at, turn, verb, noun, noun_id, post FROM attic_entry WHERE county_id = $1) ",
+            $sql
+        )
+    };
+}
+
 const SEEDS: [u64; 1] = [2];
 /// Steps of a plan: two years, one every ten days.
 const STEPS: usize = 73;
@@ -716,7 +727,9 @@ impl Village {
         self.hanging.push(Hanging { posting, until, expectation: self.expectations.len(), objections: 0 });
         let matter = passed.matter;
         self.on("a matter stands disclosed", until + 1, move |tx| {
-            let moved = "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'matter' AND noun_id = $2 AND verb = 'change' AND post IS NULL";
+            let moved = whole!(
+                "SELECT COUNT(*) FROM whole WHERE noun = 'matter' AND noun_id = $2 AND verb = 'change' AND post IS NULL"
+            );
             tx.number(moved, args![matter])
         });
     }
@@ -802,8 +815,7 @@ impl Village {
 /// How often something was erased, by the record.
 fn erased(noun: &'static str, id: Uuid) -> impl Fn(&mut Tx<'_>) -> store::Result<i64> + Send + Sync + 'static {
     move |tx| {
-        let erased =
-            "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND verb = 'erase'";
+        let erased = whole!("SELECT COUNT(*) FROM whole WHERE noun = $2 AND noun_id = $3 AND verb = 'erase'");
         tx.number(erased, args![noun, id])
     }
 }
@@ -824,10 +836,11 @@ fn live(town: Town, plan: &[Step]) -> Village {
 fn record_goes_on(town: &Town) {
     let report = town.verify();
     assert_eq!((report.problems.len(), report.waiting), (0, 0), "{:?}", report.problems);
-    let back = "SELECT COUNT(*) FROM entry e JOIN entry n ON n.county_id = e.county_id AND n.seq = e.seq + 1 WHERE e.county_id = $1 AND n.at < e.at";
+    let back = whole!("SELECT COUNT(*) FROM whole e JOIN whole n ON n.seq = e.seq + 1 WHERE n.at < e.at");
     assert_eq!(town.read(move |tx| tx.number(back, &[])), 0, "an entry is older than the one before it");
-    let turns = "SELECT COUNT(*) FROM entry e JOIN entry n ON n.county_id = e.county_id AND n.noun = e.noun AND n.noun_id = e.noun_id
-         AND n.turn = e.turn + 1 WHERE e.county_id = $1 AND n.seq < e.seq";
+    let turns = whole!(
+        "SELECT COUNT(*) FROM whole e JOIN whole n ON n.noun = e.noun AND n.noun_id = e.noun_id AND n.turn = e.turn + 1 WHERE n.seq < e.seq"
+    );
     assert_eq!(town.read(move |tx| tx.number(turns, &[])), 0, "a later turn stands before an earlier one");
 }
 

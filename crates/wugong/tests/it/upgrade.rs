@@ -9,7 +9,7 @@ use civic::id::{AttendanceId, ConversationId, MotionId, PollId, RectificationId,
 use civic::people::standing::Post;
 use civic::record::{Entry, Hash, HashKind, Noun, Verb, seal};
 use serde_json::Value as Json;
-use store::record::entry::{Stored, matters_of, salts_of};
+use store::record::entry::Stored;
 use store::record::verify::Problem;
 use store::{Quiet, args};
 use wugong::verify;
@@ -60,8 +60,9 @@ fn old(town: &Town) -> [String; 2] {
     town.write(|tx| {
         let all = "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash FROM entry WHERE county_id = $1 ORDER BY seq";
         let mut hash = Hash::START;
-        for Stored { mut entry, seq, turn, .. } in tx.all::<Stored>(all, &[])? {
-            let (id, salts) = (entry.noun_id, salts_of(tx, entry.id)?);
+        for stored in tx.all::<Stored>(all, &[])? {
+            let (mut entry, seq, turn) = (stored.entry.clone(), stored.seq, stored.turn);
+            let (id, salts) = (entry.noun_id, stored.salts(tx)?);
             let salt = |field: &str| salts.iter().find(|(known, _)| known == field).map(|(_, salt)| *salt);
             entry.facts = match entry.noun {
                 Noun::Attendance => Entry::facts_again(&tx.get(AttendanceId::from(id))?, &salt).canonical(),
@@ -75,7 +76,7 @@ fn old(town: &Town) -> [String; 2] {
                 }
                 _ => entry.facts,
             };
-            entry.matters = matters_of(tx, entry.id)?;
+            entry.matters = stored.matters(tx)?;
             hash = seal(HashKind::Sha256, hash, seq.unwrap(), turn, &entry.canonical(), None);
             let sealed = "UPDATE entry SET facts = $3, hash = $4, hash_kind = 'sha256' WHERE county_id = $1 AND id = $2";
             tx.change(sealed, args![entry.id, entry.facts.as_str(), hash.0])?;
@@ -133,6 +134,21 @@ fn old_small_results_leave_the_database_and_the_chain_still_holds() {
         // The anchor vouches only for what the upgrade cleared.
         by_hand(town, "UPDATE entry SET facts = '{}' WHERE county_id = $1 AND noun = 'meeting' AND turn = 1");
         assert!(town.verify().problems.contains(&Problem::Chain { seq: anchor }));
+    });
+}
+
+#[test]
+fn old_seals_go_to_the_attic_only_after_the_upgrade_and_verify_there() {
+    on_both(|town| {
+        old(town);
+        let moved = || store::attic::all(&town.db, town.county, town.now().plus_seconds(600 * 86_400)).unwrap().entries;
+        assert_eq!(moved(), 0);
+        migrate(town);
+        let lines = || town.read(|tx| store::record::export::lines(tx, 0, i64::MAX));
+        let before = (town.verify(), lines());
+        assert_eq!((i64::try_from(moved()).unwrap(), before.0.cleared), (before.0.sealed - 1, 4));
+        assert_eq!((town.verify(), lines()), before);
+        assert!(store::migrate::waiting(&town.db).unwrap().is_empty());
     });
 }
 

@@ -78,7 +78,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
     ("the program writes it: a token, a day, a code, a list of ids",
      "*on *day *until *from *since *state *kind *rule *post *code *digest *ids *mode *channel *channels *number *cover *frame
       *stage *pack activity.open_to acceptance.level acceptance.verdict attendance claim.scheme claim.there settlement.scheme settlement.there contribution.sort
-      contribution.tenure convocation.convener convocation.petition_by entry entry_salt file honour.consent inspection.finding
+      contribution.tenure convocation.convener convocation.petition_by entry entry_salt attic_entry file honour.consent inspection.finding
       matter.categories matter.plan matter.build matter.manage matter.evaluate matter.share matter_count meeting.body meeting.form
       motion.item motion.outcome motion_count.base_of motion_count.measure motion_count.outcome need.via need.who need.affected
       need.category need.door remit.category referral.step referral.from_desk referral.rung
