@@ -17,6 +17,7 @@ mod account;
 mod again;
 mod analysis;
 mod announcement;
+mod attic;
 mod audit;
 mod award;
 mod backup;
