@@ -18,6 +18,7 @@ use crossbeam_channel::Receiver;
 use postgres::config::{Host, SslMode, TargetSessionAttrs};
 pub(super) use stamps::Stamps;
 use std::collections::{HashMap, VecDeque};
+use std::hash::{BuildHasher, RandomState};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -27,6 +28,9 @@ use uuid::Uuid;
 
 /// Runs of one unit before it answers [`Error::Busy`].
 const TRIES_MAX: u32 = 5;
+/// The same while they all fit into [`QUICK`]. In a new database all counties share the few pages of each index, and conflict often.
+const QUICK_TRIES_MAX: u32 = 16;
+const QUICK: Duration = Duration::from_secs(2);
 /// Runs of a group as a whole. After them each of its units runs alone, so that one that never succeeds harms no other.
 const GROUP_TRIES_MAX: u32 = 2;
 
@@ -210,8 +214,11 @@ fn several_tries(
     more: &mut dyn FnMut() -> Option<Unit>,
 ) -> std::result::Result<(), Failed> {
     let away_before = pool.away.load(Ordering::SeqCst);
-    for attempt in 0..TRIES_MAX {
-        if units.len() > 1 && attempt >= GROUP_TRIES_MAX {
+    #[expect(clippy::disallowed_methods, reason = "it bounds a wait; no rule reads it")]
+    let began = std::time::Instant::now();
+    for attempt in 0..QUICK_TRIES_MAX {
+        let late = attempt >= TRIES_MAX && (began.elapsed() >= QUICK || connection.client.is_none());
+        if late || (units.len() > 1 && attempt >= GROUP_TRIES_MAX) {
             break;
         }
         let moves = pool.moves.load(Ordering::SeqCst);
@@ -225,7 +232,7 @@ fn several_tries(
             if away_before {
                 return Err(Failed::Nothing);
             }
-            std::thread::sleep(Duration::from_millis(100 << attempt));
+            std::thread::sleep(Duration::from_millis(100 << attempt.min(TRIES_MAX - 1)));
             continue;
         }
         match one_try(connection, units, more, &pool.counters) {
@@ -237,7 +244,7 @@ fn several_tries(
                     pool.address.connect().map_err(|_| Failed::Nothing)?;
                     pool.moves.fetch_add(1, Ordering::SeqCst);
                 }
-                std::thread::sleep(Duration::from_millis(1 << attempt));
+                std::thread::sleep(pause(attempt));
             }
             // The commit was sent and its answer did not come: it may have happened. Running it again could do it twice, so
             // the caller is told; its form key makes the next try safe.
@@ -245,6 +252,11 @@ fn several_tries(
         }
     }
     Err(Failed::Nothing)
+}
+
+/// The pause after a lost try: up to 2 ms at first, and up to 256 ms at last. It is random, so that two writers do not meet again.
+fn pause(attempt: u32) -> Duration {
+    Duration::from_micros(RandomState::new().hash_one(attempt) % (2_000 << attempt.min(7)))
 }
 
 fn reconnected(pool: &Pool) -> Option<postgres::Client> {

@@ -74,7 +74,8 @@ fn writer(path: &Path) -> Result<rusqlite::Connection> {
 
 fn reader(path: &Path) -> Result<rusqlite::Connection> {
     let conn = open(path, false)?;
-    conn.execute_batch("PRAGMA query_only = ON; PRAGMA cache_size = -16384; PRAGMA mmap_size = 67108864;")
+    // Each reader has its own cache and its own mapping, and every commit empties the cache. The system's cache serves them all.
+    conn.execute_batch("PRAGMA query_only = ON; PRAGMA cache_size = -8192; PRAGMA mmap_size = 16777216;")
         .map_err(|e| Error::sqlite(&e))?;
     Ok(conn)
 }

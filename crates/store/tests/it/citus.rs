@@ -106,6 +106,7 @@ fn a_lost_race_is_run_again_and_a_commit_of_unknown_outcome_never() {
         ("DEFERRED", String::new(), "08006", 1, Err(Error::Busy), 1),
         ("IMMEDIATE", String::new(), "08006", 1, Err(Error::Busy), 1),
         ("IMMEDIATE", String::new(), "XX000", 1, Ok(()), 2),
+        ("IMMEDIATE", String::new(), "40001", 5, Ok(()), 6),
         ("IMMEDIATE", String::new(), "XX000", 9, internal, 3),
     ];
     client.batch_execute("CREATE TABLE x (county_id UUID); CREATE SEQUENCE tries").unwrap();
