@@ -86,6 +86,8 @@ fn every_kept_page_comes_from_the_front_as_from_its_route() {
             given += 1;
             assert!(ids.insert(page.headers.remove("x-request-id").unwrap().as_bytes().to_vec()), "{route}");
             usual.headers.remove("x-request-id").unwrap();
+            // The HTTP library adds it to the front's answer when it sends the body.
+            page.headers.insert("content-length", page.bytes.len().into());
             assert_eq!((page.status, &page.headers), (usual.status, &usual.headers), "{route}");
             assert!(page.bytes == usual.bytes, "{route}");
             let counted = server.app.measures().routes();
