@@ -58,14 +58,15 @@ pub fn of_diary(
     project: ProjectId,
     (oldest, newest): (WorksId, WorksId),
 ) -> Result<BTreeMap<WorksId, String>> {
+    // With a bare `w.id`, SQLite carries the range over to the entries, and reads those of all projects once for each note.
     let rows: Vec<(WorksId, String)> = tx.all(
         sql!(
             "SELECT w.id, e.facts FROM works w CROSS JOIN attic_entry e
              WHERE w.county_id = $1 AND w.project_id = $2 AND w.id >= $3 AND w.id <= $4
-                 AND e.county_id = $1 AND e.noun = 'works' AND e.noun_id = w.id AND e.post = 'organisation'
+                 AND e.county_id = $1 AND e.noun = 'works' AND e.noun_id = COALESCE(w.id, w.id) AND e.post = 'organisation'
              UNION ALL SELECT w.id, e.facts FROM works w CROSS JOIN entry e
              WHERE w.county_id = $1 AND w.project_id = $2 AND w.id >= $3 AND w.id <= $4
-                 AND e.county_id = $1 AND e.noun = 'works' AND e.noun_id = w.id AND e.post = 'organisation' LIMIT 10000"
+                 AND e.county_id = $1 AND e.noun = 'works' AND e.noun_id = COALESCE(w.id, w.id) AND e.post = 'organisation' LIMIT 10000"
         ),
         args![project, oldest, newest],
     )?;

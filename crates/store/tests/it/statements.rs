@@ -309,6 +309,8 @@ fn statements_over_years_of_history_read_one_range_of_an_index() {
         ("($9 OR n.id = $7)", "need_private (county_id=? AND raised_on>?"),
         ("OR m.share = 'open')", "matter_at_work (county_id=? AND (moved_at,id)<"),
         ("SELECT venue FROM meeting", "meeting_village (county_id=? AND village_id=?"),
+        ("e.noun = 'works'", "autoindex_entry_2 (county_id=? AND noun=? AND noun_id=?)"),
+        ("e.noun = 'works'", "attic_entry_2 (county_id=? AND noun=? AND noun_id=?)"),
     ] {
         let found: Vec<&Statement> = statements.iter().filter(|statement| statement.text.contains(mark)).collect();
         assert!(!found.is_empty(), "{mark}");
