@@ -73,7 +73,7 @@ pub(super) fn start(url: &str, threads: usize, queue: &Receiver<Unit>, counters:
         let (pool, queue, client) = (pool.clone(), queue.clone(), first.take());
         std::thread::spawn(move || thread(&pool, client, &queue));
     }
-    Ok(Stamps::start(address))
+    Ok(Stamps::new(address))
 }
 
 /// One thread's connection.
@@ -361,7 +361,7 @@ pub(super) fn key(county: Option<Uuid>) -> i64 {
 
 /// Where the server is and how it is spoken to.
 pub(super) struct Address {
-    config: postgres::Config,
+    config: tokio_postgres::Config,
     tls: Option<MakeRustlsConnect>,
 }
 
@@ -388,7 +388,7 @@ impl Address {
             }
         }
         let bare = if rest.is_empty() { base.to_owned() } else { format!("{base}?{}", rest.join("&")) };
-        let mut config: postgres::Config = bare.parse().map_err(|e| Error::postgres(&e))?;
+        let mut config: tokio_postgres::Config = bare.parse().map_err(|e| Error::postgres(&e))?;
         config
             .connect_timeout(Duration::from_secs(5))
             // A server that vanished without a word is noticed in seconds and not in the system's quarter of an hour.
@@ -398,7 +398,6 @@ impl Address {
             .keepalives_retries(3)
             // Of several hosts the one that takes writes; one that only follows is as good as none.
             .target_session_attrs(TargetSessionAttrs::ReadWrite)
-            .notice_callback(commit::hear)
             // With the version, because the bare name tells a migration that commit 673d950 is connected.
             .application_name(concat!("wugong ", env!("CARGO_PKG_VERSION")));
         let tls = match mode {
@@ -421,9 +420,11 @@ impl Address {
     }
 
     pub(super) fn connect(&self) -> Result<postgres::Client> {
+        let mut config = postgres::Config::from(self.config.clone());
+        config.notice_callback(commit::hear);
         let connected = match &self.tls {
-            None => self.config.connect(postgres::NoTls),
-            Some(tls) => self.config.connect(tls.clone()),
+            None => config.connect(postgres::NoTls),
+            Some(tls) => config.connect(tls.clone()),
         };
         let mut client = connected.map_err(|e| Error::postgres(&e))?;
         client.batch_execute(limits::SESSION).map_err(|e| Error::postgres(&e))?;

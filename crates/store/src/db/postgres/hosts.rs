@@ -21,7 +21,7 @@ impl Address {
         let (hosts, numbers, ports) = (all.get_hosts(), all.get_hostaddrs(), all.get_ports());
         let single = |at: usize| {
             // The driver cannot take a host out of its settings, so they are made anew.
-            let mut config = postgres::Config::new();
+            let mut config = tokio_postgres::Config::new();
             let port = ports.get(at).or(ports.first()).copied().unwrap_or(5432);
             config
                 .port(port)
