@@ -74,9 +74,8 @@ fn writer(path: &Path) -> Result<rusqlite::Connection> {
 
 fn reader(path: &Path) -> Result<rusqlite::Connection> {
     let conn = open(path, false)?;
-    // Each reader has its own cache and its own mapping, and every commit empties the cache. The system's cache serves them all.
-    conn.execute_batch("PRAGMA query_only = ON; PRAGMA cache_size = -8192; PRAGMA mmap_size = 16777216;")
-        .map_err(|e| Error::sqlite(&e))?;
+    // Each reader has its own cache, and every commit empties it. The system's cache serves them all.
+    conn.execute_batch("PRAGMA query_only = ON; PRAGMA cache_size = -4096;").map_err(|e| Error::sqlite(&e))?;
     Ok(conn)
 }
 
