@@ -141,6 +141,7 @@ const MIGRATIONS: &[(i64, &str, Text)] = list! {
     440 "0440_attic"
     445 "0445_need_counts"
     446 "0446_late_lists"
+    447 "0447_village_lists"
 };
 
 /// Programs that do not know this migration hold no [`Presence`].

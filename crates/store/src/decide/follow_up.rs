@@ -105,15 +105,15 @@ pub fn candidates(tx: &mut Tx<'_>, today: Day, after: Option<About>) -> Result<V
     )
 }
 
-/// The follow-ups of the needs and faults that name a resident. Show them to that resident only.
-pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<FollowUp>> {
+/// The follow-ups of a resident's faults, and of their needs from the need `since` on. Show them to that resident only.
+pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, since: civic::id::NeedId) -> Result<Vec<FollowUp>> {
     tx.all(
         sql!(
             FollowUp,
             "SELECT {} FROM follow_up WHERE county_id = $1 AND subject_id IN (SELECT id FROM need WHERE county_id = $1 AND resident_id = $2
-                 UNION ALL SELECT id FROM inspection WHERE county_id = $1 AND resident_id = $2) ORDER BY until_on DESC LIMIT 200"
+                 AND id >= $3 UNION ALL SELECT id FROM inspection WHERE county_id = $1 AND resident_id = $2) ORDER BY until_on DESC LIMIT 200"
         ),
-        args![resident],
+        args![resident, since],
     )
 }
 

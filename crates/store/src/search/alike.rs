@@ -113,7 +113,7 @@ pub enum Points {
 
 /// The living public matters of a village that may be the same as a report, best first.
 ///
-/// It weighs the 60 matters that share the most words with the report, unless they are in the attic, and the 60 newest near its point.
+/// It weighs the 30 matters that share the most words with the report, unless they are in the attic, and the 60 newest near its point.
 pub fn alike(tx: &mut Tx<'_>, village: PlaceId, sought: &Sought, points: Points) -> Result<Vec<MatterId>> {
     let (keys, mut candidates) = (sought.keys(), Vec::new());
     if !keys.is_empty() {
@@ -123,9 +123,9 @@ pub fn alike(tx: &mut Tx<'_>, village: PlaceId, sought: &Sought, points: Points)
                 "SELECT m.id, NULLIF(m.place_id, m.village_id), m.lon, m.lat, a.gist FROM (
                      SELECT matter_id FROM look_alike_word WHERE county_id = $1 AND village_id = $2 AND word IN (
                          $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26)
-                     GROUP BY matter_id ORDER BY COUNT(*) DESC, matter_id DESC LIMIT 60
+                     GROUP BY matter_id ORDER BY COUNT(*) DESC, matter_id DESC LIMIT 30
                  ) AS w CROSS JOIN look_alike a CROSS JOIN matter m
-                 WHERE a.county_id = $1 AND a.matter_id = w.matter_id AND m.county_id = $1 AND m.id = w.matter_id LIMIT 60"
+                 WHERE a.county_id = $1 AND a.matter_id = w.matter_id AND m.county_id = $1 AND m.id = w.matter_id LIMIT 30"
             ),
             &std::iter::once(Value::from(village)).chain(padded).collect::<Vec<_>>(),
         )?;

@@ -304,6 +304,8 @@ fn statements_over_years_of_history_read_one_range_of_an_index() {
             "need_ended_township (county_id=? AND township_id=? AND state=? AND id<?",
         ),
         ("m.plan NOT IN ('raised', 'closed') AND (m.moved_at", "matter_unclosed (county_id=? AND (moved_at,id)<"),
+        ("OR ($9 AND 'open' IN", "matter_current (county_id=? AND village_id=? AND (moved_at,id)<"),
+        ("AND n.id >= $3 AND o.county_id", "need_resident (county_id=? AND resident_id=? AND id>?"),
         ("WHEN 'build' THEN m.build", "matter_staged (county_id=? AND (moved_at,id)<"),
         ("CROSS JOIN overview o", "overview_1 (county_id=? AND place_id=? AND month>?"),
         ("($9 OR n.id = $7)", "need_private (county_id=? AND raised_on>?"),

@@ -175,9 +175,10 @@ fn the_county_and_a_township_list_by_state_and_stage_what_their_only_busy_villag
             (Far::AtWork, None, 2),
         ] {
             let list = |within, after| town.read(move |tx| matter::list(tx, within, far, category, after, 10));
+            assert_eq!(list(Within::Near(town.id(), town.village), None), [], "another hamlet has none of them");
             let all = list(Within::Village(town.village), None);
             assert_eq!(all.len(), n, "{far:?} {category:?}");
-            for within in [Within::County, Within::Township(town.township)] {
+            for within in [Within::County, Within::Township(town.township), Within::Near(town.hamlet, town.village)] {
                 assert_eq!(list(within, None), all, "{far:?} {within:?}");
                 assert_eq!(list(within, Some((all[0].moved_at, all[0].matter.id))), all[1..], "{far:?} {within:?}");
             }

@@ -173,12 +173,14 @@ pub(super) fn load(
     let mut faults = inspection::of_resident(tx, who)?;
     faults.retain(|one| one.finding == Finding::Defect);
     let links: Vec<Evidence> = needs.iter().map(|need| Evidence::Matter(need.matter)).collect();
+    // The needs of earlier years are not shown, so they must cost nothing.
+    let since = needs.last().map_or_else(|| NeedId::from(Uuid::max()), |oldest| oldest.id);
     let around = Around {
         matters: evidence::behind(tx, &links)?,
-        promises: promise::of_needs(tx, who)?,
-        follow_ups: follow_up::of_resident(tx, who)?,
-        offices: referral::offices_of(tx, who)?,
-        dangers: danger::of_resident(tx, who)?,
+        promises: promise::of_needs(tx, who, since)?,
+        follow_ups: follow_up::of_resident(tx, who, since)?,
+        offices: referral::offices_of(tx, who, since)?,
+        dangers: danger::of_resident(tx, who, since)?,
         ideas: idea::around(tx, who.uuid())?,
         now: visit.now,
         w: visit.w(),

@@ -81,15 +81,15 @@ pub fn of_subject(tx: &mut Tx<'_>, subject: Uuid) -> Result<Option<Danger>> {
     tx.optional(sql!(Danger, "SELECT {} FROM danger WHERE county_id = $1 AND about_id = $2"), args![subject])
 }
 
-/// The open dangers among the needs and faults that name a resident. Show them to that resident only.
-pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<Danger>> {
+/// The open dangers among a resident's faults, and their needs from the need `since` on. Show them to that resident only.
+pub fn of_resident(tx: &mut Tx<'_>, resident: ResidentId, since: civic::id::NeedId) -> Result<Vec<Danger>> {
     tx.all(
         sql!(
             Danger,
             "SELECT {} FROM danger WHERE county_id = $1 AND state = 'open' AND about_id IN (SELECT id FROM need WHERE county_id = $1 AND resident_id = $2
-                 UNION ALL SELECT id FROM inspection WHERE county_id = $1 AND resident_id = $2) LIMIT 200"
+                 AND id >= $3 UNION ALL SELECT id FROM inspection WHERE county_id = $1 AND resident_id = $2) LIMIT 200"
         ),
-        args![resident],
+        args![resident, since],
     )
 }
 

@@ -120,18 +120,23 @@ pub fn of_raiser(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<Promise>> 
     )
 }
 
-/// The promises behind a resident's needs, each with its need: open ones first, then the latest. Show them to that resident only.
-pub fn of_needs(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Vec<crate::Beside<Promise, civic::id::NeedId>>> {
+/// The promises behind a resident's needs from the need `since` on, each with its need: open ones first, then the latest.
+/// Show them to that resident only.
+pub fn of_needs(
+    tx: &mut Tx<'_>,
+    resident: ResidentId,
+    since: civic::id::NeedId,
+) -> Result<Vec<crate::Beside<Promise, civic::id::NeedId>>> {
     tx.all(
         sql!(
             Promise,
             "SELECT {p}, n.id FROM need n CROSS JOIN matter o CROSS JOIN matter m CROSS JOIN promise p
-             WHERE n.county_id = $1 AND n.resident_id = $2 AND o.county_id = n.county_id AND o.id = n.matter_id
+             WHERE n.county_id = $1 AND n.resident_id = $2 AND n.id >= $3 AND o.county_id = n.county_id AND o.id = n.matter_id
                  AND m.county_id = o.county_id AND (m.id = COALESCE(o.merged_into, o.id) OR m.merged_into = COALESCE(o.merged_into, o.id))
                  AND p.county_id = m.county_id AND p.matter_id = m.id AND p.state <> 'void' AND COALESCE(p.ended_on, '9999') >= n.raised_on
              ORDER BY COALESCE(p.ended_on, '9999') DESC, p.shelf_on, p.id LIMIT 200"
         ),
-        args![resident],
+        args![resident, since],
     )
 }
 

@@ -158,14 +158,18 @@ pub fn late(tx: &mut Tx<'_>, today: Day, after: Uuid) -> Result<Vec<About>> {
     )
 }
 
-/// The id of each need and fault of a resident that lies with an office, and that office's name.
-pub fn offices_of(tx: &mut Tx<'_>, resident: civic::id::ResidentId) -> Result<Vec<(Uuid, String)>> {
+/// The id of each need and fault of a resident that lies with an office, and that office's name. Needs count from `since` on.
+pub fn offices_of(
+    tx: &mut Tx<'_>,
+    resident: civic::id::ResidentId,
+    since: civic::id::NeedId,
+) -> Result<Vec<(Uuid, String)>> {
     tx.all(
         sql!(
             "SELECT w.noun_id, g.name FROM wait w CROSS JOIN organisation g
              WHERE w.county_id = $1 AND g.county_id = $1 AND g.id = w.whom_id AND w.noun_id IN (SELECT id FROM need WHERE county_id = $1 AND resident_id = $2
-                 UNION ALL SELECT id FROM inspection WHERE county_id = $1 AND resident_id = $2) LIMIT 200"
+                 AND id >= $3 UNION ALL SELECT id FROM inspection WHERE county_id = $1 AND resident_id = $2) LIMIT 200"
         ),
-        args![resident],
+        args![resident, since],
     )
 }
