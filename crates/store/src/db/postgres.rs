@@ -29,8 +29,8 @@ use uuid::Uuid;
 /// Runs of one unit before it answers [`Error::Busy`].
 const TRIES_MAX: u32 = 5;
 /// The same while they all fit into [`QUICK`]. In a new database all counties share the few pages of each index, and conflict often.
-const QUICK_TRIES_MAX: u32 = 16;
-const QUICK: Duration = Duration::from_secs(2);
+const QUICK_TRIES_MAX: u32 = 32;
+const QUICK: Duration = Duration::from_secs(6);
 /// Runs of a group as a whole. After them each of its units runs alone, so that one that never succeeds harms no other.
 const GROUP_TRIES_MAX: u32 = 2;
 
