@@ -170,11 +170,12 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         // So do the lists of waits, with `store::wait::statements`.
         let checked = checked || literal.file == "wait/text.rs";
         // The driver asks its own server what it is and in which line it stands, outside of any unit of work.
-        let driver = matches!(literal.file.as_str(), "db/postgres.rs" | "db/postgres/stamps.rs")
+        let driver = literal.file == "db/postgres.rs"
             && [".query_one(", "client.execute(", "client.prepare("].iter().any(|call| literal.before.ends_with(call));
         let driver = driver || literal.file == "db/postgres/limits.rs";
-        // Hints and the analysis have connections of their own.
-        let driver = driver || matches!(literal.file.as_str(), "db/postgres/notify.rs" | "db/analysis.rs");
+        // Hints, stamps and the analysis have connections of their own.
+        let driver = driver
+            || matches!(literal.file.as_str(), "db/postgres/notify.rs" | "db/postgres/stamps.rs" | "db/analysis.rs");
         // A copy of whole tables, of every county, for backup and restore.
         let copy = matches!(literal.file.as_str(), "db/copy.rs" | "db/copy/county.rs" | "db/about.rs");
         // Changes of the schema and their locks, on connections of their own.
