@@ -3,7 +3,8 @@
 //! They are kept packed for browsers that take that, which is all of them: packing a page costs more than finding it.
 
 use super::cookie::cookie;
-use super::visit::{REQUEST_ID, manner};
+use super::visit::{Look, REQUEST_ID, Theme, manner};
+use super::words::Lang;
 use axum::body::{Body, Bytes, to_bytes};
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::Response;
@@ -37,8 +38,7 @@ pub(super) struct Keepable;
 pub(super) struct Key {
     county: CountyId,
     today: Day,
-    /// Language, look and theme.
-    manner: [u8; 3],
+    manner: (Lang, Look, Theme),
     packed: bool,
     /// The notices can be some seconds older than the stamp; a page with the old ones must not outlive them.
     notices: Vec<RetirementId>,
@@ -49,13 +49,12 @@ pub(super) struct Key {
 impl Key {
     /// The key of the page at `here`, a path with its query, for a request with these headers.
     pub(super) fn new(county: &County, notices: &[Retirement], today: Day, here: &str, headers: &HeaderMap) -> Self {
-        let (lang, look, theme) = manner(headers);
         let [place, host, phone] =
             [cookie(headers, "place"), county.host.as_deref(), county.phone.as_deref()].map(Option::unwrap_or_default);
         Self {
             county: county.id,
             today,
-            manner: [lang as u8, look as u8, theme as u8],
+            manner: manner(headers),
             packed: takes_packed(headers),
             notices: notices.iter().map(|one| one.id).collect(),
             lines: [here, place, host, phone].join("\n"),
@@ -225,7 +224,8 @@ mod tests {
         for n in 0..1000 {
             // Half of them under a key that is as long as a request's head may be.
             let lines = if n % 2 == 0 { format!("/{n}") } else { format!("/{n}{}", "x".repeat(60_000)) };
-            let key = Key { county, today, manner: [0; 3], packed: true, notices: Vec::new(), lines };
+            let key =
+                Key { county, today, manner: manner(&HeaderMap::new()), packed: true, notices: Vec::new(), lines };
             for _ in 0..2 {
                 pages.put(
                     key.clone(),

@@ -32,7 +32,7 @@ use store::people::county::County;
 use subtle::ConstantTimeEq;
 
 /// Size and calm of a page.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Look {
     /// As it comes.
     #[default]
@@ -44,7 +44,7 @@ pub enum Look {
 }
 
 /// Light or dark, when the reader chose; otherwise the system's.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Theme {
     /// The system's.
     #[default]

@@ -17,7 +17,7 @@ use unic_langid::LanguageIdentifier;
 struct Files;
 
 /// A language of the program's words.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Lang {
     /// Chinese as written in the mainland; the default.
     #[default]

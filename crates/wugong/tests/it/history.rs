@@ -65,7 +65,7 @@ fn ten_years_of_history_verify_owe_nothing_and_are_found_by_search_and_link() {
 #[test]
 fn the_bench_refuses_options_that_do_not_go_with_a_history() {
     let place = Place::new();
-    for (more, says) in [(["--only", "book"], "`pages` or `writes`"), (["--history-engine", "postgres"], "--postgres")]
+    for (more, says) in [(["--only", "book"], "`writes` or `backup`"), (["--history-engine", "postgres"], "--postgres")]
     {
         let refused = place.run(&[["bench", "--history", "400"].as_slice(), &more].concat());
         assert!(refused.code == 2 && refused.err.contains(says), "{refused:?}");
