@@ -1,4 +1,4 @@
-//! Moves what is old and closed out of the hot tables (decision 0485).
+//! Moves old entries and closed matters out of the hot tables (decision 0485).
 //!
 //! Old sealed entries go to `attic_entry` and `attic_matter`. Closed matters leave the look-alikes.
 //! No reader may assume where an entry lies: a batch can move between any two transactions.

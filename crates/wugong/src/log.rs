@@ -19,7 +19,7 @@ pub fn start(settings: &Settings) {
     let _ = tracing::subscriber::set_global_default(subscriber(json, std::io::stderr().is_terminal(), filter, &LINES));
 }
 
-/// Writes the lines that wait. A server calls it twice a second.
+/// Flushes the buffered lines. A server calls it twice a second.
 pub fn flush() {
     LINES.put(&[], false);
 }
@@ -29,8 +29,8 @@ const WAITING_MAX: usize = 32 * 1024;
 
 static LINES: Lines = Lines::new(|bytes| drop(std::io::stderr().write_all(bytes)));
 
-/// The way of lines to their output. The line of a kept page waits for others, because one write for each would cost a tenth of the page.
-/// Any other line goes out at once, behind those that wait.
+/// Buffers the log lines of cached pages, to save a system call for each page.
+/// Any other line flushes the buffer, so the lines keep their order.
 struct Lines<O = fn(&[u8])> {
     waiting: Mutex<Vec<u8>>,
     out: O,

@@ -153,7 +153,7 @@ const OPENINGS_EVERY: Duration = Duration::from_millis(500);
 /// Between two looks at the machine, in the turns above.
 const MACHINE_TURNS: u32 = 60;
 
-/// What goes on beside the answers: writes down who opened what, empties the log, and looks at disk and memory for the operator's page.
+/// What goes on beside the answers: writes down who opened what, flushes the log, and looks at disk and memory for the operator's page.
 async fn beside(app: App) {
     for turn in 0_u32.. {
         if turn % MACHINE_TURNS == 0 {

@@ -1,4 +1,4 @@
-//! What is old and closed goes to the attic. It stays in the record, in the search and behind its links.
+//! The worker moves old entries and closed matters to the attic. Exports, search and links still find them.
 
 use crate::backup::settings;
 use crate::need::{code_of, filled, row};
