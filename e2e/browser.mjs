@@ -2,6 +2,7 @@
 import { mkdir } from "node:fs/promises";
 import { chromium } from "playwright-core";
 import { evaluate, getSession, until } from "./devtools.mjs";
+import { NO_FRAMES_FLAG, preparePagesWithoutFrames } from "./frames.mjs";
 import { addShortcuts, tryClick } from "./shortcuts.mjs";
 
 export const out = new URL("./out/", import.meta.url).pathname;
@@ -9,16 +10,25 @@ export const phone = { width: 390, height: 844 };
 export const desk = { width: 1280, height: 800 };
 
 export const program = process.env.CHROMIUM ?? "/usr/bin/chromium";
-export const flags = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"];
+export const flags = ["--headless", "--no-sandbox", "--disable-gpu", "--in-process-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"];
 
-export async function launchBrowser() {
+let hasShortcuts = false;
+
+/** With `draws: false` the browser is faster, but takes no screenshots and never calls back a page's `requestAnimationFrame`. */
+export async function launchBrowser({ draws = true } = {}) {
   await mkdir(out, { recursive: true });
-  const browser = await chromium.launch({ executablePath: program, args: flags });
-  const page = await browser.newPage();
-  const [pagePrototype, locatorPrototype] = [page, page.locator("html")].map(Object.getPrototypeOf);
-  await page.close();
-  addShortcuts(pagePrototype, locatorPrototype);
-  extendClick(locatorPrototype);
+  // Only the headless shell can stop drawing.
+  const skipsFrames = !draws && program.endsWith("headless-shell");
+  const browser = await chromium.launch({ executablePath: program, args: skipsFrames ? [...flags, NO_FRAMES_FLAG] : flags });
+  if (skipsFrames) preparePagesWithoutFrames(browser);
+  if (!hasShortcuts) {
+    const page = await browser.newPage();
+    const [pagePrototype, locatorPrototype] = [page, page.locator("html")].map(Object.getPrototypeOf);
+    await page.close();
+    addShortcuts(pagePrototype, locatorPrototype);
+    extendClick(locatorPrototype);
+    hasShortcuts = true;
+  }
   return browser;
 }
 

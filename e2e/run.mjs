@@ -5,15 +5,15 @@
 //   WUGONG_E2E_JOBS           how many stories run in parallel (default: one more than there are processors)
 //   WUGONG_E2E_SHORTCUTS      `off` leaves every locator to Playwright; `compare` asserts that shortcuts.mjs finds the same elements
 //   WUGONG_BASE               a demo that is already running; none is started, and stories run one at a time
-//   WUGONG_SHOTS              saves the stories' screenshots in e2e/out; a failure always saves its own
+//   WUGONG_SHOTS              draws every story and saves its screenshots in e2e/out; without it a failure saves the pages' markup
 //   WUGONG_PYTHON             a Python with formats/requirements.txt installed (default: python3)
 //   CHROMIUM                  the browser (default: /usr/bin/chromium)
 // A story is a module that exports `name`, `run(tools)` and optionally `modes`, a list of keys of MODES (default: plain). It runs once per
 // mode, each time on its own demo. `runJob` lists the tools. A story that exports `after`, the file name of another story, runs right after
 // that one on the same demo, and gets that one's return value as the tool `before`. Pages from the tools `page` and `open` have service
-// workers only in the modes that the story lists in `workerModes`.
+// workers only in the modes that the story lists in `workerModes`. They are drawn only if it exports `needsFrames` (see frames.mjs).
 // `./x test` reads the lines `time <seconds> browser <id>`, `SKIPPED <id>: <reason>` and the last line, `N passed, M failed`.
-import { readdir } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { cpus } from "node:os";
 import { join } from "node:path";
 import { assertAccessible, axeCounts } from "./axe.mjs";
@@ -61,7 +61,9 @@ function watchForProblems(page, base, problems) {
 }
 
 /** Runs a chain of stories in one mode, on one demo. */
-async function runJob({ mode, files }, browser) {
+async function runJob({ mode, files }) {
+  const draws = Boolean(process.env.WUGONG_SHOTS) || files.some((file) => stories.get(file).needsFrames);
+  const browser = draws ? drawingBrowser : quickBrowser;
   const contexts = [];
   const problems = [];
   const pagesWithoutScript = new WeakSet();
@@ -142,7 +144,10 @@ async function runJob({ mode, files }, browser) {
     const lines = server?.readLog?.().split("\n").slice(-15).map((line) => `| ${line}`) ?? [];
     console.log([`FAIL ${id}: ${stepTitle}`, ...String(e.stack ?? e).split("\n"), ...(lines.length > 0 ? ["the program's last lines:", ...lines] : [])].join("\n     "));
     // The failure can be on any visitor's page.
-    for (const [i, one] of contexts.flatMap((context) => context.pages()).entries()) await one.screenshot({ path: `${out}${id}-failed-${i}.png`, fullPage: true }).catch(() => {});
+    for (const [i, one] of contexts.flatMap((context) => context.pages()).entries()) {
+      const path = `${out}${id}-failed-${i}`;
+      await (draws ? one.screenshot({ path: `${path}.png`, fullPage: true }) : one.content().then((html) => writeFile(`${path}.html`, html))).catch(() => {});
+    }
   } finally {
     for (const context of contexts) await context.close().catch(() => {});
     await server?.stop();
@@ -179,17 +184,18 @@ if (filters.length === 0) ({ passed, failed } = checkCss());
 const stories = new Map();
 for (const file of (await readdir(join(here, "stories"))).filter((f) => f.endsWith(".mjs")).sort()) stories.set(file, await import(join(here, "stories", file)));
 const jobs = planJobs();
-let browser;
+let drawingBrowser, quickBrowser;
 try {
   const workers = countWorkers();
-  browser = await launchBrowser();
-  const runJobs = async () => { for (let job = jobs.shift(); job; job = jobs.shift()) await runJob(job, browser); };
+  drawingBrowser = await launchBrowser();
+  quickBrowser = await launchBrowser({ draws: false });
+  const runJobs = async () => { for (let job = jobs.shift(); job; job = jobs.shift()) await runJob(job); };
   await Promise.all(Array.from({ length: workers }, runJobs));
 } catch (e) {
   failed += 1;
   console.log(`FAIL ${String(e.stack ?? e)}`);
 } finally {
-  await browser?.close();
+  await Promise.all([drawingBrowser?.close(), quickBrowser?.close()]);
   await removeTempFolders();
 }
 for (const line of timeLines) console.log(line);

@@ -87,7 +87,7 @@ export async function run({ page, base, step, axe, shot }) {
     assert.match(`${first.name} ${first.type}`, /^voice\.(m4a audio\/mp4|webm audio\/webm)$/);
     assert.ok(first.size > 500, `${first.size} bytes`);
     assert.equal(await page.locator("audio").isVisible(), true);
-    await page.waitForFunction(`document.querySelector("audio").readyState > 0`);
+    await page.waitForFunction(`document.querySelector("audio").readyState > 0`, null, { polling: 50 });
     await page.getByRole("button", { name: "重录" }).click();
     await page.getByRole("button", { name: /录好了 0:(0[1-9]|[1-5]\d)/ }).waitFor();
     await page.getByRole("button", { name: /录好了/ }).click();

@@ -5,6 +5,8 @@ import { arrived, phone, taken } from "../kit.mjs";
 import { photo, printed, walk } from "../walk.mjs";
 
 export const name = "a yard meeting without a network";
+/** The kit fills its long lists after a frame. */
+export const needsFrames = true;
 export const workerModes = ["plain"];
 
 export async function run({ page: anybody, browser, base, copy, mode, open, step, axe, noSideways, bigEnough, shot, pdf }) {

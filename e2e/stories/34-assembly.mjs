@@ -4,6 +4,8 @@ import { arrived, phone, taken } from "../kit.mjs";
 import { photo, walk } from "../walk.mjs";
 
 export const name = "an assembly on two phones";
+/** The kit fills its long lists after a frame. */
+export const needsFrames = true;
 export const workerModes = ["plain"];
 
 const HOUSEHOLDS = 500;

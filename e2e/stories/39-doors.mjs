@@ -4,6 +4,8 @@ import { phone, taken } from "../kit.mjs";
 import { photo, walk } from "../walk.mjs";
 
 export const name = "the kit counts persons and area";
+/** The kit fills its long lists after a frame. */
+export const needsFrames = true;
 export const workerModes = ["plain"];
 
 const [OWN, COLLECTIVE, OWNERS] = ["429921100201", "429921100202", "429921100001"];
