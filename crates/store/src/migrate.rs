@@ -249,11 +249,14 @@ fn apply_migrations(db: &Db, mut migrator: Option<&mut Migrator>, new: &[Migrati
     if !new.is_empty() {
         create_version_table(db)?;
     }
+    // A new database has no rows to plan for, so it needs the planner's statistics only at the end.
+    let starts_empty = new.first().is_some_and(|first| first.number == 1);
     let mut applied = 0;
     for migration in new {
+        let writes_stats = !starts_empty || new.last().is_some_and(|last| last.number == migration.number);
         applied += usize::from(match &mut migrator {
             Some(migrator) => migrator.apply_migration(migration, now).map(|()| true)?,
-            None => retry_on_conflict(|| apply_on_sqlite(db, *migration, now))?,
+            None => retry_on_conflict(|| apply_on_sqlite(db, *migration, writes_stats, now))?,
         });
     }
     Ok(applied)
@@ -297,7 +300,7 @@ fn retry_on_conflict<T>(f: impl Fn() -> Result<T>) -> Result<T> {
 }
 
 /// Applies one migration on SQLite; `false` when another process had applied it.
-fn apply_on_sqlite(db: &Db, migration: Migration, now: Timestamp) -> Result<bool> {
+fn apply_on_sqlite(db: &Db, migration: Migration, writes_stats: bool, now: Timestamp) -> Result<bool> {
     let Migration { number, name, text } = migration;
     let digest = migration.digest();
     db.run_on_shared_tables_blocking(true, move |tx| {
@@ -315,7 +318,9 @@ fn apply_on_sqlite(db: &Db, migration: Migration, now: Timestamp) -> Result<bool
                     tx.execute(sql!("UPDATE schema_version SET only_adds = TRUE WHERE number = $1"), args![number])?;
                 }
                 tx.execute_batch(text)?;
-                crate::sizes::write_planner_stats(tx)?;
+                if writes_stats {
+                    crate::sizes::write_planner_stats(tx)?;
+                }
                 Ok(true)
             }
         }

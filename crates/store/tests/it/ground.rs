@@ -6,8 +6,8 @@ use civic::record::Actor;
 use civic::time::{CountyTimeZone, Timestamp};
 use std::path::PathBuf;
 use std::process::Command;
-use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{LazyLock, OnceLock};
 use store::people::county::{self, County};
 use store::{Db, DbOptions, Tx, UnitOfWork, WriteOutcome};
 
@@ -63,9 +63,7 @@ pub struct Ground {
 impl Drop for Ground {
     fn drop(&mut self) {
         if let Some(path) = &self.sqlite {
-            for tail in ["", "-wal", "-shm", "-servers"] {
-                let _ = std::fs::remove_file(format!("{}{tail}", path.display()));
-            }
+            remove_sqlite_files(path);
         }
         if let Some(url) = &self.postgres {
             let (server, name) = url.rsplit_once('/').unwrap();
@@ -74,6 +72,12 @@ impl Drop for Ground {
                 let _ = client.batch_execute(&format!("DROP DATABASE {name} WITH (FORCE)"));
             }
         }
+    }
+}
+
+fn remove_sqlite_files(path: &std::path::Path) {
+    for tail in ["", "-wal", "-shm", "-servers"] {
+        let _ = std::fs::remove_file(format!("{}{tail}", path.display()));
     }
 }
 
@@ -94,7 +98,21 @@ pub fn grounds() -> Vec<Ground> {
 }
 
 pub fn on_sqlite() -> Ground {
+    // Migrating takes longer than most tests, so they copy a migrated file.
+    static MIGRATED: LazyLock<Vec<u8>> = LazyLock::new(|| {
+        let path = std::env::temp_dir().join(format!("wugong-store-{}.db", unique()));
+        let db = Db::open(&DbOptions { url: path.display().to_string(), threads: 1 }).unwrap();
+        store::migrate::migrate(&db, NOW).unwrap();
+        rusqlite::Connection::open(&path)
+            .unwrap()
+            .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))
+            .unwrap();
+        let bytes = std::fs::read(&path).unwrap();
+        remove_sqlite_files(&path);
+        bytes
+    });
     let path = std::env::temp_dir().join(format!("wugong-store-{}.db", unique()));
+    std::fs::write(&path, &*MIGRATED).unwrap();
     ground(Db::open(&DbOptions { url: path.display().to_string(), threads: 3 }).unwrap(), "sqlite", Some(path), None)
 }
 
