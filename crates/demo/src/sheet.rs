@@ -1,10 +1,12 @@
-//! Generates fake photos of signed sheets: ruled lines, and scribbles in place of signatures. They go through the same
-//! re-encoding as real photos, and are obviously not signed by anybody.
+//! Generates fake photos of signed sheets: ruled lines, and scribbles in place of signatures. They are encoded like
+//! real photos, and are obviously not signed by anybody.
 
 use super::write_queue::WriteQueue;
 use anyhow::{Context, Result};
 use civic::id::{Entropy, FileId};
 use civic::time::Timestamp;
+use image::GrayImage;
+use paper::picture::{PHOTO_JPEG_QUALITY, Picture, encode_picture};
 use store::files::{FileKind, FileRow, FileStore};
 
 const FAKE_SHEET_COUNT: usize = 3;
@@ -45,8 +47,7 @@ impl StoredMedia {
 pub(super) fn generate_signed_sheet_images(book: &mut WriteQueue, files: &FileStore) -> Result<Vec<StoredMedia>> {
     let mut sheets = Vec::new();
     for _ in 0..FAKE_SHEET_COUNT {
-        let picture = paper::picture::reencode_photo(&encode_png(&draw_fake_sheet_pixels(&mut book.draw))?)
-            .context("a drawn sheet")?;
+        let picture = draw_fake_sheet(&mut book.draw)?;
         let digest = files.save(&picture.bytes).context("the folder of files")?;
         sheets.push(StoredMedia::from_digest(FileKind::Scan, digest, picture.media_type, picture.bytes.len()));
     }
@@ -55,7 +56,7 @@ pub(super) fn generate_signed_sheet_images(book: &mut WriteQueue, files: &FileSt
 
 /// Draws a receipt image for a bill. Each image is unique, because a receipt can be used for only one bill.
 pub(super) fn generate_receipt_image(chance: &mut dyn Entropy) -> Result<Vec<u8>> {
-    Ok(paper::picture::reencode_photo(&encode_png(&draw_fake_sheet_pixels(chance))?).context("a drawn receipt")?.bytes)
+    Ok(draw_fake_sheet(chance)?.bytes)
 }
 
 /// Draws the pixels of a greyscale sheet, row by row: a frame, ruled lines and two columns of scribbles.
@@ -98,59 +99,8 @@ fn draw_fake_sheet_pixels(chance: &mut dyn Entropy) -> Vec<u8> {
     sheet
 }
 
-/// Encodes the sheet as an uncompressed PNG file, as input for the re-encoding.
-fn encode_png(pixels: &[u8]) -> Result<Vec<u8>> {
-    let number = |n: usize| u32::try_from(n).context("the size of a sheet");
-    let mut header = Vec::new();
-    header.extend(number(SHEET_WIDTH_PIXELS)?.to_be_bytes());
-    header.extend(number(SHEET_HEIGHT_PIXELS)?.to_be_bytes());
-    // Eight bits a pixel, grey, no interlacing (W3C PNG, 11.2.1).
-    header.extend([8, 0, 0, 0, 0]);
-    let mut rows = Vec::with_capacity(pixels.len() + SHEET_HEIGHT_PIXELS);
-    for row in pixels.chunks(SHEET_WIDTH_PIXELS) {
-        rows.push(0);
-        rows.extend(row);
-    }
-    // zlib (RFC 1950) around stored blocks (RFC 1951, 3.2.4).
-    let mut data = vec![0x78, 0x01];
-    let mut blocks = rows.chunks(65_535).peekable();
-    while let Some(block) = blocks.next() {
-        let length = u16::try_from(block.len()).context("the size of a block")?;
-        data.push(u8::from(blocks.peek().is_none()));
-        data.extend(length.to_le_bytes());
-        data.extend((!length).to_le_bytes());
-        data.extend(block);
-    }
-    data.extend(adler32(&rows).to_be_bytes());
-    let mut file = vec![0x89, b'P', b'N', b'G', b'\r', b'\n', 0x1a, b'\n'];
-    for (kind, data) in [(b"IHDR", header.as_slice()), (b"IDAT", data.as_slice()), (b"IEND", &[])] {
-        file.extend(number(data.len())?.to_be_bytes());
-        let mut chunk = kind.to_vec();
-        chunk.extend(data);
-        file.extend(&chunk);
-        file.extend(crc32(&chunk).to_be_bytes());
-    }
-    Ok(file)
-}
-
-/// The Adler-32 checksum (RFC 1950, 8.2).
-fn adler32(bytes: &[u8]) -> u32 {
-    let (mut a, mut b) = (1_u32, 0_u32);
-    for byte in bytes {
-        a = (a + u32::from(*byte)) % 65_521;
-        b = (b + a) % 65_521;
-    }
-    b << 16 | a
-}
-
-/// The CRC-32 checksum that PNG uses (ISO 3309).
-fn crc32(bytes: &[u8]) -> u32 {
-    let mut crc = u32::MAX;
-    for byte in bytes {
-        crc ^= u32::from(*byte);
-        for _ in 0..8 {
-            crc = if crc & 1 == 1 { crc >> 1 ^ 0xedb8_8320 } else { crc >> 1 };
-        }
-    }
-    !crc
+fn draw_fake_sheet(chance: &mut dyn Entropy) -> Result<Picture> {
+    let [width, height] = [SHEET_WIDTH_PIXELS, SHEET_HEIGHT_PIXELS].map(u32::try_from);
+    let sheet = GrayImage::from_raw(width?, height?, draw_fake_sheet_pixels(chance)).context("the size of a sheet")?;
+    encode_picture(sheet.into(), PHOTO_JPEG_QUALITY).context("a drawn sheet")
 }

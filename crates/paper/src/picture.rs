@@ -21,7 +21,8 @@ pub const PIXELS_MAX: u64 = 40_000_000;
 /// The longest side of a stored picture. A whole handwritten page stays readable at this size.
 pub const SIDE_PIXELS_MAX: u32 = 1600;
 
-const JPEG_QUALITY: u8 = 82;
+/// The quality of stored photos, from 1 to 100.
+pub const PHOTO_JPEG_QUALITY: u8 = 82;
 
 /// An image file without metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,7 +70,7 @@ fn reencode_without_panic_guard(bytes: &[u8]) -> Result<Picture, PaperError> {
         image = image.resize(SIDE_PIXELS_MAX, SIDE_PIXELS_MAX, FilterType::Triangle);
     }
     image.apply_orientation(orientation);
-    encode_picture(image, JPEG_QUALITY)
+    encode_picture(image, PHOTO_JPEG_QUALITY)
 }
 
 /// Makes a small JPEG preview of a picture from [`reencode_photo`], at most `side` pixels wide and high. Lowers the quality,

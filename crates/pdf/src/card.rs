@@ -25,7 +25,7 @@ const JPEG_QUALITY: u8 = 75;
 const INDIGO_COLOUR: Rgb<u8> = Rgb([0x22, 0x44, 0x70]);
 
 /// The content of a share card. At most six lines are drawn, and at most 160 characters of each text.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Card {
     pub title: String,
     pub lines: Vec<String>,
@@ -110,7 +110,7 @@ fn draw_card_text(card: &Card, fonts: &Fonts) -> Result<RgbImage, PdfError> {
     RgbImage::from_raw(CARD_WIDTH_PIXELS, height, pixels).ok_or_else(|| PdfError::from_rendering_cause("no pixels"))
 }
 
-/// Renders the card as a JPEG file. `photo` must come from [`paper::picture::recode`]. Call it on a blocking thread.
+/// Renders the card as a JPEG file. `photo` must come from [`paper::picture::reencode_photo`]. Call it on a blocking thread.
 ///
 /// # Errors
 /// [`PdfError::Broken`] if the photo cannot be decoded, or the URL is empty or too long for a QR code.

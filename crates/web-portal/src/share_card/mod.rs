@@ -1,6 +1,7 @@
 //! Share cards for chat groups, one for each public page: a picture, a text to copy and Open Graph tags. A card
 //! contains only the public URL, so nobody can tell who shared or opened it.
 
+mod image;
 mod inject;
 mod invitation;
 mod subject;
@@ -22,7 +23,7 @@ use pdf::document::Fonts;
 use store::decide::promise;
 use store::lifecycle::matter;
 use store::people::place;
-use web::{FormState, Page, PageLayout, RequestContext, Route, run_typesetter};
+use web::{FormState, Page, PageLayout, RequestContext, Route};
 
 pub use inject::wrap_routes_with_share_markup;
 
@@ -193,12 +194,8 @@ async fn show_card(ctx: RequestContext, asked: FormState) -> Result<Response> {
 
 async fn download_card_image(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let mut one = ShareCardData::load(&ctx, &asked).await?;
-    let photo = match one.pair.as_ref().and_then(PhotoPair::newest_file) {
-        Some(id) => {
-            let (file, folder) =
-                (ctx.read_transaction(move |tx| Ok(store::files::get(tx, id)?)).await?, ctx.app.setup().files.clone());
-            Some(run_blocking(move || folder.read(&file.digest)).await?)
-        }
+    let photo_digest = match one.pair.as_ref().and_then(PhotoPair::newest_file) {
+        Some(id) => Some(ctx.read_transaction(move |tx| Ok(store::files::get(tx, id)?.digest)).await?),
         None => None,
     };
     let w = ctx.locale();
@@ -210,6 +207,6 @@ async fn download_card_image(ctx: RequestContext, asked: FormState) -> Result<Re
         title: one.title,
         lines: one.lines,
     };
-    let bytes = run_typesetter(&ctx, move |fonts| pdf::card::render_jpeg(&card, photo.as_deref(), fonts)).await?;
+    let bytes = image::render_card_image(&ctx, card, photo_digest).await?;
     Ok(([(header::CONTENT_TYPE, "image/jpeg"), (header::CACHE_CONTROL, "no-cache")], bytes).into_response())
 }
