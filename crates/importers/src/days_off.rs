@@ -1,6 +1,6 @@
 //! Reads a year's days off and make-up working days, as typed dates or as the sentences of the State Council's notice.
 
-use crate::chat_list::compile_pattern;
+use crate::compile_pattern;
 use civic::rules::calendar::HOLIDAY_RANGE_DAYS_MAX;
 use civic::time::Day;
 use civic::{refusals, text};
@@ -15,6 +15,9 @@ const WEEKDAY_NAMES: [&str; 7] = ["一", "二", "三", "四", "五", "六", "日
 
 /// A bracket without digits. A bracket with digits may hold a date, so the parser refuses its entry.
 static REMARK_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern(r"\([^()\n0-9]*\)"));
+/// A date in Chinese numerals. Only a date of the lunar calendar (农历) is a mere remark.
+static SPELLED_DATE_PATTERN: LazyLock<Regex> =
+    LazyLock::new(|| compile_pattern("[一二三四五六七八九十]月[一二三四五六七八九十]|[一二三四五六七八九十][日号]"));
 static WEEKDAY_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("(?:周|星期)([一二三四五六日天])"));
 /// The words of the notice around its dates: an item's number, a holiday's name, and what happens on the days.
 static WORDING_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
@@ -38,8 +41,6 @@ refusals! {
         TooLong { entry: String } => Invalid("refusal-days-off-too-long").values(entry, max = HOLIDAY_RANGE_DAYS_MAX),
         /// The typed weekday is not that of the date, which suggests the notice of another year.
         WrongWeekday { entry: String, year: i16 } => Invalid("refusal-days-off-weekday").values(entry, year = year.to_string()),
-        /// Another calendar was adopted for the year after the preview was shown.
-        StalePreview => Conflict("refusal-days-off-stale"),
         /// No days off were entered, but every year has public holidays.
         NoDaysOff => Invalid("refusal-days-off-none"),
         /// A make-up working day lies between Monday and Friday.
@@ -94,7 +95,11 @@ fn check_workdays(workdays: &BTreeSet<Day>, days_off: &BTreeSet<Day>) -> Result<
 
 fn parse_sentences(typed: &str, year: i16) -> Result<CalendarDays, Vec<CalendarRefusal>> {
     let keep_weekday = |remark: &Captures<'_>| {
-        let weekday = remark.get(0).and_then(|whole| WEEKDAY_PATTERN.captures(whole.as_str())?.get(1));
+        let remark = remark.get(0).map_or("", |whole| whole.as_str());
+        if SPELLED_DATE_PATTERN.is_match(remark) && !remark.contains("农历") {
+            return remark.to_owned();
+        }
+        let weekday = WEEKDAY_PATTERN.captures(remark).and_then(|found| found.get(1));
         weekday.map(|name| format!("(周{})", name.as_str().replace('天', "日"))).unwrap_or_default()
     };
     let plain = text::to_half_width(typed);
@@ -132,7 +137,7 @@ fn parse_range(entry: &str, year: i16, month: Option<i16>) -> Result<(Day, Day),
     let hyphen = entry.contains(['月', '.', '/']).then_some("-");
     let ends =
         ["至", "到", "~", "—", "to", " - "].into_iter().chain(hyphen).find_map(|separator| entry.split_once(separator));
-    let (first, last) = ends.unwrap_or((entry, entry));
+    let Some((first, last)) = ends else { return parse_day(entry, entry, year, month).map(|day| (day, day)) };
     let first = parse_day(first, entry, year, month)?;
     let last = parse_day(last, entry, year, Some(first.month().into()))?;
     match first.days_until(last) {
@@ -196,13 +201,14 @@ mod tests {
     #[test]
     fn no_date_is_swallowed_and_every_mistake_is_named() {
         let unreadable = |entry: &str| CalendarRefusal::Unreadable { entry: entry.to_owned() };
-        let typed = "1月1日（周四\n5月1日）\n10月1日至7日（9月20日不休）\n5月1日放假，5月9日上班\n1月1日（周六）";
+        let typed = "1月1日（周四\n5月1日）\n10月1日至7日（9月20日不休）\n5月1日放假，5月9日上班\n1月1日（周六）\n10月1日（九月二十日不休）";
         let faults = vec![
             unreadable("1月1日(周四"),
             unreadable("5月1日)"),
             unreadable("10月1日至7日(9月20日不休)"),
             unreadable("5月1日放假,5月9日上班"),
             CalendarRefusal::WrongWeekday { entry: "1月1日(周六)".to_owned(), year: 2026 },
+            unreadable("10月1日(九月二十日不休)"),
         ];
         assert_eq!(parse_days_off(typed, 2026), Err(faults));
     }

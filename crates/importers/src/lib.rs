@@ -6,3 +6,8 @@ pub mod days_off;
 pub mod ledger;
 pub mod places;
 pub mod roll;
+
+#[expect(clippy::expect_used, reason = "the patterns are constants, and the tests use each of them")]
+fn compile_pattern(source: &str) -> regex::Regex {
+    regex::Regex::new(source).expect("a valid pattern")
+}

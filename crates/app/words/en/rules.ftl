@@ -17,6 +17,7 @@ rules-in-force-at = { $place }: in force from { $day }
 rules-not-in-force = Not in force
 rules-national-note = National law, in force everywhere.
 rules-overlay-note = Local rules. They may ask for more than national law, never for less.
+rules-calendar-note = The county entered this calendar. Deadlines in working days are counted by it.
 rules-example-note = An example, not a rule of this county. Before it is taken into force the county checks it against the original.
 rules-places-label = Another place
 rules-jump = Jump to

@@ -17,6 +17,7 @@ rules-in-force-at = { $place }：{ $day }起采用
 rules-not-in-force = 不在生效
 rules-national-note = 国家法律，各地都按它办。
 rules-overlay-note = 本地自己的规定，只能比国家规定更严，不能更松。
+rules-calendar-note = 这份放假安排由县里填写，按工作日计算的期限照它来算。
 rules-example-note = 例子，不是本县的规定。采用以前要由县里核对原文。
 rules-places-label = 换个地方看
 rules-jump = 跳到

@@ -1,6 +1,7 @@
 //! Splits a pasted chat list into entries, and separates the header and example lines.
 
-use super::{ChatListRefusal, compile_pattern};
+use super::ChatListRefusal;
+use crate::compile_pattern;
 use regex::Regex;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;

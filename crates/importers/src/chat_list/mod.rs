@@ -20,15 +20,9 @@ use civic::decide::motion::{BallotMode, Motion, MotionState};
 use civic::id::{OptionId, ResidentId};
 use civic::rules::VoteCountingMode;
 use civic::{refusals, str_enum};
-use regex::Regex;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
-
-#[expect(clippy::expect_used, reason = "the patterns are constants, and the tests use each of them")]
-pub(crate) fn compile_pattern(source: &str) -> Regex {
-    Regex::new(source).expect("a valid pattern")
-}
 
 refusals! {
     #[derive(Copy)]

@@ -1,8 +1,8 @@
 //! Matches a chat list entry against the resident register. A match is certain only if a complete name or address fits
 //! exactly one resident.
 
-use super::compile_pattern;
 use super::said::{CHINESE_NUMERALS, CHINESE_QUANTITY_UNITS};
+use crate::compile_pattern;
 use civic::id::HouseholdId;
 use civic::people::resident::RegisteredAdult;
 use civic::text::is_chinese_char;

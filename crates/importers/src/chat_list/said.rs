@@ -1,7 +1,7 @@
 //! Parses what a chat list entry says after its name is removed: attendance, a vote or pledges. Ambiguous text gives no
 //! result, so that the organiser is asked.
 
-use super::compile_pattern;
+use crate::compile_pattern;
 use civic::build::contribution::{self, ContributionContent, ContributionForm, ContributionKind};
 use civic::str_enum;
 use civic::text::is_chinese_char;

@@ -65,7 +65,8 @@ fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
         let preview = form.send().ok().says("还没有保存").says("10月1日（周日）至10月8日（周日）").says("放假11天");
         assert_eq!(preview.form(CALENDAR).press("step", "back").ok().form(CALENDAR).content(), form.content());
         assert_eq!(town.read(store::rules::overlay::list_all), []);
-        let page = adopt_form(&form).says("本县2028年的放假安排").says("1月8日（周六）");
+        let page =
+            adopt_form(&form).says("本县2028年的放假安排").says("1月8日（周六）").hides("更严").hides("采用这一份");
         assert_eq!(raise_need_and_read_deadline(town), "2028-01-04");
         officer.get("/work").ok().hides("2028年的放假安排");
         town.visitor().get("/rules").ok().says("国办发明电〔2027〕9号");

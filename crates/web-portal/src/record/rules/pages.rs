@@ -10,6 +10,7 @@ use axum::response::Response;
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{Action, Visibility};
 use civic::record::SealHash;
+use civic::rules::calendar::CALENDAR_PACK_PREFIX;
 use civic::rules::{ActivationRecord, Pack, PackCategory, Rule, RuleContent, Rules, SourceReliability};
 use civic::time::Day;
 use store::RowWithExtraColumn;
@@ -18,6 +19,8 @@ use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, download_re
 
 /// Maximum number of child places listed.
 const CHILD_PLACES_MAX: u32 = 200;
+/// The packs with this name are invented for the demo, so a real county is not offered them.
+const DEMO_PACK_PREFIX: &str = "demo-";
 
 pub(super) struct RuleView {
     pub(super) id: String,
@@ -161,6 +164,7 @@ pub(super) async fn list_rules(ctx: RequestContext, fields: FormState) -> Result
         .packs()
         .iter()
         .filter(|pack| !here.iter().any(|active| std::ptr::eq(*active, *pack)))
+        .filter(|pack| ctx.county.demo || !pack.name.starts_with(DEMO_PACK_PREFIX))
         .map(|pack| build_pack_view(&w, pack))
         .collect();
     let link = |place: &Place| PlaceLink { href: format!("/rules?at={}", place.code), name: place.name.clone() };
@@ -244,8 +248,10 @@ pub(super) async fn build_pack_page(
             })
             .collect(),
     };
+    let is_own_calendar = pack.name.starts_with(CALENDAR_PACK_PREFIX);
     let note = match pack.sort {
         PackCategory::National => "rules-national-note",
+        PackCategory::Overlay if is_own_calendar => "rules-calendar-note",
         PackCategory::Overlay => "rules-overlay-note",
         PackCategory::Example => "rules-example-note",
     };
@@ -293,8 +299,11 @@ pub(super) async fn build_pack_page(
         RulePackPageState::Activate(f) => (f, fresh("until"), None),
         RulePackPageState::End(e) => (fresh("from"), e, None),
     };
+    let change = overlay::build_edit_href(pack).filter(|_| !places.is_empty());
+    // A calendar in force holds for the whole county, so no place is left to adopt it for.
+    let places = if is_own_calendar && !active.is_empty() { Vec::new() } else { places };
     Ok(Page(RulePackPage {
-        change: overlay::build_edit_href(pack).filter(|_| !places.is_empty()),
+        change,
         f,
         e,
         open,

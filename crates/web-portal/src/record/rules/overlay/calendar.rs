@@ -17,7 +17,7 @@ use civic::rules::overlay::{self as law, LocalPackVersion, SOURCE_OR_TITLE_CHARS
 use civic::rules::{BilingualText, HolidayCalendar, Pack, PackActivation, Rules, RulesInForce, SourceReliability};
 use civic::time::Day;
 use civic::token::StrEnum;
-use importers::days_off::{CalendarRefusal, parse_days_off, parse_makeup_workdays};
+use importers::days_off::{parse_days_off, parse_makeup_workdays};
 use std::collections::BTreeSet;
 use store::people::place;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
@@ -31,6 +31,14 @@ const SOURCE_RELIABILITY_CHOICES: [(SourceReliability, &str); 3] = [
     (SourceReliability::V2, "days-off-from-copy"),
     (SourceReliability::Memory, "days-off-expected"),
 ];
+
+civic::refusals! {
+    /// Why a valid calendar cannot be adopted.
+    pub enum AdoptionRefusal {
+        /// Another calendar was adopted for the year after the preview was shown.
+        StalePreview => Conflict("refusal-days-off-stale"),
+    }
+}
 
 #[derive(Template)]
 #[template(path = "record/overlay/calendar.html")]
@@ -296,7 +304,7 @@ pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut f: FormState) 
         // version numbers.
         let rules = app.load_rules_uncached(uow.tx)?;
         if format_version_in_force(&rules.rules_in_force_at(&[root], uow.today), calendar.year) != previewed {
-            return Err(Error::refused(&CalendarRefusal::StalePreview));
+            return Err(Error::refused(&AdoptionRefusal::StalePreview));
         }
         let (pack, activation) = build_next_pack_version(&rules, &calendar, &title, &county_name, root, uow.today)?;
         let overlay = LocalPackVersion {
