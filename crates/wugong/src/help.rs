@@ -5,6 +5,7 @@ use installation::settings;
 
 /// The settings that stay visible in every command's help, because most commands need them to find the installation.
 const SETTINGS_SHOWN_IN_EVERY_HELP: [&str; 2] = ["data", "database"];
+const MORE_SETTINGS_NOTE: &str = "Every command takes more settings as flags. `wugong settings --help` lists them.";
 
 /// Hides the settings' flags from the help text. Parsing is unaffected.
 pub(crate) fn hide_setting_flags(command: Command) -> Command {
@@ -17,8 +18,9 @@ pub(crate) fn hide_setting_flags(command: Command) -> Command {
             let hidden = is_setting(&arg) && !SETTINGS_SHOWN_IN_EVERY_HELP.contains(&arg.get_id().as_str());
             if hidden { arg.hide(true) } else { arg }
         })
+        .mut_subcommands(|subcommand| subcommand.after_help(MORE_SETTINGS_NOTE))
         .mut_subcommand("settings", |subcommand| subcommand.args(visible).after_help(settings::SETTING_FLAGS_HELP_NOTE))
-        .after_help("Every command takes more settings as flags. `wugong settings --help` lists them.")
+        .after_help(MORE_SETTINGS_NOTE)
 }
 
 fn is_setting(arg: &Arg) -> bool {

@@ -259,9 +259,8 @@ fn restore_contents(
     flush_database(&db, place)?;
     drop(db);
     move_restore_into_place(place, reader)?;
-    if !whole {
-        let _ = writeln!(said, "It was kept although its record does not add up.");
-    }
+    let ending = if whole { "The backup is restored." } else { "It was kept although its record does not add up." };
+    let _ = writeln!(said, "{ending}");
     Ok(said)
 }
 

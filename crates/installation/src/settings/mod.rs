@@ -66,7 +66,7 @@ macro_rules! settings {
 
 settings! {
     data = "wugong-data":
-        "Directory for the SQLite database, photos, recordings and the secret. Back up the whole directory.";
+        "Directory for the SQLite database, photos, recordings and the secret. `wugong backup` saves it while the county runs.";
     database = "DATA/wugong.db":
         "Path of a SQLite file, or postgres://user:password@host/name. For a remote server, add ?sslmode=verify-full.";
     database_threads = "4":

@@ -83,6 +83,7 @@ fn in_the_middle_of_load(program: &mut Program, elsewhere: &str) {
         let back = restored.command(&["restore", archive, "--lang", "en"]).output().unwrap();
         let said = String::from_utf8_lossy(&back.stdout).into_owned() + &String::from_utf8_lossy(&back.stderr);
         assert!(back.status.success() && said.contains("Nothing was changed."), "{said}");
+        assert!(said.contains("The backup is restored."), "{said}");
         let keys = |forms: &BTreeSet<Uuid>| forms.iter().map(|form| at_need(*form).0).collect::<BTreeSet<Uuid>>();
         let there = kept(&restored.database);
         assert!(keys(&before).is_subset(&there), "what was acknowledged before is there");

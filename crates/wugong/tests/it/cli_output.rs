@@ -32,6 +32,7 @@ fn only_the_command_settings_lists_every_setting() {
     let (top, backup) = (place.run(&["--help"]).out, place.run(&["backup", "--help"]).out);
     let (help, list) = (place.run(&["settings", "--help"]).out, place.run(&["settings"]).out);
     assert!(top.contains("`wugong settings --help`") && top.contains("--settings <FILE>"), "{top}");
+    assert!(backup.contains("`wugong settings --help`"), "{backup}");
     for setting in ALL {
         let (flag, common) = (format_flag(setting.name), ["data", "database"].contains(&setting.name));
         let entry = format!("{flag} <VALUE>");
