@@ -114,3 +114,25 @@ pub fn drop_database(server: &str, name: &str) {
         let _ = client.batch_execute(&format!("DROP DATABASE {name} WITH (FORCE)"));
     }
 }
+
+/// An empty database that is dropped with this value.
+pub struct EmptyDatabase {
+    server: String,
+    name: String,
+    pub url: String,
+}
+
+impl EmptyDatabase {
+    /// `options` are those of `CREATE DATABASE`.
+    pub fn create(server: &str, purpose: &str, options: &str) -> Self {
+        let name = format!("{purpose}_{}", std::process::id());
+        Client::connect(server, NoTls).unwrap().batch_execute(&format!("CREATE DATABASE {name} {options}")).unwrap();
+        Self { url: crate::town::address(server, &name), server: server.to_owned(), name }
+    }
+}
+
+impl Drop for EmptyDatabase {
+    fn drop(&mut self) {
+        drop_database(&self.server, &self.name);
+    }
+}

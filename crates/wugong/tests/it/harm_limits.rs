@@ -56,20 +56,73 @@ fn required(form: &Form, name: &str) -> bool {
 }
 
 #[test]
-fn no_form_presumes_or_demands_a_consent() {
+fn forms_name_their_purpose_ask_nothing_known_and_presume_no_consent() {
     on_both(|town| {
-        let mut found = BTreeSet::new();
-        for (route, form) in everything(town).1.into_iter().filter(|(_, form)| !form.boxes().is_empty()) {
-            let declined = form.boxes().into_iter().fold(form.clone(), |form, (name, value)| form.untick(name, value));
-            let answer = declined.forge("form", &town.id::<()>().to_string()).send().html();
-            for (name, _) in form.boxes() {
-                if form.value(name).is_some() || required(&form, name) || answer.contains(&format!("-{name}-e\"")) {
-                    found.insert(format!("{route} {name}"));
+        // Finding the forms takes longer than the checks, so they share it.
+        let (ways, forms) = everything(town);
+        assert_no_form_asks_for_what_the_program_knows(&forms);
+        assert_gateway_forms_and_private_downloads_name_their_purpose(town, &ways, &forms);
+        // Last, because it sends the forms.
+        assert_no_form_presumes_or_demands_a_consent(town, &forms);
+    });
+}
+
+fn assert_no_form_asks_for_what_the_program_knows(forms: &[(&str, Form)]) {
+    let (known, mut found) = (listed("often_known"), BTreeSet::new());
+    for (route, form) in forms.iter().filter(|(_, form)| !form.visitor().csrf().is_empty()) {
+        let empty = form.typed().into_iter().filter(|name| known.contains(*name) && form.value(name) == Some(""));
+        let no_choice =
+            form.picked().into_iter().filter(|name| form.values(name).len() == 1 && form.value(name).is_none());
+        found.extend(empty.chain(no_choice).map(|name| format!("{route} {name}")));
+    }
+    explained("not_known_here", &found);
+}
+
+fn assert_gateway_forms_and_private_downloads_name_their_purpose(town: &Town, ways: &[Way], forms: &[(&str, Form)]) {
+    let mut found = BTreeSet::new();
+    for (route, form) in forms {
+        let reaches = form.asks().iter().any(|name| name.contains("phone") || name.contains("remind"));
+        let text = form.page.text();
+        if reaches && !(text.contains("短信公司") && text.contains("只用来")) {
+            found.insert((*route).to_owned());
+        }
+    }
+    let opened = ways.iter().filter(|way| way.get).map(|way| way.who.get(&way.path));
+    let mut pages: Vec<Page> =
+        opened.map(|page| if page.status.is_redirection() { page.follow() } else { page }).collect();
+    pages.extend(forms.iter().map(|(_, form)| Page::clone(&form.page)));
+    pages.push(ways.iter().find(|way| way.route == "/record/export").unwrap().who.get("/record"));
+    let (mut seen, mut downloads) = (BTreeSet::new(), 0);
+    for page in pages.iter().filter(|page| !page.visitor.csrf().is_empty() && page.bytes.starts_with(b"<!doctype")) {
+        // A PDF is the page itself on paper.
+        let own = |link: &String| link.starts_with('/') && !link.starts_with("/set?") && !link.contains("as=pdf");
+        for link in page.links("").into_iter().filter(own).filter(|link| seen.insert(link.clone())) {
+            let saved =
+                page.visitor.get(&link).header("content-disposition").is_some_and(|how| how.starts_with("attachment"));
+            if saved && !town.visitor().get(&link).status.is_success() {
+                downloads += 1;
+                if !page.text().contains("下载的用途") {
+                    found.insert(format!("{} {link}", page.path));
                 }
             }
         }
-        explained("ticked_or_demanded", &found);
-    });
+    }
+    explained("without_purpose", &found);
+    assert!(downloads >= 15, "{downloads} private downloads");
+}
+
+fn assert_no_form_presumes_or_demands_a_consent(town: &Town, forms: &[(&str, Form)]) {
+    let mut found = BTreeSet::new();
+    for (route, form) in forms.iter().filter(|(_, form)| !form.boxes().is_empty()) {
+        let declined = form.boxes().into_iter().fold(form.clone(), |form, (name, value)| form.untick(name, value));
+        let answer = declined.forge("form", &town.id::<()>().to_string()).send().html();
+        for (name, _) in form.boxes() {
+            if form.value(name).is_some() || required(form, name) || answer.contains(&format!("-{name}-e\"")) {
+                found.insert(format!("{route} {name}"));
+            }
+        }
+    }
+    explained("ticked_or_demanded", &found);
 }
 
 #[test]
@@ -157,60 +210,5 @@ fn left_alone_for_years_the_program_decides_nothing_about_a_person() {
                    UNION SELECT noun || ' ' || verb FROM attic_entry WHERE county_id = $1 AND seq > $2";
         let did: Vec<(String,)> = town.read(move |tx| tx.fetch_all(sql, store::args![head]));
         explained("done_by_the_program", &did.into_iter().map(|(step,)| step).collect());
-    });
-}
-
-#[test]
-fn every_form_that_leads_to_the_gateway_and_every_private_download_names_its_purpose() {
-    on_both(|town| {
-        let (ways, forms) = everything(town);
-        let mut found = BTreeSet::new();
-        for (route, form) in &forms {
-            let reaches = form.asks().iter().any(|name| name.contains("phone") || name.contains("remind"));
-            let text = form.page.text();
-            if reaches && !(text.contains("短信公司") && text.contains("只用来")) {
-                found.insert((*route).to_owned());
-            }
-        }
-        let opened = ways.iter().filter(|way| way.get).map(|way| way.who.get(&way.path));
-        let mut pages: Vec<Page> =
-            opened.map(|page| if page.status.is_redirection() { page.follow() } else { page }).collect();
-        pages.extend(forms.iter().map(|(_, form)| Page::clone(&form.page)));
-        pages.push(ways.iter().find(|way| way.route == "/record/export").unwrap().who.get("/record"));
-        let (mut seen, mut downloads) = (BTreeSet::new(), 0);
-        for page in pages.iter().filter(|page| !page.visitor.csrf().is_empty() && page.bytes.starts_with(b"<!doctype"))
-        {
-            // A PDF is the page itself on paper.
-            let own = |link: &String| link.starts_with('/') && !link.starts_with("/set?") && !link.contains("as=pdf");
-            for link in page.links("").into_iter().filter(own).filter(|link| seen.insert(link.clone())) {
-                let saved = page
-                    .visitor
-                    .get(&link)
-                    .header("content-disposition")
-                    .is_some_and(|how| how.starts_with("attachment"));
-                if saved && !town.visitor().get(&link).status.is_success() {
-                    downloads += 1;
-                    if !page.text().contains("下载的用途") {
-                        found.insert(format!("{} {link}", page.path));
-                    }
-                }
-            }
-        }
-        explained("without_purpose", &found);
-        assert!(downloads >= 15, "{downloads} private downloads");
-    });
-}
-
-#[test]
-fn no_form_asks_for_what_the_program_knows() {
-    on_both(|town| {
-        let (known, mut found) = (listed("often_known"), BTreeSet::new());
-        for (route, form) in everything(town).1.iter().filter(|(_, form)| !form.visitor().csrf().is_empty()) {
-            let empty = form.typed().into_iter().filter(|name| known.contains(*name) && form.value(name) == Some(""));
-            let no_choice =
-                form.picked().into_iter().filter(|name| form.values(name).len() == 1 && form.value(name).is_none());
-            found.extend(empty.chain(no_choice).map(|name| format!("{route} {name}")));
-        }
-        explained("not_known_here", &found);
     });
 }

@@ -1,6 +1,7 @@
 //! A village office that begins: the county made with the command of the README and its file of places, and from there everything over
 //! HTTP, by people who have nothing but what the program gives them.
 
+use crate::database_pool::EmptyDatabase;
 use crate::page::{Page, Visitor};
 use crate::program::Place;
 use crate::resolution::photo;
@@ -117,6 +118,7 @@ fn course(place: &Place, url: &str, places: &str) {
 
     // A local rule is taken into force by the county officer, from a day that is not past, and by nobody else.
     let rule = "/rules/zhejiang-2020?v=1";
+    officer.get("/rules").ok().hides("/rules/demo-");
     committee.get(rule).ok().hides("采用这一份");
     visitor().get(rule).ok().says("不在生效").hides("采用这一份");
     let form = officer.get(rule).ok().form("/rules/zhejiang-2020");
@@ -221,10 +223,7 @@ fn a_new_county_from_nothing_to_its_first_resolution() {
         eprintln!("SKIPPED: WUGONG_TEST_POSTGRES is not set (./x test sets it)");
         return;
     };
-    let mut client = postgres::Client::connect(&server, postgres::NoTls).unwrap();
-    let name = format!("newcomer_{}", std::process::id());
-    client.batch_execute(&format!("CREATE DATABASE {name}")).unwrap();
+    let database = EmptyDatabase::create(&server, "newcomer", "");
     let place = Place::new();
-    course(&place, &format!("{}/{name}", server.rsplit_once('/').unwrap().0), example);
-    client.batch_execute(&format!("DROP DATABASE {name} WITH (FORCE)")).unwrap();
+    course(&place, &database.url, example);
 }

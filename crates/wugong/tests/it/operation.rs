@@ -1,5 +1,6 @@
 //! Keeping it running: the doctor, metrics, a worker alone, several servers on one database.
 
+use crate::database_pool::EmptyDatabase;
 use crate::program::{Place, Server};
 use std::collections::BTreeMap;
 use std::io::{Read, Write};
@@ -100,23 +101,10 @@ fn gateway() -> (String, Arc<Mutex<BTreeMap<String, usize>>>) {
     (url, keys)
 }
 
-/// Drops a database of the test's server when the test ends.
-struct Dropped(String, String);
-
-impl Drop for Dropped {
-    fn drop(&mut self) {
-        if let Ok(mut client) = postgres::Client::connect(&self.0, postgres::NoTls) {
-            let _ = client.batch_execute(&format!("DROP DATABASE {} WITH (FORCE)", self.1));
-        }
-    }
-}
-
-fn on_postgres(what: &str) -> (String, Dropped) {
+fn on_postgres(what: &str) -> (String, EmptyDatabase) {
     let server = std::env::var("WUGONG_TEST_POSTGRES").expect("WUGONG_TEST_POSTGRES is not set: run ./x test");
-    let name = format!("operation_{what}_{}", std::process::id());
-    let mut client = postgres::Client::connect(&server, postgres::NoTls).unwrap();
-    client.batch_execute(&format!("CREATE DATABASE {name}")).unwrap();
-    (format!("{}/{name}", server.rsplit_once('/').unwrap().0), Dropped(server, name))
+    let database = EmptyDatabase::create(&server, &format!("operation_{what}"), "");
+    (database.url.clone(), database)
 }
 
 #[test]

@@ -52,7 +52,7 @@ impl Visitor {
     }
     /// Sends fields as a form would, without a page: for what no page of ours sends. `form` and `csrf` are not added.
     pub fn post(&self, path: &str, fields: &[(&str, &str)]) -> Page {
-        let body = form_urlencoded(fields.iter().copied());
+        let body = encode_form(fields.iter().copied());
         let request = Request::post(path)
             .header(header::CONTENT_TYPE, "application/x-www-form-urlencoded")
             .header(header::ORIGIN, format!("https://{}", self.host));
@@ -389,7 +389,7 @@ impl Form {
     }
     /// The query that a search form would send.
     pub fn query(&self) -> String {
-        form_urlencoded(self.sent().into_iter())
+        encode_form(self.sent().into_iter())
     }
 
     /// Sends it, as the browser of this visitor would. May be done twice: the form stays as it is.
@@ -406,7 +406,7 @@ impl Form {
             .header(header::REFERER, format!("{origin}{}", self.page_path));
         if !self.multipart {
             let request = request.header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
-            return self.visitor.ask(request, Body::from(form_urlencoded(sent.into_iter())));
+            return self.visitor.ask(request, Body::from(encode_form(sent.into_iter())));
         }
         let mark = "----wugong7MA4YWxkTrZu0gW";
         let mut body = Vec::new();
@@ -524,26 +524,8 @@ fn forms(page: &Page) -> Vec<Form> {
     found
 }
 
-fn form_urlencoded<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> String {
-    let mut out = String::new();
-    for (name, value) in pairs {
-        if !out.is_empty() {
-            out.push('&');
-        }
-        for (i, part) in [name, value].iter().enumerate() {
-            if i == 1 {
-                out.push('=');
-            }
-            for byte in part.bytes() {
-                match byte {
-                    b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'*' => out.push(byte.into()),
-                    b' ' => out.push('+'),
-                    _ => out.push_str(&format!("%{byte:02X}")),
-                }
-            }
-        }
-    }
-    out
+fn encode_form<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> String {
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
 }
 
 #[test]
@@ -565,5 +547,5 @@ fn a_page_is_read_as_a_browser_reads_it() {
     assert_eq!((form.value("ok"), form.clone().tick("ok", "1").value("ok")), (None, Some("1")));
     assert_eq!(form.asks(), ["text", "at", "ok", "photo"]);
     assert_eq!(page.text(), "a < b One Two Go >");
-    assert_eq!(form_urlencoded([("a b", "县&=")].into_iter()), "a+b=%E5%8E%BF%26%3D");
+    assert_eq!(encode_form([("a b", "县&=")].into_iter()), "a+b=%E5%8E%BF%26%3D");
 }

@@ -108,40 +108,38 @@ impl Town {
         self.messages().iter().rev().find_map(code).unwrap()
     }
 
-    /// The tables in which a text stands somewhere in a row.
+    /// The columns in which a text stands in some row, as `table.column`.
     pub fn tables_with(&self, words: &str) -> Vec<String> {
-        let mut found = Vec::new();
-        if self.engine == "sqlite" {
+        // One statement for each table, which names the columns that hold the text.
+        let search = |table: &str, columns: &str, holds: fn(&str) -> String| {
+            let name =
+                |column| format!("COALESCE(MAX(CASE WHEN {} > 0 THEN '{table}.{column} ' END), '')", holds(column));
+            format!("SELECT {} FROM {table}", columns.split(' ').map(name).collect::<Vec<_>>().join(" || "))
+        };
+        let found: String = if self.engine == "sqlite" {
             let conn = rusqlite::Connection::open(&self.url).unwrap();
-            let names = |sql: &str| -> Vec<String> {
-                let mut statement = conn.prepare(sql).unwrap();
-                statement.query_map([], |row| row.get(0)).unwrap().map(Result::unwrap).collect()
-            };
-            for table in names("SELECT name FROM sqlite_master WHERE type = 'table'") {
-                for column in names(&format!("SELECT name FROM pragma_table_info('{table}')")) {
-                    let sql = format!("SELECT COUNT(*) FROM {table} WHERE instr(CAST({column} AS TEXT), ?1) > 0");
-                    if conn.query_row(&sql, [words], |row| row.get::<_, i64>(0)).unwrap() > 0 {
-                        found.push(format!("{table}.{column}"));
-                    }
-                }
-            }
+            let sql = "SELECT m.name, (SELECT group_concat(name, ' ') FROM pragma_table_info(m.name)) FROM sqlite_master m WHERE type = 'table'";
+            let mut tables = conn.prepare(sql).unwrap();
+            let tables = tables.query_map([], |row| <(String, String)>::try_from(row)).unwrap().map(Result::unwrap);
+            let holds = |column: &str| format!("instr(CAST({column} AS TEXT), ?1)");
+            tables
+                .map(|(table, columns)| {
+                    conn.query_row(&search(&table, &columns, holds), [words], |row| row.get::<_, String>(0)).unwrap()
+                })
+                .collect()
         } else {
             let mut client = postgres::Client::connect(&self.url, postgres::NoTls).unwrap();
-            let columns = client
-                .query(
-                    "SELECT table_name::text, column_name::text FROM information_schema.columns
-                     WHERE table_schema = 'public' AND data_type = 'text'",
-                    &[],
-                )
-                .unwrap();
-            for row in columns {
-                let (table, column): (String, String) = (row.get(0), row.get(1));
-                let sql = format!("SELECT COUNT(*) FROM {table} WHERE position($1 IN {column}) > 0");
-                if client.query_one(&sql, &[&words]).unwrap().get::<_, i64>(0) > 0 {
-                    found.push(format!("{table}.{column}"));
-                }
-            }
-        }
-        found
+            let sql = "SELECT table_name::text, string_agg(column_name, ' ' ORDER BY ordinal_position) FROM information_schema.columns
+                WHERE table_schema = 'public' AND data_type = 'text' GROUP BY table_name";
+            let tables = client.query(sql, &[]).unwrap();
+            let holds = |column: &str| format!("position($1 IN {column})");
+            tables
+                .iter()
+                .map(|row| {
+                    client.query_one(&search(row.get(0), row.get(1), holds), &[&words]).unwrap().get::<_, String>(0)
+                })
+                .collect()
+        };
+        found.split_whitespace().map(str::to_owned).collect()
     }
 }

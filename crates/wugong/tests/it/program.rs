@@ -1,5 +1,6 @@
 //! The program itself, as an operator runs it: commands, exit codes, what stands on the terminal and in the log.
 
+use crate::database_pool::EmptyDatabase;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;
@@ -506,18 +507,14 @@ fn a_database_that_sorts_otherwise_than_byte_by_byte_is_refused_with_advice() {
         eprintln!("SKIPPED: WUGONG_TEST_POSTGRES is not set (./x test sets it)");
         return;
     };
-    let mut client = postgres::Client::connect(&server, postgres::NoTls).unwrap();
     let place = Place::new();
-    let base = server.rsplit_once('/').unwrap().0;
     for (at, how) in
         ["ENCODING 'SQL_ASCII' LOCALE 'C'", "LOCALE_PROVIDER icu ICU_LOCALE 'zh' LOCALE 'C.UTF-8'"].iter().enumerate()
     {
-        let name = format!("program_{}_{at}", std::process::id());
-        client.batch_execute(&format!("CREATE DATABASE {name} TEMPLATE template0 {how}")).unwrap();
-        let refused = place.run(&["migrate", "--database", &format!("{base}/{name}")]);
+        let database = EmptyDatabase::create(&server, &format!("program_{at}"), &format!("TEMPLATE template0 {how}"));
+        let refused = place.run(&["migrate", "--database", &database.url]);
         assert_eq!(refused.code, 1, "{how}: {refused:?}");
         assert!(refused.err.contains("CREATE DATABASE") && refused.err.contains("C.UTF-8"), "{how}: {refused:?}");
-        client.batch_execute(&format!("DROP DATABASE {name} WITH (FORCE)")).unwrap();
     }
 }
 
@@ -527,10 +524,8 @@ fn several_counties_of_one_database_are_told_apart_by_their_host() {
         eprintln!("SKIPPED: WUGONG_TEST_POSTGRES is not set (./x test sets it)");
         return;
     };
-    let mut client = postgres::Client::connect(&server, postgres::NoTls).unwrap();
-    let name = format!("program_{}_counties", std::process::id());
-    client.batch_execute(&format!("CREATE DATABASE {name}")).unwrap();
-    let database = format!("{}/{name}", server.rsplit_once('/').unwrap().0);
+    let empty = EmptyDatabase::create(&server, "program_counties", "");
+    let database = empty.url.clone();
     let place = Place::new();
     let second = place.file("second.csv");
     std::fs::write(&second, "code,name\n429989000000,云渡县\n").unwrap();
@@ -561,7 +556,6 @@ fn several_counties_of_one_database_are_told_apart_by_their_host() {
     let checked = place.run(&["verify", "--database", &database]);
     assert_eq!(checked.code, 0, "{checked:?}");
     assert!(checked.out.contains("嘉禾县") && checked.out.contains("云渡县"));
-    client.batch_execute(&format!("DROP DATABASE {name} WITH (FORCE)")).unwrap();
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! What happens to an installation: its database is stopped and started while people send needs, its disk is full, it comes from the
 //! release before. Nothing that was acknowledged is lost, what is wrong is said, and it goes on without a hand.
 
+use crate::database_pool::EmptyDatabase;
 use crate::kill::{Outside, Program, Server, every_acknowledged_need_is_there_once, person, under_load};
 use crate::operation::{Answer, need, read, request};
 use std::io::Write;
@@ -328,13 +329,10 @@ pub fn on_empty(name: &str, story: impl Fn(&str, &crate::program::Place, &str)) 
     story("sqlite", &place, &place.file("data/wugong.db"));
 
     let server = std::env::var("WUGONG_TEST_POSTGRES").expect("WUGONG_TEST_POSTGRES is not set: run ./x test");
-    let name = format!("{name}_{}", std::process::id());
-    let mut client = postgres::Client::connect(&server, postgres::NoTls).unwrap();
-    client.batch_execute(&format!("CREATE DATABASE {name}")).unwrap();
+    let database = EmptyDatabase::create(&server, name, "");
     let place = crate::program::Place::new();
     std::fs::create_dir_all(place.0.join("data")).unwrap();
-    story("postgres", &place, &format!("{}/{name}", server.rsplit_once('/').unwrap().0));
-    client.batch_execute(&format!("DROP DATABASE {name} WITH (FORCE)")).unwrap();
+    story("postgres", &place, &database.url);
 }
 
 #[test]

@@ -12,7 +12,7 @@ fn breaches(path: &str, text: &str) -> Vec<String> {
     // All counties have one scheme, so anybody may ask for that.
     let reads = |line: &str| line.replace(".base_url.starts_with(", "").contains(".base_url");
     let lines = (1..).zip(text.lines()).filter(|(_, line)| reads(line));
-    lines.map(|(number, _)| format!("{path}:{number}: make links with `Visit::address` or `App::address`")).collect()
+    lines.map(|(number, _)| format!("{path}:{number}: make links with `absolute_url_for`")).collect()
 }
 
 #[test]
