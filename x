@@ -157,10 +157,6 @@ test_all() {
   need_wheel_tools
   open_scratch
   start_postgres
-  run_step "Types of the pages' script (frontend)" frontend_check
-  run_tests "Script of the pages (frontend)" frontend_tests
-  run_step "Formatting (cargo fmt)" cargo fmt --all --check
-  run_step "Python (ruff, mypy)" python_check
   # The tests of cargo build the program as well. An old one must not stand in for one that no longer compiles.
   rm -f "$target/debug/wugong" "$target/debug/count"
   run_step "Building the program and its tests" build_tests
@@ -173,9 +169,14 @@ test_all() {
   background_jobs=($!)
   nice -n 10 x.d/lint >"$scratch/lints" 2>&1 &
   background_jobs+=($!)
+  # These keep only one processor busy, so they run while the browser has work.
+  run_step "Types of the pages' script (frontend)" frontend_check
+  run_tests "Script of the pages (frontend)" frontend_tests
+  run_step "Formatting (cargo fmt)" cargo fmt --all --check
+  run_step "Python (ruff, mypy)" python_check
+  run_tests "Doc tests" cargo test --locked --workspace --doc --no-fail-fast
   run_tests "Tests in Rust" run_test_programs "^($product_crates)$"
   run_tests_if_changed "Tests of the leaf crates" "$(hash_leaf_inputs)" run_test_programs "^($leaf_crates)$" --skip the_references
-  run_tests "Doc tests" cargo test --locked --workspace --doc --no-fail-fast
   compare_with_references
   # No registry that the tests use has Citus. With a cluster, the stories run on it among the tests in Rust.
   [ -n "${WUGONG_TEST_CITUS:-}" ] || skip_step "Stories on Citus" "WUGONG_TEST_CITUS names no cluster"

@@ -10,6 +10,8 @@ if [ "${CI:-}" = true ] && [ -z "${CARGO_TARGET_DIR:-}" ]; then
 fi
 case $target in /*) ;; *) target=$root/$target ;; esac
 export CARGO_TARGET_DIR=$target
+# The compiler's allocator then asks for huge pages, which saves about 8 % of a build.
+export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always}
 # How our packages are compiled is noted for the lints. The path stands in what cargo compares, so every build of this script has it.
 export RUSTC_WORKSPACE_WRAPPER=$root/x.d/lint
 
