@@ -10,6 +10,8 @@ use std::sync::LazyLock;
 
 /// Maximum number of characters of the invalid entry that an error message quotes.
 const ERROR_QUOTE_CHARS_MAX: usize = 30;
+/// The national holidays take about 19 days from Monday to Friday, and autonomous regions add some. Far more would stretch deadlines.
+const WEEKDAYS_OFF_MAX: usize = 40;
 /// From Monday to Sunday.
 const WEEKDAY_NAMES: [&str; 7] = ["一", "二", "三", "四", "五", "六", "日"];
 
@@ -19,6 +21,7 @@ static REMARK_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern(r"\([^
 static SPELLED_DATE_PATTERN: LazyLock<Regex> =
     LazyLock::new(|| compile_pattern("[一二三四五六七八九十]月[一二三四五六七八九十]|[一二三四五六七八九十][日号]"));
 static WEEKDAY_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("(?:周|星期)([一二三四五六日天])"));
+static STATED_COUNT_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("([0-9]+)天"));
 /// The words of the notice around its dates: an item's number, a holiday's name, and what happens on the days.
 static WORDING_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
@@ -41,6 +44,14 @@ refusals! {
         TooLong { entry: String } => Invalid("refusal-days-off-too-long").values(entry, max = HOLIDAY_RANGE_DAYS_MAX),
         /// The typed weekday is not that of the date, which suggests the notice of another year.
         WrongWeekday { entry: String, year: i16 } => Invalid("refusal-days-off-weekday").values(entry, year = year.to_string()),
+        /// The title, opening or closing of the notice was pasted with its items.
+        WholeNotice => Invalid("refusal-days-off-whole-notice"),
+        /// A line of weekend days stands before a line that says 上班, so it may be the first half of that sentence.
+        BrokenSentence { entry: String } => Invalid("refusal-days-off-broken").values(entry),
+        /// A sentence states another number of days than its dates give.
+        WrongCount { entry: String, found: usize } => Invalid("refusal-days-off-count").values(entry, found),
+        /// More days from Monday to Friday are off than any year has holidays.
+        TooMany { found: usize } => Invalid("refusal-days-off-too-many").values(found, max = WEEKDAYS_OFF_MAX),
         /// No days off were entered, but every year has public holidays.
         NoDaysOff => Invalid("refusal-days-off-none"),
         /// A make-up working day lies between Monday and Friday.
@@ -65,6 +76,10 @@ pub fn parse_days_off(typed: &str, year: i16) -> Result<CalendarDays, Vec<Calend
     let days = parse_sentences(typed, year)?;
     if days.days_off.is_empty() {
         return Err(vec![CalendarRefusal::NoDaysOff]);
+    }
+    let found = days.days_off.iter().filter(|day| day.weekday() <= 5).count();
+    if found > WEEKDAYS_OFF_MAX {
+        return Err(vec![CalendarRefusal::TooMany { found }]);
     }
     check_workdays(&days.workdays, &days.days_off).map(|()| days)
 }
@@ -93,8 +108,9 @@ fn check_workdays(workdays: &BTreeSet<Day>, days_off: &BTreeSet<Day>) -> Result<
     if faults.is_empty() { Ok(()) } else { Err(faults) }
 }
 
-fn parse_sentences(typed: &str, year: i16) -> Result<CalendarDays, Vec<CalendarRefusal>> {
-    let keep_weekday = |remark: &Captures<'_>| {
+/// Removes the remarks in brackets, except a weekday and anything that may be a date.
+fn strip_remarks(typed: &str) -> String {
+    let shorten_remark = |remark: &Captures<'_>| {
         let remark = remark.get(0).map_or("", |whole| whole.as_str());
         if SPELLED_DATE_PATTERN.is_match(remark) && !remark.contains("农历") {
             return remark.to_owned();
@@ -102,29 +118,58 @@ fn parse_sentences(typed: &str, year: i16) -> Result<CalendarDays, Vec<CalendarR
         let weekday = WEEKDAY_PATTERN.captures(remark).and_then(|found| found.get(1));
         weekday.map(|name| format!("(周{})", name.as_str().replace('天', "日"))).unwrap_or_default()
     };
-    let plain = text::to_half_width(typed);
-    let plain = REMARK_PATTERN.replace_all(&plain, keep_weekday);
+    REMARK_PATTERN.replace_all(&text::to_half_width(typed), shorten_remark).into_owned()
+}
+
+fn parse_sentences(typed: &str, year: i16) -> Result<CalendarDays, Vec<CalendarRefusal>> {
+    if typed.contains("通知") {
+        return Err(vec![CalendarRefusal::WholeNotice]);
+    }
     let (mut days, mut faults) = (CalendarDays::default(), Vec::new());
-    for sentence in plain.split(['\n', ';', '。']) {
-        let is_work = sentence.contains("上班");
-        if is_work && sentence.contains("放假") {
-            faults.push(CalendarRefusal::Unreadable { entry: quote_entry(sentence) });
-            continue;
-        }
-        let dates = WORDING_PATTERN.replace_all(sentence, "");
-        let mut month = None;
-        for entry in dates.split([',', '、', '\t']).map(str::trim).filter(|entry| !entry.is_empty()) {
-            match parse_range(entry, year, month) {
-                Ok((first, last)) => {
-                    month = Some(last.month().into());
-                    let set = if is_work { &mut days.workdays } else { &mut days.days_off };
-                    set.extend((0..=first.days_until(last)).map(|offset| first.plus_days(offset)));
-                }
-                Err(fault) => faults.push(fault),
+    for sentence in strip_remarks(typed).split([';', '。']) {
+        let mut lines = sentence.lines().filter(|line| !line.trim().is_empty()).peekable();
+        while let Some(line) = lines.next() {
+            let found = parse_line(line, year, &mut faults);
+            if line.contains("上班") {
+                days.workdays.extend(found);
+                continue;
             }
+            let may_be_workdays =
+                !line.contains("放假") && !found.is_empty() && found.iter().all(|day| day.weekday() > 5);
+            if may_be_workdays && lines.peek().is_some_and(|next| next.contains("上班")) {
+                faults.push(CalendarRefusal::BrokenSentence { entry: quote_entry(line) });
+            }
+            days.days_off.extend(found);
         }
     }
+    // In the notice of another year every weekday is wrong, and one example shows it.
+    let mut wrong_weekdays = 0..;
+    faults.retain(|fault| !matches!(fault, CalendarRefusal::WrongWeekday { .. }) || wrong_weekdays.next() == Some(0));
     if faults.is_empty() { Ok(days) } else { Err(faults) }
+}
+
+/// Returns the days that one line names, and adds its mistakes to `faults`.
+fn parse_line(line: &str, year: i16, faults: &mut Vec<CalendarRefusal>) -> BTreeSet<Day> {
+    let (mut days, mut month, earlier_faults) = (BTreeSet::new(), None, faults.len());
+    if line.contains("不上班") || (line.contains("上班") && line.contains("放假")) {
+        faults.push(CalendarRefusal::Unreadable { entry: quote_entry(line) });
+        return days;
+    }
+    let dates = WORDING_PATTERN.replace_all(line, "");
+    for entry in dates.split([',', '、', '\t']).map(str::trim).filter(|entry| !entry.is_empty()) {
+        match parse_range(entry, year, month) {
+            Ok((first, last)) => {
+                month = Some(last.month().into());
+                days.extend((0..=first.days_until(last)).map(|offset| first.plus_days(offset)));
+            }
+            Err(fault) => faults.push(fault),
+        }
+    }
+    let stated = STATED_COUNT_PATTERN.captures_iter(line).last().and_then(|found| found.get(1)?.as_str().parse().ok());
+    if faults.len() == earlier_faults && !days.is_empty() && stated.is_some_and(|stated: usize| stated != days.len()) {
+        faults.push(CalendarRefusal::WrongCount { entry: quote_entry(line), found: days.len() });
+    }
+    days
 }
 
 fn quote_entry(entry: &str) -> String {
@@ -196,6 +241,16 @@ mod tests {
         assert_eq!(group_into_ranges(&national.holidays).len(), 7);
         let title = national.source.clone();
         assert_eq!(Pack::parse(&national.to_pack_toml(1, &title, "a \"b\"")).unwrap().calendars, [national]);
+    }
+
+    #[test]
+    fn no_line_break_in_a_notice_changes_its_days() {
+        let notice = "二、春节：2月15日（周日）至23日（周一）放假调休，共9天。2月14日（周六）、2月28日（周六）上班。";
+        let expected = parse_days_off(notice, 2026).unwrap();
+        for (at, _) in notice.char_indices() {
+            let broken = format!("{}\n{}", &notice[..at], &notice[at..]);
+            assert!(parse_days_off(&broken, 2026).map_or(true, |days| days == expected), "{broken}");
+        }
     }
 
     #[test]

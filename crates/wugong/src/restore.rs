@@ -132,7 +132,7 @@ fn remove_database(path: &Path) {
 pub(crate) fn check_target_empty(settings: &Settings, manifest: &Manifest) -> Result<()> {
     let files = settings.data.join("files");
     if files.is_dir() && std::fs::read_dir(&files)?.next().is_some() {
-        bail!("{} is not empty; restore into a folder of data that is", files.display());
+        bail!("{} is not empty; restore into an empty folder of data", files.display());
     }
     if settings.secret_file.exists() {
         bail!(

@@ -108,6 +108,10 @@ fn a_wrong_calendar_gets_its_cause_beside_the_field_and_loses_nothing() {
         ("days_off", "2027年12月31日至2028年1月2日", "不在2028年"),
         ("days_off", "10月7日至1日", "比开始的早"),
         ("days_off", "1月1日至10月3日", "超过了20天"),
+        ("days_off", "关于2028年部分节假日安排的通知", "删去标题"),
+        ("days_off", "1月8日、\r\n1月9日上班", "是放假还是上班"),
+        ("days_off", "10月1日至3日放假，共7天", "按日子数是3天"),
+        ("days_off", "3月1日至20日、4月1日至20日、5月1日至20日", "最多只能填40天"),
         ("days_off", "、", "至少要填一个"),
         ("workdays", "1月5日", "不是周六、周日"),
         ("workdays", "10月7日", "也填在放假的日子里"),
@@ -130,7 +134,8 @@ fn a_county_can_correct_an_announced_calendar_in_either_language() {
     let town = Town::on_sqlite();
     let officer = town.staff(StaffRole::County, town.root);
     let href = officer.get("/rules").ok().links("更正").into_iter().find(|href| href.contains("year=2026")).unwrap();
-    for (lang, summary) in [("zh-CN", "放假33天，周末上班6天"), ("en", "33 days off, 6 working days")] {
+    for (lang, summary) in [("zh-CN", "放假33天，周末上班6天"), ("en", "days off: 33; working days on weekends: 6")]
+    {
         officer.set_cookie("lang", lang);
         let form = officer.get(&href).ok().form(CALENDAR).set("source", "嘉办发〔2026〕7号").set("evidence", "V2");
         adopt_form(&form).says(summary);
@@ -147,9 +152,12 @@ fn a_preview_shows_the_days_that_go_and_is_not_adopted_over_a_newer_calendar() {
         preview.clone().press("step", "adopt").is(303).follow().says("放假3天").says("1月9日（周日）");
         preview.press("step", "adopt").is(303);
 
-        let again = stale.press("step", "adopt").says("请再预览一次").form(CALENDAR);
+        let again = stale.press("step", "adopt").says("请再预览一次").hides("您写的在这里").form(CALENDAR);
         assert_eq!(town.read(store::rules::overlay::list_all).len(), 1);
-        again.send().ok().says("新的一份里没有").says("1月1日（周六）至1月3日（周一）");
-        adopt_form(&again).says("第2版");
+        again.send().ok().says("新的一份里没有").says("1月1日（周六）至1月3日（周一）").says("是新加的");
+        let second = adopt_form(&again).says("第2版");
+        let first = second.path.replace("v=2&done=1", "v=1");
+        second.visitor.get("/rules").ok().hides(&first);
+        second.visitor.get(&first).ok().says("第1版").hides("采用这一份");
     });
 }

@@ -165,6 +165,8 @@ pub(super) async fn list_rules(ctx: RequestContext, fields: FormState) -> Result
         .iter()
         .filter(|pack| !here.iter().any(|active| std::ptr::eq(*active, *pack)))
         .filter(|pack| ctx.county.demo || !pack.name.starts_with(DEMO_PACK_PREFIX))
+        // Replaced calendars are no proposals.
+        .filter(|pack| !pack.name.starts_with(CALENDAR_PACK_PREFIX))
         .map(|pack| build_pack_view(&w, pack))
         .collect();
     let link = |place: &Place| PlaceLink { href: format!("/rules?at={}", place.code), name: place.name.clone() };
@@ -300,8 +302,8 @@ pub(super) async fn build_pack_page(
         RulePackPageState::End(e) => (fresh("from"), e, None),
     };
     let change = overlay::build_edit_href(pack).filter(|_| !places.is_empty());
-    // A calendar in force holds for the whole county, so no place is left to adopt it for.
-    let places = if is_own_calendar && !active.is_empty() { Vec::new() } else { places };
+    // A calendar is adopted only through its form, whose preview shows what changes.
+    let places = if is_own_calendar { Vec::new() } else { places };
     Ok(Page(RulePackPage {
         change,
         f,

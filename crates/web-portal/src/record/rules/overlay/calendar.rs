@@ -67,20 +67,21 @@ struct CalendarPreviewPage {
 struct ReplacedCalendarView {
     summary: String,
     source: String,
-    /// Its days that the new calendar lacks; `None` if there are none.
     dropped: Option<CalendarDateRangesView>,
+    added: Option<CalendarDateRangesView>,
 }
 
 fn build_replaced_view(w: &Locale, old: &HolidayCalendar, new: &HolidayCalendar) -> ReplacedCalendarView {
-    let dropped = HolidayCalendar {
-        holidays: &old.holidays - &new.holidays,
-        workdays: &old.workdays - &new.workdays,
-        ..old.clone()
+    let list_days_only_in = |one: &HolidayCalendar, other: &HolidayCalendar| {
+        let (holidays, workdays) = (&one.holidays - &other.holidays, &one.workdays - &other.workdays);
+        let differs = !holidays.is_empty() || !workdays.is_empty();
+        differs.then(|| format_calendar_days(w, &HolidayCalendar { holidays, workdays, ..one.clone() }))
     };
     ReplacedCalendarView {
         summary: format_calendar_summary(w, old),
         source: format_calendar_source(w, old),
-        dropped: (dropped.holidays.len() + dropped.workdays.len() > 0).then(|| format_calendar_days(w, &dropped)),
+        dropped: list_days_only_in(old, new),
+        added: list_days_only_in(new, old),
     }
 }
 
@@ -319,7 +320,7 @@ pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut f: FormState) 
     })
     .await;
     ctx.app.invalidate_rules(ctx.county.id);
-    match f.catch_refusal_as_field_error(written, "source", &ctx)? {
+    match f.catch_refusal_as_field_error(written, "days_off", &ctx)? {
         Some(response) => Ok(response),
         None => build_form_page(&ctx, f).render_unprocessable(),
     }
