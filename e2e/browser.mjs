@@ -14,7 +14,7 @@ export const flags = ["--headless", "--no-sandbox", "--disable-gpu", "--in-proce
 
 let hasShortcuts = false;
 
-/** With `draws: false` the browser is faster, but takes no screenshots and never calls back a page's `requestAnimationFrame`. */
+/** With `draws: false` the browser is faster, but takes no screenshots, loads no lazy images and never calls back `requestAnimationFrame`. */
 export async function launchBrowser({ draws = true } = {}) {
   await mkdir(out, { recursive: true });
   // Only the headless shell can stop drawing.

@@ -20,6 +20,7 @@ import { assertAccessible, axeCounts } from "./axe.mjs";
 import { assertNoSidewaysScroll, assertTargetSizes, desk, launchBrowser, out, phone, printPdf } from "./browser.mjs";
 import { checkCss } from "./css70.mjs";
 import { removeTempFolders, startDemo } from "./demo.mjs";
+import { until } from "./devtools.mjs";
 import { shortcutCounts } from "./shortcuts.mjs";
 
 const here = new URL(".", import.meta.url).pathname;
@@ -28,6 +29,9 @@ const started = Date.now();
 const timeLines = [];
 let passed = 0;
 let failed = 0;
+
+/** Playwright sets no limit on a script that waits in the page. */
+const STEP_LIMIT_MS = 10 * 60_000;
 
 const MODES = {
   plain: {},
@@ -115,7 +119,7 @@ async function runJob({ mode, files }) {
       stepTitle = title;
       if (skipBecause) return console.log(`SKIPPED ${id}: ${skipBecause} (${title})`);
       const stepStarted = Date.now();
-      await action();
+      await until(stepStarted + STEP_LIMIT_MS, Promise.resolve(action()), "the step to end; a story that waits for a lazy image or a frame must export needsFrames");
       if (problems.length > 0) throw new Error(problems.splice(0).join("\n"));
       passed += 1;
       console.log(`ok   ${id}: ${title} (${Date.now() - stepStarted} ms)`);

@@ -5,6 +5,8 @@ import { photo, walk } from "../walk.mjs";
 
 export const name = "a bill from its paper to the agency";
 export const modes = ["plain"];
+/** The photos of a bill load lazily. */
+export const needsFrames = true;
 
 export async function run({ page: anybody, mode, open, step, shot, axe, noSideways, bigEnough }) {
   const { t, button, link, field, says, look, as } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
