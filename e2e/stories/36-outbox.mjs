@@ -116,6 +116,7 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       await p.waitForURL("**/kit/m-1");
       await p.evaluate(`localStorage.removeItem("wugong.kits")`);
     });
+    let pondSlip;
     await step("a hotel's page and a lost answer lose nothing and double nothing", async () => {
       net.state = "hotel";
       await until(() => net.swallowed >= 2);
@@ -128,12 +129,14 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       await link(p, "outbox-result").first().click();
       await says(p, "塘埂塌了");
       await says(p, t("need-photo-came"));
+      // Either letter can reach the server first, depending on when the network returns.
+      pondSlip = new URL(p.url()).pathname;
       await link(p.locator(".unsent"), "outbox-look").click();
       await says(p, "桥头的灯不亮");
     });
     await step("another form that fails ends on our page too", async () => {
       await p.goto("/look-up");
-      await field(p, "need-look-up-code").fill(net.slips[0].slice(3));
+      await field(p, "need-look-up-code").fill(pondSlip.slice(3));
       net.state = "down";
       await button(p, "need-look-up-send").click();
       await says(p, t("offline-form"));
