@@ -26,7 +26,7 @@ async function listMainPages(base) {
     hamlet: `/p/${most.place}`,
     matter: `/m/${most.number}`,
     stage: `/m/${most.number}/stages/manage`,
-    need: `/need?at=${most.place}`,
+    need: `/need?at=${most.place}&door=need`,
     meeting: findLink(/^\/meetings\//),
     posting: findLink(/^\/postings\//),
     book: findLink(/^\/projects\/.*\/book$/),

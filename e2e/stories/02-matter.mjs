@@ -36,6 +36,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     await tap(link(p, "need-help-title"));
     await tap(link(p, "need-at-other"));
     await tap(p.locator("main").getByRole("link", { name: "柳塆" }));
+    await tap(p.getByText(t("need-door-thing")));
     await look(p);
     await type(field(p, "need-what"), about.said);
     await type(field(p, "need-where"), about.spot);
@@ -95,6 +96,8 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     neighbour = await as("resident");
     const p = neighbour;
     await link(p, elder ? "place-say" : "place-raise").click();
+    await look(p);
+    await p.getByText(t("need-door-thing")).click();
     if (scripts) {
       await field(p, "need-what").pressSequentially(about.again, { delay: 15 });
       await p.locator("[data-suggest-into] label.pick", { hasText: number }).waitFor();
@@ -104,6 +107,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     await field(p, "need-where").fill(about.spot);
     await p.locator("#more > summary").click();
     await pick(p, t("need-reply-site"));
+    await p.locator("[name=who][value=named]").check();
     await button(p, "need-send").click();
     await says(p, t("need-sent"));
     codes[1] = (await p.locator("b.code").innerText()).replace(/\D/g, "");
@@ -499,7 +503,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     await says(n, t("objection-late"));
     await look(n);
     await n.locator("main").getByRole("link", { name: t("place-raise"), exact: true }).click();
-    await field(n, "need-what").waitFor();
+    await n.getByText(t("need-door-thing")).waitFor();
   });
 
   // ---- 7. Back to the first slip and forward again ----

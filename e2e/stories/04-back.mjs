@@ -7,7 +7,7 @@ export const modes = ["plain", "nojs"];
 export const workerModes = ["plain"];
 
 export async function run({ page: anybody, mode, open, step, axe, noSideways, bigEnough }) {
-  const { button, link, field, look } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, look } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const code = () => anybody.locator("b.code").innerText();
   let first;
 
@@ -20,6 +20,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
       await anybody.waitForURL((url) => url.href !== before);
     }
     await link(anybody, "place-raise").first().click();
+    await anybody.getByText(t("need-door-thing")).click();
     await field(anybody, "need-what").fill("桥头的灯不亮");
     await field(anybody, "need-where").fill("桥头");
     await button(anybody, "need-send").click();
@@ -37,6 +38,14 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await look(anybody);
     await anybody.goBack();
     assert.equal(await key(), again);
+  });
+  await step("an accusation stops once, also when the outbox makes the first attempt", async () => {
+    const page = await anybody.context().newPage();
+    await page.goto(anybody.url());
+    await field(page, "need-what").fill("村主任把修路的钱拿走了");
+    await button(page, "need-send").click();
+    await page.locator("#f-desk .err").waitFor();
+    await page.close();
   });
   await step("a form that is asked for anew is another one", async () => {
     await anybody.goto(anybody.url());

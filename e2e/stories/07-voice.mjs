@@ -37,6 +37,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await link(helper, "need-help-title").click();
     await link(helper, "need-at-other").click();
     await helper.locator("main").getByRole("link", { name: "柳塆" }).click();
+    await helper.getByText(t("need-door-thing")).click();
     await helper.locator("input[type=file][name=say]").setInputFiles({ name: "voice.wav", mimeType: "audio/wav", buffer: Buffer.from("RIFFnothing at all") });
     await field(helper, "need-where").fill(spot);
     await field(helper, "need-name").fill("葛婆婆");

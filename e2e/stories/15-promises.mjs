@@ -21,7 +21,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     const neighbour = await as("resident");
     await neighbour.goto("/");
     const hamlet = (await neighbour.locator("a.brand").getAttribute("href")).split("/").pop();
-    await anybody.goto(`/need?at=${hamlet}`);
+    await anybody.goto(`/need?at=${hamlet}&door=need`);
     await anybody.locator("[name=what]").fill("碾坊门口有个大坑");
     await anybody.locator("[name=where]").fill("碾坊");
     await anybody.locator("main form button.go").click();

@@ -34,9 +34,9 @@ export async function run({ page: anybody, browser, base, mode, open, step, shot
     await seen(anybody, "matter");
   });
   await step("a tap puts the mark under the finger and keeps words and photo", async () => {
-    await anybody.goto(`/need?at=${hamlet}`);
+    await anybody.goto(`/need?at=${hamlet}&door=need`);
     await anybody.locator("[name=photo]").setInputFiles({ name: "a.png", mimeType: "image/png", buffer: photo() });
-    await anybody.locator("[name=what]").fill("塘边的台阶塌了");
+    await anybody.locator("[name=what]").fill("塘边的台阶坏了");
     if (script) {
       await button(anybody, "picture-cover").click();
       await anybody.locator("canvas").scrollIntoViewIfNeeded();
@@ -46,7 +46,8 @@ export async function run({ page: anybody, browser, base, mode, open, step, shot
       await anybody.mouse.move(x + width * 0.6, y + height / 2, { steps: 4 });
       await anybody.mouse.up();
     }
-    await shot("closed", anybody);
+    await anybody.locator("[name=show_media]").check();
+      await shot("closed", anybody);
     await button(anybody, "map-pick-open").click();
     await anybody.locator("[name=map_tap]").click({ position: { x: 200, y: 90 } });
     await says(anybody, t("map-pick-set"));
@@ -65,7 +66,7 @@ export async function run({ page: anybody, browser, base, mode, open, step, shot
     await anybody.waitForURL(/\/s\//);
     const committee = await as("committee");
     await committee.goto("/needs");
-    await committee.getByRole("link", { name: "塘边的台阶塌了" }).click();
+    await committee.getByRole("link", { name: "塘边的台阶坏了" }).click();
     await committee.locator("img.photo").waitFor();
     const middle = await committee.locator("img.photo").evaluate(async (img) => {
       await img.decode();
@@ -101,7 +102,7 @@ export async function run({ page: anybody, browser, base, mode, open, step, shot
       await tiled.locator("[name=grid]").selectOption("wgs84");
       await button(tiled, "layer-tiles-send").click();
       await says(tiled, t("layer-done-added"));
-      await tiled.goto(`/need?at=${hamlet}`);
+      await tiled.goto(`/need?at=${hamlet}&door=need`);
       await tiled.locator("[name=what]").fill("灯不亮");
       await Promise.all([tiled.waitForResponse(/tiles\.example\/1[67]\//), button(tiled, "map-pick-open").click()]);
       assert.equal(await tiled.locator("[name=what]").inputValue(), "灯不亮");

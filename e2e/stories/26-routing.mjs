@@ -24,7 +24,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await seen(county, "table");
   });
   await step("the committee sorts a need to the preset office, then hands it to another", async () => {
-    await anybody.goto(`/need?at=${hamlet}`);
+    await anybody.goto(`/need?at=${hamlet}&door=need`);
     await anybody.locator("[name=what]").fill("自来水停水三天了");
     await anybody.locator("main form button.go").click();
     await anybody.waitForURL(/\/s\//);

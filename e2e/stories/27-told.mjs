@@ -45,8 +45,9 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await seen(anybody, "stop");
   });
   await step("the raiser leaves a number, and the committee reports the lamp done", async () => {
-    await p.goto(`/need?at=${home.split("/").pop()}`);
+    await p.goto(`/need?at=${home.split("/").pop()}&door=need`);
     await p.locator("[name=what]").fill(LAMP);
+    await p.locator("[name=who][value=named]").check();
     await p.locator("main form button.go").last().click();
     await p.locator("#ask-me summary").click();
     await field(p, "subscription-phone").fill("13900004321");

@@ -136,10 +136,12 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
       await arrived((await copy()).sql, jottings);
     });
 
-    await step("one difference is settled, and the wall sheet prints", async () => {
+    await step("two differences are settled, and the wall sheet prints", async () => {
       const difference = p.locator("fieldset[data-difference]");
-      assert.equal(await difference.count(), 1);
-      assert.match(await difference.innerText(), /娃娃上学滑得很[^]*上学滑/);
+      // The second phone did not note that the yard agreed.
+      assert.equal(await difference.count(), 2);
+      await difference.locator("label.pick:has([value=agreed])").click();
+      assert.match(await difference.first().innerText(), /娃娃上学滑得很[^]*上学滑/);
       await difference.locator("label.pick:has([value=same])").click();
       await seen("join");
       await enter();
@@ -170,8 +172,9 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
       await en.button(p, "kit-page-agreed").click();
       await en.button(p, "kit-page-done").click();
       await a.flight(false);
-      await en.link(p, "kit-page-join").click();
-      await enter();
+      // One phone and no difference: the talk enters by itself.
+      await p.locator("#entered").waitFor();
+      await p.locator("a#meeting, #meeting a").click();
       await says(p, "井盖松了");
       await says(p, "老槐树下");
       assert.deepEqual(phones.flatMap((one) => one.errors), []);

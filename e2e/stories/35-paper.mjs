@@ -112,6 +112,10 @@ export async function run({ page: anybody, copy, mode, open, step, axe, noSidewa
     await link(p, "pile-questionnaires").click();
     await photograph(files[0], [tick(189, 70.5), tick(41, 70.5 + 7 * 24)]);
     await photograph(files[1], [tick(188, 44), tick(115, 70.5)]);
+    // The six items between the two ticks seem unanswered, so each is shown.
+    await p.locator('main a[href*="ask="]').first().click();
+    await shot("unanswered", p);
+    for (let item = 0; item < 6; item += 1) await button(p, "pile-unanswered").click();
     await says(p, t("pile-answered", { n: 1 }));
     assert.deepEqual(await column(1), [], "the sums of one sheet are somebody's answers");
     await look(p);

@@ -9,7 +9,7 @@ export const name = "the outbox";
 export const workerModes = ["plain"];
 
 const VILLAGE = "429921100201";
-const FORM = `/need?at=${VILLAGE}-H01`;
+const FORM = `/need?at=${VILLAGE}-H01&door=need`;
 const dashed = (hex) => hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 
 /** A proxy. `state`: up; down (no connection); hotel (answers every form with a page of its own); deaf (a form arrives, its answer does not). */

@@ -47,6 +47,9 @@ export function voice(input: HTMLInputElement): void {
     if (heard) URL.revokeObjectURL(heard);
     heard = blob ? URL.createObjectURL(blob) : "";
     player.hidden = blob === null;
+    // Somebody who cannot read would not find the form's last button.
+    const send = input.form?.querySelector<HTMLElement>("[data-recorded]");
+    if (send) send.hidden = blob === null;
     if (blob) player.src = heard;
     else player.removeAttribute("src");
   };

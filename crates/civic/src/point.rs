@@ -27,6 +27,12 @@ pub struct GeoPoint {
 }
 
 impl GeoPoint {
+    /// Rounds to a thousandth of a degree, about 100 metres, so that a public point marks no single house.
+    #[must_use]
+    pub const fn rounded_for_public(self) -> Self {
+        Self { lon: (self.lon + 500) / 1000 * 1000, lat: (self.lat + 500) / 1000 * 1000 }
+    }
+
     /// Parses "longitude, latitude" like `113.9123, 29.97`. Accepts any comma or space as separator, full-width digits
     /// and degree signs.
     ///

@@ -254,6 +254,7 @@ impl WriteQueue {
             ConsentKind::HelperActs => "need-consent-helper",
             ConsentKind::ShowSurname => "need-consent-surname",
             ConsentKind::KeepPhone => "need-consent-phone",
+            ConsentKind::PublishMedia => "need-consent-media",
         });
         let w = &self.words;
         let wording = consent.errand.map_or(wording, |errand| {

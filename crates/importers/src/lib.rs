@@ -2,6 +2,7 @@
 //! line. Pure, like `civic`.
 
 pub mod chat_list;
+pub mod cues;
 pub mod days_off;
 pub mod ledger;
 pub mod places;

@@ -59,7 +59,8 @@ pub(crate) fn find_corner_marks(photo: &Photo) -> Result<CornerMarkOutlines, Pho
         // Tolerate one stray mark from a sheet underneath.
         Some(marks) if clear().filter(|one| !marks.contains(&Some(one.outline))).count() < 2 => Ok(marks),
         Some(_) => Err(PhotoScanError::TwoSheets),
-        None if (0..4).any(|corner| clear().filter(|one| one.corner == corner).count() > 1) => {
+        // One repeated mark proves nothing: a cut-off photo can show a look-alike.
+        None if (0..4).filter(|corner| clear().filter(|one| one.corner == *corner).count() > 1).count() > 1 => {
             Err(PhotoScanError::TwoSheets)
         }
         None if clear().count() > 1 || clear().any(|one| one.flaws == 0) => Err(PhotoScanError::CornerMissing),

@@ -31,6 +31,7 @@ pub const ALWAYS_LOGGED_ROUTES: &[(&str, AccessedDataKind)] = &[
     ("/levies/{id}/labourers", AccessedDataKind::Roll),
     ("/levies/{id}/households", AccessedDataKind::Roll),
     ("/levies/{id}/signatures", AccessedDataKind::Roll),
+    ("/levies/{id}/signed", AccessedDataKind::Roll),
     ("/levies/{id}/photos", AccessedDataKind::Roll),
     ("/levies/{id}/households/{household}", AccessedDataKind::Household),
     ("/levies/{id}/checks", AccessedDataKind::Papers),

@@ -48,7 +48,9 @@ pub(super) async fn run_with_delegated_task_guard(
         let signed = ctx.signed.as_ref().filter(|signed| signed.session.helping.is_some())?;
         Some((ctx.clone(), signed.clone()))
     });
-    let Some((ctx, signed)) = helper else { return handler(request, app).await };
+    let Some((ctx, signed)) = helper else {
+        return super::card_use::run_and_notify_card_use(route.0, handler, request, app).await;
+    };
     Box::pin(run_on_behalf_of_resident(route, handler, request, ctx, signed))
         .await
         .unwrap_or_else(super::handler::error_to_response)

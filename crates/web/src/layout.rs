@@ -269,6 +269,7 @@ fn build_staff_nav(ctx: &RequestContext, w: &Locale) -> Vec<NavLink> {
         ("/work", "nav-work", Action::ReadWork),
         ("/needs", "nav-needs", Action::ReadNeeds),
         ("/complaints", "nav-complaints", Action::HandleComplaints),
+        ("/lost-phone", "nav-lost-phone", Action::ConfirmLostPhone),
         ("/meetings", "nav-meetings", Action::ReadPublic),
         ("/helper", "nav-helper", Action::HelpRaise),
         ("/roll", "nav-roll", Action::ReadRoll),

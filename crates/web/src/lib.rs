@@ -22,6 +22,7 @@ pub mod alternate_links;
 mod assets;
 mod basic_routes;
 mod cache_layer;
+mod card_use;
 mod cookie;
 mod custody;
 mod errand;

@@ -304,6 +304,12 @@ impl RequestContext {
         }
     }
 
+    /// Whether the phone's outbox sends this form later, so that its author is not there to answer a question. The outbox
+    /// also makes the first attempt, and marks that one as watched.
+    pub fn is_sent_by_outbox(&self) -> bool {
+        self.cookies.contains_key(super::outbox::OUTBOX_HEADER) && !self.cookies.contains_key("x-outbox-watched")
+    }
+
     /// The token of the session's cookie.
     pub fn session_token(&self) -> Option<&str> {
         self.token.as_deref()

@@ -2,7 +2,7 @@ import { keyOf } from "../drafts";
 import { release } from "../once";
 import { sayAfter } from "../words";
 import { type Content, freshKey, type Letter, same } from "./letter";
-import type { Round } from "./send";
+import { type Round, watched } from "./send";
 import { keep } from "./store";
 import { element, link, words, writer } from "./view";
 
@@ -116,7 +116,8 @@ async function post(form: HTMLFormElement, button: HTMLButtonElement | null, key
   }
   const { id } = letter;
   const slow = window.setTimeout(say, SLOW_MS, id, words.kept);
-  const { letters, session } = await flush();
+  watched.add(id);
+  const { letters, session } = await flush().finally(() => watched.delete(id));
   window.clearTimeout(slow);
   letter = letters.find((one) => one.id === id) ?? letter;
   // During a slow sending somebody may have begun the next letter, which leaving the page would wipe.

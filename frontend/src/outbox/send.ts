@@ -52,6 +52,9 @@ function reason(html: string): string {
   return (said.join(" ") || page.querySelector("main .lead, main h1")?.textContent || "").trim().slice(0, 500);
 }
 
+/** The letters whose writers still wait at the form, and can answer a question of the server. */
+export const watched = new Set<string>();
+
 /** Sends one letter and returns it with what came of it. Rejects if the connection breaks. */
 async function send(letter: Letter, content: Content, session: Session): Promise<Letter> {
   const mark = `${letter.id};${letter.writer}`;
@@ -60,7 +63,9 @@ async function send(letter: Letter, content: Content, session: Session): Promise
   const body = bodyOf([["form", letter.key], ["csrf", own ? session.csrf : ""], ...content]);
   return patiently(SEND_MS, async (signal): Promise<Letter> => {
     const credentials = own ? "same-origin" : "omit";
-    const answer = await fetch(letter.action, { method: "POST", body, signal, credentials, redirect: "manual", headers: { "X-Outbox": mark } });
+    const headers: Record<string, string> = { "X-Outbox": mark };
+    if (watched.has(letter.id)) headers["X-Outbox-Watched"] = "1";
+    const answer = await fetch(letter.action, { method: "POST", body, signal, credentials, redirect: "manual", headers });
     const state = verdict(answer.status, answer.headers.get("X-Outbox") === mark);
     if (state === "arrived") return { ...letter, state, result: answer.headers.get("Location") ?? "/" };
     if (state === "waiting") return letter;

@@ -7,18 +7,15 @@ record-withheld = A downloaded file shows only the public business of the place 
 record-not = No names, no phone numbers, none of what you wrote. Of your words only a fingerprint stands there: if the words are changed it no longer fits; once they are deleted, nobody can tell from it what they were.
 record-chain-title = How changes are noticed
 record-chain = Each line has a number and a seal. A seal contains the one before it, so whoever changes one line makes every later seal wrong. Seals are calculated in a way that is public; whoever calculates gets the same.
-record-now-title = Up to now
+record-now-title = Up to the end of last week
 record-count = { $n ->
     [one] { $n } line sealed
    *[other] { $n } lines sealed
 }
-record-waiting = { $n ->
-    [one] { $n } more was just written and is sealed in a moment
-   *[other] { $n } more were just written and are sealed in a moment
-}
+record-weekly = This number changes only on Mondays, so that it does not show when somebody spoke up.
 record-head = The last seal
 record-head-note = Copy this text or take a picture of it. If somebody changes what came before, calculating gives another text.
-record-none = Nothing is written down yet.
+record-none = Nothing was written down before this week.
 record-check-title = Check it yourself
 record-check-1 = Get the file of the whole record.
 record-check-2 = Run this line on a computer; no network is needed:

@@ -98,6 +98,8 @@ refusals! {
         TakenDown => Conflict("refusal-posting-taken-down"),
         /// The corrected text equals the current text.
         SameText => Invalid("refusal-posting-same-text").field("text"),
+        /// The text says something other than what was voted on.
+        OtherSense => Invalid("refusal-posting-other-sense").field("text"),
         /// A correction needs a reason.
         NoReason => Invalid("refusal-posting-no-reason").field("reason"),
         /// The correction is dated before the posting.

@@ -83,6 +83,10 @@ refusals! {
         /// A step required before the decision is missing.
         StepMissing { body: PreliminaryStepBody, missing: i64, rule: RuleRef } => Conflict("refusal-resolution-step-missing").values(body, missing)
             .rule(rule),
+        /// The words differ from those of the motion.
+        OtherWords => Invalid("refusal-resolution-other-words").field("motion"),
+        /// The motion does not name this sum.
+        OtherSum => Invalid("refusal-resolution-other-sum").field("sum"),
         /// The deadline is before the meeting.
         Deadline { resolved_on: Day } => Invalid("refusal-resolution-deadline").field("deadline").values(day = resolved_on),
         /// The effective day is before the meeting.

@@ -56,6 +56,11 @@ impl Matter {
         self.is_public() && self.merged_into.is_none() && need.is_public()
     }
 
+    /// Whether the matter's point came from `need`. Older releases published it unrounded.
+    pub fn shows_point_of_need(&self, need: &Need) -> bool {
+        need.point.is_some_and(|own| [Some(own), Some(own.rounded_for_public())].contains(&self.point))
+    }
+
     /// Returns the matter without the picture and the map point that were copied from `need`.
     #[must_use]
     pub fn without_media_from_need(&self, need: &Need) -> Self {
@@ -63,7 +68,7 @@ impl Matter {
         // or kept.
         Self {
             before: self.before.filter(|picture| picture.need != Some(need.id)),
-            point: self.point.filter(|point| need.point != Some(*point)),
+            point: self.point.filter(|_| !self.shows_point_of_need(need)),
             id: self.id,
             place: self.place,
             title: self.title.clone(),

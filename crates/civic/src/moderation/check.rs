@@ -43,6 +43,8 @@ str_enum! {
         Kin = "kin",
         /// Forces people to work or give.
         Force = "force",
+        /// Speaks of signing or paying while a levy or a collection runs. No word list finds every pillory.
+        Collection = "collection",
     }
 }
 
@@ -52,11 +54,10 @@ impl HarmKind {
         matches!(self, Self::Fine | Self::Cut | Self::Shame | Self::Score | Self::Kin | Self::Force)
     }
 
-    /// Collects the residents whose names occur in `text`. `roll` is the household register, and `phones` are the
-    /// numbers that residents sign in with.
+    /// The clauses that the refusal cites.
     pub const fn legal_basis(self) -> &'static str {
         match self {
-            Self::Name | Self::Phone | Self::Debt => "《个人信息保护法》第二十五条",
+            Self::Name | Self::Phone | Self::Debt | Self::Collection => "《个人信息保护法》第二十五条",
             Self::Identity | Self::Faith | Self::Politics | Self::Health | Self::Hardship => {
                 "《个人信息保护法》第二十五条、第二十八条"
             }
@@ -72,6 +73,8 @@ impl HarmKind {
 #[derive(Clone, Debug, Default)]
 pub struct KnownResidents {
     names: Vec<(ResidentId, String)>,
+    /// Names without their surname. Many are everyday words, so they count only in a sentence that blames.
+    given_names: Vec<String>,
     phones: Vec<String>,
 }
 
@@ -80,8 +83,19 @@ impl KnownResidents {
     /// numbers.
     pub fn for_text(text: &str, roll: &[(ResidentId, String)], phones: Vec<String>) -> Self {
         let text = normalise_letters(text);
-        let names = roll.iter().map(|(id, name)| (*id, normalise_letters(name)));
-        Self { names: names.filter(|(_, name)| name.chars().count() > 1 && text.contains(name)).collect(), phones }
+        let names: Vec<_> = roll.iter().map(|(id, name)| (*id, normalise_letters(name))).collect();
+        let occurs = |name: &String| name.chars().count() > 1 && text.contains(name);
+        let given = names.iter().filter_map(|(_, name)| name.strip_prefix(&extract_surname(name)).map(str::to_owned));
+        Self {
+            given_names: given.filter(occurs).collect(),
+            names: names.into_iter().filter(|(_, name)| occurs(name)).collect(),
+            phones,
+        }
+    }
+
+    fn is_given_name_used(&self, sentence: &str) -> bool {
+        let follows = |rest: &str| rest.starts_with(|c| "家户屋两哥姐叔婶伯嫂爹娘没不还至一到就,和跟".contains(c));
+        self.given_names.iter().any(|name| sentence.split(name.as_str()).skip(1).any(follows))
     }
 }
 
@@ -128,6 +142,11 @@ struct ModerationPatterns {
     breach: Regex,
     denied: Regex,
     insisted: Regex,
+    listed: Regex,
+    rejected: Regex,
+    reported: Regex,
+    adopted: Regex,
+    collection: Regex,
     office: Regex,
     rules: Vec<(HarmKind, PatternContextRequirement, Regex)>,
 }
@@ -147,6 +166,11 @@ static PATTERNS: LazyLock<Option<ModerationPatterns>> = LazyLock::new(|| {
         breach: cue("breach")?,
         denied: cue("denied")?,
         insisted: cue("insisted")?,
+        listed: cue("listed")?,
+        rejected: cue("rejected")?,
+        reported: cue("reported")?,
+        adopted: cue("adopted")?,
+        collection: cue("collection")?,
         office: cue("office")?,
         rules: rules.collect::<Option<_>>()?,
     })
@@ -174,6 +198,17 @@ pub fn find_harmful_content(text: &str, known: &KnownResidents) -> Vec<Moderatio
     alarms
 }
 
+/// Finds the sentences that speak of signing or paying.
+pub fn find_collection_sentences(text: &str) -> Vec<ModerationFinding> {
+    let find = |sentence: Range<usize>| {
+        let bare = NormalisedText::from_text(text.get(sentence.clone())?, true);
+        let words = bare.original_range(PATTERNS.as_ref()?.collection.find(&bare.text)?.range());
+        let words = sentence.start + words.start..sentence.start + words.end;
+        Some(ModerationFinding { harm: HarmKind::Collection, resident: None, sentence, words })
+    };
+    sentence_spans(text).into_iter().filter_map(find).collect()
+}
+
 fn find_resident_names(typed: &str, bare: &NormalisedText, known: &KnownResidents) -> Vec<(ResidentId, Range<usize>)> {
     let joined = NormalisedText::from_text(typed, false);
     let mut found = Vec::new();
@@ -195,7 +230,8 @@ impl ModerationPatterns {
     fn find_harms(&self, bare: &NormalisedText, named: bool, known: &KnownResidents) -> Vec<(HarmKind, Range<usize>)> {
         let text = bare.text.as_str();
         let before = |at: usize| text.get(text.floor_char_boundary(at.saturating_sub(150))..at).unwrap_or_default();
-        let person = named || self.person.is_match(text);
+        let person = named || self.person.is_match(text) || known.is_given_name_used(text);
+        let listed = !known.names.is_empty() && self.listed.is_match(text);
         let mut found = Vec::new();
         for (shape, digits, words) in numbers::find_phone_and_id_numbers(bare) {
             let office = self.office.is_match(before(words.start)) && !known.phones.contains(&digits);
@@ -209,15 +245,25 @@ impl ModerationPatterns {
         for (harm, needs, words) in &self.rules {
             let counts = |hit: &regex::Match<'_>| {
                 let before = before(hit.start());
-                let promise = harm.is_penalty() && self.denied.is_match(before) && !self.insisted.is_match(before);
+                let after = text.get(hit.end()..text.floor_char_boundary(hit.end() + 150)).unwrap_or_default();
+                let denied = self.denied.is_match(before) && !self.insisted.is_match(before);
+                let reported = self.reported.is_match(before) && !self.adopted.is_match(after);
+                // Blame on a person stays blame, also when it is reported or denied.
+                let promise = harm.is_penalty()
+                    && *needs != PatternContextRequirement::Person
+                    && (denied || (!person && (reported || self.rejected.is_match(after))));
                 // A masked name (surname + 某) is allowed in a sentence about a payment (limit E9). In a sentence
                 // about faith or health, even a surname reveals too much.
                 let somebody = person
-                    || if text.contains('某') { *harm != HarmKind::Debt } else { self.subject.is_match(before) };
+                    || if text.contains('某') {
+                        !matches!(harm, HarmKind::Debt | HarmKind::Shame)
+                    } else {
+                        self.subject.is_match(before)
+                    };
                 !promise
                     && match needs {
                         PatternContextRequirement::Nothing => true,
-                        PatternContextRequirement::Person => somebody,
+                        PatternContextRequirement::Person => somebody || (listed && *harm == HarmKind::Debt),
                         PatternContextRequirement::Breach => self.breach.is_match(before),
                     }
             };
@@ -247,7 +293,17 @@ pub fn mask_harmful_content(text: &str, alarms: &[ModerationFinding]) -> String 
         let harms = find_harmful_content(&mended, &KnownResidents::default())
             .iter()
             .any(|left| own.iter().any(|one| one.harm == left.harm));
-        parts.push((span, if harms { String::new() } else { mended }));
+        // The check cannot judge these again without the roll and the levy.
+        let blames = own.iter().all(|one| one.harm != HarmKind::Name)
+            && own.iter().any(|one| matches!(one.harm, HarmKind::Debt | HarmKind::Shame));
+        parts.push((
+            span,
+            if harms || blames || own.iter().any(|one| one.harm == HarmKind::Collection) {
+                String::new()
+            } else {
+                mended
+            },
+        ));
     }
     replace_ranges(text, parts).trim().to_owned()
 }

@@ -117,7 +117,11 @@ impl FindingClearance {
     /// The outcomes that a reviewer may choose.
     pub const fn allowed_outcomes(&self) -> &'static [ClearanceState] {
         use ClearanceState::{FalseAlarm, Heard, Upheld};
-        if self.harm.is_penalty() { &[Upheld, FalseAlarm] } else { &[Upheld, FalseAlarm, Heard] }
+        if self.harm.is_penalty() || matches!(self.harm, HarmKind::Collection) {
+            &[Upheld, FalseAlarm]
+        } else {
+            &[Upheld, FalseAlarm, Heard]
+        }
     }
 
     /// Checks that this account, in this staff role, may review the alarm.

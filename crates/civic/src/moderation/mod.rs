@@ -11,5 +11,7 @@ pub mod removal;
 mod tests;
 
 pub use bare::{normalise_letters, split_sentences};
-pub use check::{HarmKind, KnownResidents, ModerationFinding, find_harmful_content, mask_harmful_content};
+pub use check::{
+    HarmKind, KnownResidents, ModerationFinding, find_collection_sentences, find_harmful_content, mask_harmful_content,
+};
 pub use numbers::find_mobile_numbers;

@@ -21,6 +21,8 @@ str_enum! {
         ShowSurname = "show_surname",
         /// The phone number may be stored until the answer to the need has been delivered.
         KeepPhone = "keep_phone",
+        /// Handlers may publish the need's photo and its rounded map point.
+        PublishMedia = "publish_media",
     }
     /// How the consent was given.
     pub enum ConsentMethod = "consent-way" {
@@ -113,7 +115,7 @@ pub fn give_consent(id: ConsentId, given: ConsentInput, now: Timestamp) -> Resul
     }
     let helper = match kind {
         ConsentKind::HelperActs => Some(helper.ok_or(ConsentRefusal::HelperMissing)?),
-        ConsentKind::ShowSurname | ConsentKind::KeepPhone => {
+        ConsentKind::ShowSurname | ConsentKind::KeepPhone | ConsentKind::PublishMedia => {
             need.ok_or(ConsentRefusal::NeedMissing)?;
             None
         }

@@ -50,6 +50,13 @@ str_enum! {
         Consent = "consent",
         /// A sign-in card was issued.
         Card = "card",
+        /// Somebody signed in or acted with the card of a resident who has a phone.
+        CardUsed = "card_used",
+
+        /// The keeper of a talk noted that the resident agreed to be named as host or volunteer.
+        Named = "named",
+        /// The township detached a phone that was reported lost.
+        PhoneLost = "phone_lost",
         /// A phone number was linked to the resident for signing in.
         Phone = "phone",
         /// The person's data was erased.

@@ -95,6 +95,10 @@ str_enum! {
         ApproveLevy = "approve_levy",
         /// Confirm a levy's receipts as the second person.
         CheckLevy = "check_levy",
+        /// Compare a levy's signatures with the households after the vote.
+        CheckLevySignatures = "check_levy_signatures",
+        /// Detach a resident's lost phone.
+        ConfirmLostPhone = "confirm_lost_phone",
         /// Create, publish and advance a project, and issue change orders for its budget.
         PlanProject = "plan_project",
         /// Review a project's cost for the township, and allow a tender with fewer offers than required.
@@ -454,7 +458,9 @@ pub const fn roles_permitted_for_action(action: Action) -> &'static [StaffRole] 
         | Action::Convene
         | Action::AnswerObjection => &[StaffRole::Committee],
         // These roles neither run votes nor act for residents, so they can check both independently.
-        Action::CheckPoll | Action::DeliverNotifications => &[StaffRole::Supervision, StaffRole::Township],
+        Action::CheckPoll | Action::DeliverNotifications | Action::CheckLevySignatures => {
+            &[StaffRole::Supervision, StaffRole::Township]
+        }
         Action::Recheck => &[StaffRole::Supervision, StaffRole::Committee],
         // The conditions for opening a stage restrict the committee, so the committee cannot waive them.
         Action::Waive => &[StaffRole::Township, StaffRole::County],
@@ -466,7 +472,7 @@ pub const fn roles_permitted_for_action(action: Action) -> &'static [StaffRole] 
         Action::ConfirmContribution => &[StaffRole::Supervision, StaffRole::Committee],
         Action::KeepLevy => &[StaffRole::Committee],
         Action::AskLevy => &[StaffRole::Committee, StaffRole::Facilitator],
-        Action::ReviewLevy => &[StaffRole::Township],
+        Action::ReviewLevy | Action::ConfirmLostPhone => &[StaffRole::Township],
         Action::ApproveLevy => &[StaffRole::County],
         Action::CheckLevy => &[StaffRole::Supervision],
         Action::AcceptWorks => &[StaffRole::Committee, StaffRole::Township, StaffRole::County],

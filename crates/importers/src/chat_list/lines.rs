@@ -43,7 +43,7 @@ pub struct ChatListEntry {
     pub mark: String,
     /// The entry's text, converted to half-width and without phone numbers.
     pub text: String,
-    /// Whether this entry lacks a number while others have one, which suggests that it is only a remark.
+    /// Whether the entry may be only a remark: it lacks a number while others have one, or the numbers begin again after it.
     pub loose: bool,
 }
 
@@ -127,7 +127,11 @@ pub fn parse_chat_list(pasted: &str) -> Result<ChatList, ChatListRefusal> {
         // A date in the header can look like an entry number, so the list starts at entry 1 if there is one.
         let first = all.iter().position(|(mark, _)| mark == "1" || mark == "一");
         let first = first.or_else(|| all.iter().position(|(mark, _)| !mark.is_empty()));
+        // Where the numbers begin again, the earlier block may be a numbered notice, unless the later one repeats it.
+        let last = all.iter().rposition(|(mark, _)| mark == "1" || mark == "一").unwrap_or_default();
+        let repeated: BTreeSet<(String, String)> = all.iter().skip(last).cloned().collect();
         for (at, (mark, text)) in all.into_iter().enumerate() {
+            let in_notice = at < last && !repeated.contains(&(mark.clone(), text.clone()));
             let text = clean_entry_text(&text);
             let [a, b, c, d, ..]: [u8; 32] = Sha256::digest(format!("{mark} {text}")).into();
             if text.is_empty() {
@@ -140,7 +144,7 @@ pub fn parse_chat_list(pasted: &str) -> Result<ChatList, ChatListRefusal> {
             if is_head {
                 list.skipped.push(format!("{mark} {text}").trim().to_owned());
             } else {
-                let loose = first.is_some() && mark.is_empty();
+                let loose = in_notice || (first.is_some() && mark.is_empty());
                 list.lines.push(ChatListEntry { key: u32::from_be_bytes([a, b, c, d]), mark, text, loose });
             }
         }

@@ -283,7 +283,18 @@ impl<'a> ChatListContext<'a> {
     ) -> PreviewRow<'a> {
         let people = self.names.people;
         let mut found = self.names.match_entry(&line.text, self.by_household);
-        let read = self.parse_statements(&found.before, &found.after, self.bare);
+        // The person's own hamlet is part of the name. If no name was found, the organiser is asked anyway.
+        let home = found
+            .people
+            .first()
+            .and_then(|at| people.get(*at))
+            .map(|one| one.home.as_str())
+            .filter(|home| !home.is_empty());
+        let strip = |text: &str| home.map_or_else(|| text.to_owned(), |home| text.replace(home, " "));
+        let read = self.parse_statements(&strip(&found.before), &strip(&found.after), self.bare);
+        // A single word in which no name was found is a nickname. The organiser says whose.
+        let nickname = found.after.trim() == line.text && !line.text.contains([' ', ',', '、']);
+        let read = read.or_else(|| self.parse_statements("", "", self.bare).filter(|_| nickname));
         let (asks_who, asks_what) = (!found.sure || line.loose, read.is_none());
         let first =
             |found: &names::NameMatch| found.people.first().and_then(|at| people.get(*at)).filter(|_| found.sure);

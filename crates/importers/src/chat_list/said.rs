@@ -1,4 +1,4 @@
-//! Parses what a chat list entry says after its name is removed: attendance, a vote or pledges. Ambiguous text gives no
+//! Parses what a chat list entry says after its name is removed: attendance, a vote or pledges. Text with an unknown word gives no
 //! result, so that the organiser is asked.
 
 use crate::compile_pattern;
@@ -18,13 +18,22 @@ static AGAINST_PATTERN: LazyLock<Regex> =
 static ABSTAIN_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("弃权|中立|随便|都行|都可以|无所谓|随大流"));
 static AGREE_PATTERN: LazyLock<Regex> =
     LazyLock::new(|| compile_pattern("同意|赞成|赞同|支持|愿意|可以|[没无]有?意见"));
-/// Matches a negation, condition or question that remains after the known phrases are removed, and so makes an entry
-/// ambiguous.
-static UNCLEAR_ANSWER_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+/// Matches what changes no entry's meaning: courtesies, friendly emoji and plain punctuation.
+static NEUTRAL_WORDS_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
-        "[不没未否别难吗但?…👎❌✖×]|如果|除非|要是|只要|可能|也许|尽量|待定|再说|再看|看情况|考虑|保留|有意见|有事|无法|拒绝|抵制|在外|外地|外出|住院|出差|[\\[]弱",
+        "全家|一家人?|夫妻|两口子|我们|我|家|户|谢谢|辛苦了?|收到|[\\[](?:强|玫瑰|太阳|庆祝|抱拳|握手|爱心|微笑|ok)[\\]]|[👍🌹🌸✅✔√🙏👌🤝❤💪🎉\u{fe0f}\u{1f3fb}-\u{1f3ff}]|[\\s,.。、:;!()@+·]",
     )
 });
+static COMING_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern(
+        "(?:1?[1-9]|[12]0|[一二两三四五六七八九十]) ?(?:个人|[人位个口])|(?:准时|一定|会|已)?(?:参加|参会|报名|到场|[来到去])了?|好的?|yes|ok|coming|[1-9] (?:people|persons?)",
+    )
+});
+static EMPHASIS_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("坚决|完全|非常|双手|举手|很|都"));
+static KINDNESS_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("(?:一点|小小)?心意|略表|聊表"));
+/// Matches words in a task or an item that make it something other than a gift.
+static NO_GIFT_PATTERN: LazyLock<Regex> =
+    LazyLock::new(|| compile_pattern("[不没未否别吗但借垫退卖租欠抵]|如果|可能|也许|尽量|待定|预支|报销"));
 static VAGUE_AMOUNT_PATTERN: LazyLock<Regex> =
     LazyLock::new(|| compile_pattern("[多几每各约~至]|左右|以上|取消|[0-9] ?[-到] ?[0-9]|(?:^| )-[0-9]"));
 /// Matches numbers of villagers' groups, houses and flats.
@@ -98,17 +107,21 @@ fn contains_any_word(text: &str, words: &[&str]) -> bool {
     text.split(|c: char| !c.is_ascii_alphabetic()).any(|word| words.contains(&word))
 }
 
-fn is_answer_unclear(text: &str) -> bool {
-    UNCLEAR_ANSWER_PATTERN.is_match(text) || contains_any_word(text, &["not", "maybe", "if", "but", "cannot", "t"])
+/// Whether nothing but an address and neutral words is left of an entry. Any other word may reverse its meaning.
+fn is_fully_explained(rest: &str) -> bool {
+    NEUTRAL_WORDS_PATTERN.replace_all(&ADDRESS_PATTERN.replace_all(rest, " "), "").is_empty()
 }
 
 /// Whether the entry says that the person will attend; a name alone means yes. `None` if ambiguous.
 pub(super) fn parse_attendance(text: &str) -> Option<bool> {
     let stays = ABSENCE_PATTERN.is_match(text) || contains_any_word(text, &["no"]);
-    let rest = ABSENCE_PATTERN.replace_all(text, " ").replace("有事", if stays { " " } else { "有事" });
-    // An entry such as "I cannot, my son comes" states both absence and attendance, so it is ambiguous.
-    let both = stays && (rest.contains(['来', '去']) || rest.contains("参加"));
-    (!both && !is_answer_unclear(&rest)).then_some(!stays)
+    // An entry such as "I cannot, my son comes" keeps words that its first half does not explain.
+    let rest = if stays {
+        ABSENCE_PATTERN.replace_all(text, " ").replace("有事", " ").replace("no", " ")
+    } else {
+        COMING_PATTERN.replace_all(text, " ").into_owned()
+    };
+    is_fully_explained(&rest).then_some(!stays)
 }
 
 /// Parses the vote in a chat entry. If `bare` is set, an entry that states no vote counts as in favour.
@@ -121,11 +134,13 @@ pub(super) fn parse_vote(text: &str, bare: bool) -> Option<ChatVote> {
     ] {
         if words.is_match(&rest) || contains_any_word(&rest, &english) {
             found.push(hand);
-            rest = words.replace_all(&rest, " ").into_owned();
+            rest =
+                english.iter().fold(words.replace_all(&rest, " ").into_owned(), |rest, word| rest.replace(word, " "));
         }
     }
+    let rest = if found.is_empty() { rest } else { EMPHASIS_PATTERN.replace_all(&rest, " ").into_owned() };
     match found.as_slice() {
-        _ if is_answer_unclear(&rest) => None,
+        _ if !is_fully_explained(&rest) => None,
         [] => bare.then_some(ChatVote::Yes),
         [one] => Some(*one),
         _ => None,
@@ -145,7 +160,7 @@ fn extract_item_name(text: &str, last: bool) -> String {
 /// yuan. `task` is the default name for labour given only in days.
 pub(super) fn parse_pledges(text: &str, bare: bool, task: &str) -> Option<Vec<ParsedPledge>> {
     let text = ADDRESS_PATTERN.replace_all(text, " ");
-    if is_answer_unclear(&text) || VAGUE_AMOUNT_PATTERN.is_match(&text) {
+    if NO_GIFT_PATTERN.is_match(&text) || VAGUE_AMOUNT_PATTERN.is_match(&text) {
         return None;
     }
     let amounts: Vec<_> = AMOUNT_PATTERN
@@ -194,11 +209,19 @@ pub(super) fn parse_pledges(text: &str, bare: bool, task: &str) -> Option<Vec<Pa
                 // 块 means both "yuan" and "piece", so it counts as goods only if the item is brick, board, tile or
                 // stone.
                 let clear = *unit != "块" || item.contains(['砖', '板', '瓦', '石']);
-                ParsedPledge::new(ContributionKind::Thing, format!("{n}{unit}"), item).filter(|_| clear)
+                ParsedPledge::new(ContributionKind::Thing, format!("{n}{unit}"), item)
+                    .filter(|_| clear && !after.starts_with('半'))
             }
         };
         gifts.push(gift?);
     }
     let twice = |kind| gifts.iter().filter(|gift| gift.value.kind() == kind).count() > 1;
-    (!gifts.is_empty() && !twice(ContributionKind::Cash) && !twice(ContributionKind::Labour)).then_some(gifts)
+    let rest = amounts.iter().fold(text.to_string(), |rest, (whole, ..)| rest.replacen(whole.as_str(), " ", 1));
+    let rest =
+        gifts.iter().filter(|gift| !gift.what.is_empty()).fold(rest, |rest, gift| rest.replacen(&gift.what, " ", 1));
+    let rest = KINDNESS_PATTERN.replace_all(&rest, " ");
+    let mut words = rest.split([' ', ',', ':', '、', '+']);
+    let explained = words.all(|word| is_fully_explained(&PLEDGE_FILLER_WORDS_PATTERN.replace(word, "")));
+    (explained && !gifts.is_empty() && !twice(ContributionKind::Cash) && !twice(ContributionKind::Labour))
+        .then_some(gifts)
 }

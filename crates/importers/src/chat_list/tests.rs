@@ -198,7 +198,7 @@ fn a_name_that_fits_two_people_or_only_nearly_is_asked_about() {
     }
     assert_eq!(fates(ChatListPurpose::Coming, "1. 张三\n有事找 李四"), [StatementCountStatus::Counts]);
     assert_eq!(
-        fates(ChatListPurpose::Coming, "1. 张三\n联系人 李四"),
+        fates(ChatListPurpose::Coming, "1. 张三\n李四"),
         [StatementCountStatus::Counts, StatementCountStatus::Open]
     );
 }
@@ -240,6 +240,33 @@ fn a_household_counts_once_and_a_contradiction_not_at_all() {
     assert_eq!(fates(ChatListPurpose::Giving, "1. 王建国 200元\n2. 刘桂香 两百元 出工2天"), [Counts, Again, Counts]);
     assert_eq!(fates(ChatListPurpose::Giving, "1. 张三 200元\n2. 张三 300元"), [Differs, Differs]);
     assert_eq!(fates(ChatListPurpose::Coming, "#接龙\n开会\n1. 张三#接龙\n开会\n1. 张三\n2. 李四"), [Counts, Counts]);
+}
+
+#[test]
+fn an_entry_with_a_word_that_nothing_explains_is_asked_about() {
+    let cases = [
+        (ChatListPurpose::Coming, "在广东打工 已退出 下次 0人 請假 ❎"),
+        (ChatListPurpose::Sounding(None), "反對 太贵 同意，前提是先修水沟 可以等明年 X"),
+        (ChatListPurpose::Giving, "垫付300元 200元，已退回 100元/人 水泥2吨半 先记200元"),
+    ];
+    for (purpose, entries) in cases {
+        for entry in entries.split(' ') {
+            let asks = with_plan(purpose, &format!("1. 张三 {entry}"), EntryClarification::default(), |plan| {
+                plan.rows[0].asks_what
+            });
+            assert!(asks, "{entry}");
+        }
+    }
+    assert_eq!(said::parse_vote("太贵", true), None);
+}
+
+#[test]
+fn a_numbered_notice_above_the_list_counts_nobody() {
+    let list = "#接龙\n通知：\n1、周六晚七点开会\n2、李四\n\n1. 张三\n2. 王建国";
+    let counts = with_plan(ChatListPurpose::Coming, list, EntryClarification::default(), |plan| {
+        plan.for_against_abstain_counts()
+    });
+    assert_eq!(counts, [2, 0, 0]);
 }
 
 #[test]

@@ -395,12 +395,15 @@ pub fn erase_personal_data(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<
     Ok(())
 }
 
-/// Applies the withdrawal of a consent for one need: hides the surname or erases the phone number.
+/// Applies the withdrawal of a consent for one need: hides the surname, erases the phone number, or takes the photo and point down.
 pub fn apply_consent_withdrawal(uow: &mut UnitOfWork<'_, '_>, consent: &Consent) -> Result<()> {
     let Some(id) = consent.need else { return Ok(()) };
     let old = uow.get(id)?;
     if consent.kind == ConsentKind::KeepPhone {
         super::follow_up::erase_contact(uow, TicketId::Need(id))?;
+    }
+    if consent.kind == ConsentKind::PublishMedia {
+        return crate::lifecycle::picture::erase_picture_and_point_from_need(uow, &old);
     }
     let new = match consent.kind {
         ConsentKind::ShowSurname if old.show_surname => old.without_surname(),
@@ -411,5 +414,34 @@ pub fn apply_consent_withdrawal(uow: &mut UnitOfWork<'_, '_>, consent: &Consent)
         _ => return Ok(()),
     };
     uow.update(&new, AuditVerb::Change)?;
+    Ok(())
+}
+
+/// Finds the resident's consent to publishing a need's photo and map point, unless it was withdrawn.
+pub fn find_media_consent(tx: &mut Tx<'_>, need: NeedId) -> Result<Option<Consent>> {
+    let all = consent::list_by_need(tx, need)?;
+    Ok(all.into_iter().find(|one| one.kind == ConsentKind::PublishMedia && one.withdrawn.is_none()))
+}
+
+/// Makes a resident's open complaints unnamed, so that erasing the resident leaves them with their office. The slip's
+/// code can still withdraw each.
+pub fn detach_open_complaints(uow: &mut UnitOfWork<'_, '_>, resident: ResidentId) -> Result<()> {
+    for one in
+        list_by_resident(uow.tx, resident, None, 10_000)?.into_iter().filter(|one| one.is_complaint() && one.is_open())
+    {
+        for given in consent::list_by_need(uow.tx, one.id)? {
+            uow.save_erased_entity(&given.without_resident())?;
+        }
+        let unnamed = Need {
+            who: law::NameDisclosure::Anonymous,
+            name: None,
+            resident: None,
+            phone: None,
+            consent: None,
+            reply_channel: civic::intake::answer::ReplyChannel::Slip,
+            ..one
+        };
+        uow.save_erased_entity(&unnamed)?;
+    }
     Ok(())
 }

@@ -74,7 +74,7 @@ pub fn list_promises_with_photos(tx: &mut Tx<'_>, matters: &[MatterId]) -> Resul
 }
 
 /// Removes from a matter the picture and map point that staff published from one of its needs.
-pub(crate) fn erase_picture_and_point_from_need(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<()> {
+pub fn erase_picture_and_point_from_need(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<()> {
     if need.photo.is_none() && need.point.is_none() {
         return Ok(());
     }

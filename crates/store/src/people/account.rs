@@ -206,3 +206,16 @@ pub fn list_demo_roles(tx: &mut Tx<'_>, day: Day) -> Result<Vec<DemoRole>> {
     };
     Ok(DEMO_LOGINS.into_iter().filter_map(found).collect())
 }
+
+/// Finds the day since which a resident has had a phone, if they have one now.
+pub fn find_first_day_with_phone(tx: &mut Tx<'_>, resident: ResidentId) -> Result<Option<Day>> {
+    let (day, current): (Option<Day>, i64) = tx.fetch_one(
+        sql!(
+            "SELECT MIN(l.from_day), COUNT(CASE WHEN l.until_day IS NULL THEN 1 END)
+             FROM account_resident l JOIN account a ON a.county_id = l.county_id AND a.id = l.account_id
+             WHERE l.county_id = $1 AND l.resident_id = $2 AND a.kind = 'phone'"
+        ),
+        args![resident],
+    )?;
+    Ok(day.filter(|_| current > 0))
+}

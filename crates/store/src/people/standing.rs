@@ -121,3 +121,16 @@ pub fn find_first_committee_account_day(tx: &mut Tx<'_>, village: PlaceId, today
     )?;
     Ok(since.filter(|_| members > 0))
 }
+
+/// Lists the names of all who work for a village on `day`.
+pub fn list_village_staff_names(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> Result<Vec<String>> {
+    let rows: Vec<(String,)> = tx.fetch_all(
+        sql!(
+            "SELECT a.name FROM standing s JOIN account a ON a.county_id = s.county_id AND a.id = s.account_id
+             WHERE s.county_id = $1 AND s.place_id IN (SELECT p.id FROM place p WHERE p.county_id = $1 AND p.village_id = $2)
+                 AND s.from_day <= $3 AND COALESCE(s.until_day, $3) >= $3 AND a.name IS NOT NULL LIMIT 500"
+        ),
+        args![village, day],
+    )?;
+    Ok(rows.into_iter().map(|(name,)| name).collect())
+}

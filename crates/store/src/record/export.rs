@@ -9,6 +9,7 @@ use civic::hex::encode_hex;
 use civic::id::{MatterId, PlaceId};
 use civic::record::given::{AuditEntryVisibility, classify_entry_visibility};
 use civic::record::{AuditEntry, EntityKind, SealHash, entry_digest};
+use civic::time::{CountyTimeZone, Day};
 use civic::token::StrEnum;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,14 +26,7 @@ pub const EXPORT_BATCH_ENTRIES: i64 = 500;
 pub fn find_chain_head(tx: &mut Tx<'_>) -> Result<Option<(i64, SealHash)>> {
     let row: Option<(i64, Vec<u8>)> =
         tx.fetch_optional(sql!("SELECT seq, hash FROM entry_head WHERE county_id = $1"), &[])?;
-    row.map(|(seq, hash)| {
-        <[u8; 32]>::try_from(hash).map(|hash| (seq, SealHash(hash))).map_err(|_| Error::Corrupt {
-            table: "entry_head",
-            column: "hash".to_owned(),
-            id: tx.county().to_string(),
-        })
-    })
-    .transpose()
+    row.map(|row| parse_head(tx, row)).transpose()
 }
 
 /// Formats the header line of an export that ends at `head`.
@@ -204,4 +198,27 @@ pub(super) fn format_entry_line(stored: &StoredEntry, before: Option<&SealHash>)
         stored.seq.unwrap_or_default(),
         stored.turn
     )
+}
+
+/// Finds the number and seal of the last entry dated before the week of `today`. The public sees only this one, because
+/// a live number would date each private act, such as an unnamed complaint.
+pub fn find_public_chain_head(tx: &mut Tx<'_>, zone: &CountyTimeZone, today: Day) -> Result<Option<(i64, SealHash)>> {
+    let monday = zone.start_of_day(today.plus_days(1 - i32::from(today.weekday())));
+    let row: Option<(i64, Vec<u8>)> = tx.fetch_optional(
+        sql!(
+            "SELECT seq, hash FROM (SELECT seq, hash FROM entry WHERE county_id = $1 AND seq IS NOT NULL AND at < $2 ORDER BY seq DESC LIMIT 1) e
+             UNION ALL SELECT seq, hash FROM (SELECT seq, hash FROM attic_entry WHERE county_id = $1 ORDER BY seq DESC LIMIT 1) a
+             ORDER BY seq DESC LIMIT 1"
+        ),
+        args![monday],
+    )?;
+    row.map(|row| parse_head(tx, row)).transpose()
+}
+
+fn parse_head(tx: &Tx<'_>, (seq, hash): (i64, Vec<u8>)) -> Result<(i64, SealHash)> {
+    <[u8; 32]>::try_from(hash).map(|hash| (seq, SealHash(hash))).map_err(|_| Error::Corrupt {
+        table: "entry_head",
+        column: "hash".to_owned(),
+        id: tx.county().to_string(),
+    })
 }

@@ -45,7 +45,10 @@ pub(super) fn list_household_names(tx: &mut Tx<'_>, levy: LevyId) -> Result<Vec<
 
 /// Loads what each household owes, with the household's name, in the order of `list_household_names`. Skips households
 /// without members.
-async fn load_dues_with_household_names(ctx: &RequestContext, levy: LevyId) -> Result<Vec<(HouseholdLevyDue, String)>> {
+pub(super) async fn load_dues_with_household_names(
+    ctx: &RequestContext,
+    levy: LevyId,
+) -> Result<Vec<(HouseholdLevyDue, String)>> {
     let (all, names) =
         ctx.read_transaction(move |tx| Ok((due::list_by_levy(tx, levy)?, list_household_names(tx, levy)?))).await?;
     let mut all: BTreeMap<_, _> =
@@ -204,14 +207,21 @@ async fn build_households_page(
     // A facilitator sees the household list only while signatures are being collected.
     let mut rows =
         if signing || keeps { load_dues_with_household_names(ctx, loaded.levy.id).await? } else { Vec::new() };
-    let of = |opinion| {
-        rows.iter().filter(|(due, _)| due.signature.as_ref().is_some_and(|one| one.opinion == opinion)).count()
-    };
+    // Online opinions stay out of the totals too, because two looks at a total would reveal one of them.
+    let given = || rows.iter().filter_map(|(due, _)| due.signature.as_ref());
+    let of = |opinion| given().filter(|one| one.how != SignatureSource::Own && one.opinion == opinion).count();
+    let online = given().filter(|one| one.how == SignatureSource::Own).count();
     let (agree, disagree, other) =
         (of(HouseholdLevyOpinion::Agree), of(HouseholdLevyOpinion::Disagree), of(HouseholdLevyOpinion::Other));
     let count = w.translate_with_args(
-        "levy-signed-count",
-        &[("all", rows.len().into()), ("agree", agree.into()), ("disagree", disagree.into()), ("other", other.into())],
+        "levy-signed-totals",
+        &[
+            ("online", online.into()),
+            ("all", rows.len().into()),
+            ("agree", agree.into()),
+            ("disagree", disagree.into()),
+            ("other", other.into()),
+        ],
     );
     let (asked, at) = (f.value("q").trim().to_owned(), loaded.levy.place);
     if !asked.is_empty() {
@@ -233,7 +243,11 @@ async fn build_households_page(
         name,
         href: keeps.then(|| format!("{}/households/{}", loaded.href(), due.household)),
         // Hide the signatures after the vote, so that those who collect the levy cannot see who disagreed.
-        signed: if signing { describe_signature(&w, due.signature.as_ref(), today) } else { String::new() },
+        signed: match &due.signature {
+            _ if !signing => String::new(),
+            Some(one) if one.how == SignatureSource::Own => w.enum_label(one.how),
+            paper => describe_signature(&w, paper.as_ref(), today),
+        },
         field: (signing && due.signature.is_none_or(|one| one.how != SignatureSource::Own))
             .then(|| format!("opinion-{}", due.household)),
     };

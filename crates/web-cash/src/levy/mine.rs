@@ -4,20 +4,24 @@ use super::household::{HouseholdLevyData, HouseholdLevyStatusView, create_relief
 use super::labels::describe_signature;
 use super::pages::{LevySummaryView, load_summary_view};
 use super::{LevyPageHeader, MultiFormState};
-use app::cash::levy::{LevyWithMatterAndPlace, load_levy_with_matter_and_place, operations};
+use app::cash::levy::{LevyWithMatterAndPlace, load_levy_with_matter_and_place};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::cash::levy::HouseholdLevyDue;
 use civic::cash::levy::{
     HouseholdLevyOpinion, HouseholdSignature, Levy, LevyRefusal, LevyReliefKind, LevyState, SignatureSource,
 };
 use civic::id::{HouseholdId, LevyId, ResidentId};
+use civic::people::account::AccountKind;
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use store::RowWithExtraColumn;
 use store::cash::levy::due;
+use web::parts::caster::compute_login_fingerprint;
+use web::parts::sign_in_age::SignInMethodLinkedSince;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Loads the current user's resident id and the levies that include them. A helper acting for a resident gets no
@@ -74,16 +78,46 @@ struct OwnLevyPage {
     grown: bool,
 }
 
+/// The start of a card's fingerprint in `HouseholdLevyDue::signer`.
+const CARD_SIGNER_PREFIX: &str = "card-";
+
+fn compute_signer(ctx: &RequestContext, levy: LevyId) -> Result<String> {
+    let by_card = ctx.signed.as_ref().is_some_and(|signed| signed.account_kind == AccountKind::Card);
+    let digest = civic::hex::encode_hex(&compute_login_fingerprint(ctx, levy.uuid())?);
+    Ok(format!("{}{digest}", if by_card { CARD_SIGNER_PREFIX } else { "" }))
+}
+
+/// Whether this sign-in may see and change the household's signature. The sign-in that gave it may. So may a phone that is
+/// older than a card's signature, because the committee prints the cards.
+fn may_open_signature(
+    tx: &mut store::Tx<'_>,
+    ctx: &RequestContext,
+    due: &HouseholdLevyDue,
+    who: ResidentId,
+) -> Result<bool> {
+    let Some(given) = due.signature.as_ref().filter(|one| one.how == SignatureSource::Own) else { return Ok(true) };
+    let signed = ctx.signed.as_deref().ok_or(Error::SignIn)?;
+    Ok(match &due.signer {
+        Some(signer) if *signer == compute_signer(ctx, due.levy)? => true,
+        Some(signer) if !signer.starts_with(CARD_SIGNER_PREFIX) => false,
+        _ => {
+            signed.account_kind == AccountKind::Phone
+                && SignInMethodLinkedSince::load(tx, signed, who)?.may_have_written_row(due.id.uuid(), given.on)
+        }
+    })
+}
+
 async fn build_own_page(
     ctx: &RequestContext,
     (id, household, who): (LevyId, HouseholdId, ResidentId),
     f: FormState,
 ) -> Result<Page<OwnLevyPage>> {
-    let (loaded, papers): (LevyWithMatterAndPlace, HouseholdLevyData) = ctx
+    let own = ctx.clone();
+    let (opens, loaded, papers): (bool, LevyWithMatterAndPlace, HouseholdLevyData) = ctx
         .read_transaction(move |tx| {
             let loaded = load_levy_with_matter_and_place(tx, id)?;
             let papers = HouseholdLevyData::load(tx, &loaded.levy, household)?;
-            Ok((loaded, papers))
+            Ok((may_open_signature(tx, &own, &papers.due, who)?, loaded, papers))
         })
         .await?;
     let (w, (v, frame), grown) =
@@ -98,8 +132,12 @@ async fn build_own_page(
             .find(|head| head.resident == who)
             .and_then(|head| head.exemption)
             .map(|code| w.enum_label(code)),
-        signed: describe_signature(&w, papers.due.signature.as_ref(), ctx.today),
-        opinions: if grown && loaded.levy.state == LevyState::Posted {
+        signed: if opens {
+            describe_signature(&w, papers.due.signature.as_ref(), ctx.today)
+        } else {
+            w.t("levy-signed-elsewhere")
+        },
+        opinions: if opens && grown && loaded.levy.state == LevyState::Posted {
             w.enum_select_options(HouseholdLevyOpinion::ALL)
         } else {
             Vec::new()
@@ -147,7 +185,7 @@ pub(super) async fn sign_or_request_relief(
     if !f.is_valid() {
         return build_own_page(&ctx, ids, f).await?.render_unprocessable();
     }
-    let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, f.clone());
+    let (rules, typed, own) = (ctx.app.rules(ctx.county.id).await?, f.clone(), ctx.clone());
     let written = idempotent_write(&ctx, None, &f, move |uow| {
         let one = uow.get(id)?;
         let papers = HouseholdLevyData::load(uow.tx, &one, household)?;
@@ -155,16 +193,16 @@ pub(super) async fn sign_or_request_relief(
             return Err(Error::refused(&LevyRefusal::NotAsked));
         }
         if let Some(opinion) = opinion {
+            if !may_open_signature(uow.tx, &own, &papers.due, who)? {
+                return Err(Error::refused(&LevyRefusal::SignedOwn));
+            }
             // Re-signing with the same opinion keeps the original date, so that a click after the vote cannot make the
             // signature too late to count.
-            let before = papers.due.signature.filter(|before| before.opinion == opinion);
+            let before = papers.due.signature.as_ref().filter(|before| before.opinion == opinion);
             let on = before.map_or(uow.today, |before| before.on);
-            operations::save_signature(
-                uow,
-                &one,
-                household,
-                Some(HouseholdSignature { opinion, how: SignatureSource::Own, on, asked_by: None }),
-            )?;
+            let signature = HouseholdSignature { opinion, how: SignatureSource::Own, on, asked_by: None };
+            let signed = papers.due.set_signature(&one, Some(signature), uow.today).refuse()?;
+            uow.update(&HouseholdLevyDue { signer: Some(compute_signer(&own, id)?), ..signed }, AuditVerb::Change)?;
         } else if let Some(kind) = kind {
             create_relief_request(uow, &rules, (id, household), (kind, typed.value("amount")), (true, None))?;
         } else {

@@ -10,6 +10,7 @@ mod mine;
 pub mod operations;
 mod pages;
 mod plan;
+mod signature_check;
 
 use app::cash::levy::{LevyWithMatterAndPlace, load_levy_with_matter_and_place};
 use app::{Error, Result};
@@ -42,6 +43,7 @@ pub fn routes() -> Vec<Route> {
         Route::get("/levies/{id}/households/{household}", Action::KeepLevy, household::show_household),
         Route::post("/levies/{id}/households/{household}", Action::KeepLevy, household::update_household)
             .with_file_uploads(),
+        Route::get("/levies/{id}/signed", Action::CheckLevySignatures, signature_check::list_signatures),
         Route::get("/levies/{id}/checks", Action::CheckLevy, checks::show_receipt_checks),
         Route::post("/levies/{id}/checks", Action::CheckLevy, checks::confirm_or_void_receipt),
         Route::get("/receipts/{id}/photo", Action::ReadRoll, checks::show_receipt_photo),

@@ -194,6 +194,11 @@ pub(super) async fn show_levy(ctx: RequestContext, Path(id): Path<String>, asked
         (state == LevyState::Adopted && could(Action::ReviewLevy), format!("{href}/review"), "levy-review"),
         (state == LevyState::Reviewed && could(Action::ApproveLevy), format!("{href}/approve"), "levy-approve"),
         (state == LevyState::Collecting && could(Action::CheckLevy), format!("{href}/checks"), "levy-checks"),
+        (
+            one.adopted.is_some() && state != LevyState::Ended && could(Action::CheckLevySignatures),
+            format!("{href}/signed"),
+            "levy-signature-check",
+        ),
         (posted && could(Action::AskLevy), format!("{href}/households"), "levy-signatures"),
         (own, format!("/mine/levies/{id}"), if posted { "levy-sign" } else { "levy-own" }),
         (hangs && posted, format!("{href}/object"), "objection-make"),

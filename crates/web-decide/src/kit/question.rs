@@ -174,6 +174,15 @@ impl<'a> MergeTextFormatter<'a> {
             MergeConflictKind::Who { units: all } => ("who", vec![units(all)]),
             MergeConflictKind::Left { units: all } => ("left", vec![units(all)]),
             MergeConflictKind::Alike { one, other } => ("alike", vec![text("one", one), text("other", other)]),
+            MergeConflictKind::AlikeMotions { one, other } => {
+                let quote = |name, (words, in_favour): &(String, Option<i64>)| {
+                    let count = in_favour
+                        .map_or_else(|| self.w.t("kit-join-uncounted"), |n| self.w.t1("kit-join-in-favour", "n", n));
+                    text(name, &self.w.t2("kit-join-motion", "text", words, "count", count))
+                };
+                ("motions", vec![quote("one", one), quote("other", other)])
+            }
+            MergeConflictKind::ReadBack => ("agreed", Vec::new()),
             MergeConflictKind::Count { motion, pile: None } => ("count", vec![text("motion", motion)]),
             MergeConflictKind::Count { motion, pile: Some(pile) } => {
                 ("pile", vec![text("motion", motion), ("pile", pile.to_string().into())])
@@ -224,10 +233,10 @@ impl<'a> MergeTextFormatter<'a> {
         let (key, values) = self.question_key_and_args(&one.about);
         let tap = |(at, choice): (usize, &MergeConflictChoice)| {
             let (label, note) = self.format_choice(choice);
-            // "Keep both texts" loses no data, so it is the only answer that is ever preselected.
-            let on = one
-                .chosen
-                .map_or(*choice == MergeConflictChoice::Ruling(SimpleConflictResolution::Both), |chosen| chosen == at);
+            // Keeping both of two remarks loses nothing and decides nothing, so it is the only answer that is ever preselected.
+            let harmless = matches!(one.about, MergeConflictKind::Alike { .. })
+                && *choice == MergeConflictChoice::Ruling(SimpleConflictResolution::Both);
+            let on = one.chosen.map_or(harmless, |chosen| chosen == at);
             ChoiceButton { value: choice.form_value(), label, note, on }
         };
         MergeConflictView {

@@ -3,6 +3,8 @@
 
 use super::build_json_response;
 use crate::talk::media::DiscussionPointMedia;
+use app::decide::kit::load::load_meeting_offline_kits;
+use app::decide::kit::replay::{self, MergeDecisions, ReplayOutcome};
 use app::decide::talk::commands::DiscussionPointInput;
 use app::{Error, Result};
 use axum::extract::{Path, Request};
@@ -82,6 +84,35 @@ pub(super) async fn store_offline_events(
     write.await
 }
 
+/// Enters a talk once all of it has arrived and the merge page would ask nothing. Returns the kit as it is afterwards.
+async fn enter_undisputed_talk(ctx: &RequestContext, own: OfflineKit) -> Result<OfflineKit> {
+    if !own.has_pending_offline_events() || own.upto < own.last {
+        return Ok(own);
+    }
+    let (rules, zone, id, meeting) = (ctx.app.rules(ctx.county.id).await?, ctx.zone.clone(), own.id, own.meeting);
+    let anonymous = ctx.to_anonymous();
+    let entered = anonymous.write_transaction(None, UnauditedWriteReason::Jottings, move |uow| {
+        let formal = uow.tx.find(meeting)?.is_some_and(|one| one.sort.deciding_body().is_some());
+        // A phone that has sent nothing yet may hold other points, or another answer to the reading back.
+        let silent = |one: &OfflineKit| one.arrived == 0 && !one.over && one.lost_after.is_none();
+        if formal
+            || load_meeting_offline_kits(uow.tx, meeting, &rules)?.phones.iter().any(|phone| silent(&phone.kit))
+            || matches!(
+                replay::apply_offline_events(uow, &rules, &zone, meeting, &MergeDecisions::default())?,
+                ReplayOutcome::Refused(_)
+            )
+        {
+            return Err(Error::refused(&OfflineKitRefusal::Unsettled));
+        }
+        Ok(uow.get(id)?)
+    });
+    match entered.await {
+        // What needs a person waits for the merge page.
+        Err(Error::Refused(_) | Error::Faults(_)) => Ok(own),
+        entered => entered,
+    }
+}
+
 pub(super) async fn upload_offline_events(
     ctx: RequestContext,
     Path(id): Path<String>,
@@ -95,6 +126,7 @@ pub(super) async fn upload_offline_events(
     let own =
         store_offline_events(&ctx, id, &sent, OFFLINE_EVENTS_PER_REQUEST_MAX, sent.get("now").and_then(Value::as_i64))
             .await?;
+    let own = enter_undisputed_talk(&ctx, own).await?;
     let files = ctx.read_transaction(move |tx| Ok(kit::list_files(tx, id)?)).await?;
     let said = json!({
         "kit": id.to_string(), "upto": own.upto, "now": ctx.now.millis(), "lost": own.lost_after.is_some(),
@@ -150,7 +182,8 @@ pub(super) async fn upload_file(
     Path((id, named)): Path<(String, String)>,
     request: Request,
 ) -> Result<Response> {
-    let id = authenticate_upload(&ctx, &id, request.headers()).await?.id;
+    let own = authenticate_upload(&ctx, &id, request.headers()).await?;
+    let id = own.id;
     let bytes =
         axum::body::to_bytes(request.into_body(), UPLOADED_FILE_BYTES_MAX).await.map_err(|_| Error::TooLarge)?;
     // A hash mismatch means that the upload was corrupted in transit. The phone will send it again.
@@ -158,7 +191,10 @@ pub(super) async fn upload_file(
         return Err(Error::Malformed);
     }
     Ok(match store_file(&ctx, id, bytes.to_vec()).await? {
-        Ok(()) => build_json_response(StatusCode::OK, &json!({ "kit": id.to_string(), "sha256": named })),
+        Ok(()) => {
+            enter_undisputed_talk(&ctx, own).await?;
+            build_json_response(StatusCode::OK, &json!({ "kit": id.to_string(), "sha256": named }))
+        }
         Err(key) => build_json_response(
             StatusCode::UNPROCESSABLE_ENTITY,
             &json!({ "kit": id.to_string(), "error": ctx.locale().t(key) }),

@@ -85,6 +85,9 @@ pub(super) async fn create_posting(ctx: RequestContext, Path(id): Path<String>, 
         let path = loaded.place_path();
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let made = uow.get(id)?;
+            if civic::moderation::normalise_letters(&hung.text) != civic::moderation::normalise_letters(&made.text) {
+                return Err(Error::refused(&law::PublicNoticeRefusal::OtherSense));
+            }
             let in_force = rules.rules_in_force_at(&path, hung.posted_on);
             let new = uow.new_id();
             let hung = law::post_resolution_notice(&made, hung.clone(), &in_force, uow.today, new, uow.now).refuse()?;
@@ -200,7 +203,12 @@ pub(super) async fn submit_correction(
         let missing = w.t("field-choose");
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let (hung, loaded) = load_posting(uow.tx, id)?;
-            let substantial = if is_outdated_by_recount(uow.tx, &hung, &loaded)? { Some(true) } else { said };
+            let recounted = is_outdated_by_recount(uow.tx, &hung, &loaded)?;
+            // After a recount the posting must report the new count, so its words are free.
+            if !recounted && !importers::cues::is_spelling_correction(&loaded.resolution.text, &text) {
+                return Err(Error::refused(&law::PublicNoticeRefusal::OtherSense));
+            }
+            let substantial = if recounted { Some(true) } else { said };
             // The user did not choose whether the correction is substantial. This error is turned into a field error
             // below.
             let Some(substantial) = substantial else { return Err(Error::Malformed) };

@@ -11,11 +11,14 @@ use axum::response::Response;
 use civic::decide::meeting::Meeting;
 use civic::decide::motion::Motion;
 use civic::decide::prior_step::MissingPriorStep;
+use civic::decide::resolution::ResolutionRefusal;
 use civic::decide::resolution::{self as law, RESOLUTION_TEXT_CHARS_MAX, RESPONSIBLE_NAME_CHARS_MAX, ResolutionInput};
 use civic::effect;
 use civic::id::{FileId, MotionId, PlaceId, ResolutionId};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
+use civic::moderation::normalise_letters;
+use civic::money::Fen;
 use civic::people::place::Place;
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
@@ -138,7 +141,6 @@ async fn load_authorised_motions(ctx: &RequestContext, number: &str) -> Result<N
     Ok(passed)
 }
 
-/// Shows the form for a new resolution, prefilled with the motion's wording because that is what people voted on.
 pub(super) async fn show_new_resolution_form(
     ctx: RequestContext,
     Path(number): Path<String>,
@@ -148,9 +150,20 @@ pub(super) async fn show_new_resolution_form(
     let chosen = passed.ready.iter().find(|one| asked.value("motion") == one.motion.id.to_string());
     let mut f = FormState::empty(&ctx.app);
     if let Some(one) = chosen.or_else(|| passed.ready.first()) {
-        f = f.with_value("motion", one.motion.id.to_string()).with_value("text", one.motion.current_wording());
+        f = f.with_value("motion", one.motion.id.to_string());
     }
     Page(build_new_resolution_page(&ctx, &passed, f)).render_ok()
+}
+
+/// Refuses words or a sum that nobody voted on. A motion names its sum in its own words.
+fn check_matches_vote(voted: &str, text: Option<&str>, sum: Option<Fen>) -> std::result::Result<(), ResolutionRefusal> {
+    if text.is_some_and(|text| normalise_letters(text) != normalise_letters(voted)) {
+        Err(ResolutionRefusal::OtherWords)
+    } else if sum.is_some_and(|sum| !importers::cues::list_amounts(voted).contains(&sum)) {
+        Err(ResolutionRefusal::OtherSum)
+    } else {
+        Ok(())
+    }
 }
 
 pub(super) async fn create_resolution(
@@ -162,9 +175,10 @@ pub(super) async fn create_resolution(
     let path: Vec<PlaceId> = passed.line.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
-    let text = f.parse_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
+    // Older clients send the words. They must be the voted ones.
+    let text = f.parse_optional_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
     let who_acts = f.parse_single_line_text("who_acts", RESPONSIBLE_NAME_CHARS_MAX, &w);
-    let sum = Some(f.value("sum").trim()).filter(|typed| !typed.is_empty()).map(civic::money::Fen::parse_yuan);
+    let sum = Some(f.value("sum").trim()).filter(|typed| !typed.is_empty()).map(Fen::parse_yuan);
     if sum == Some(None) {
         f.add_error("sum", w.t("resolve-sum-wrong"));
     }
@@ -177,7 +191,6 @@ pub(super) async fn create_resolution(
     if let (Some(text), Some(who_acts), Some(deadline), Some(effective_on), Some(motion), true) =
         (text, who_acts, deadline, effective_on, motion, f.is_valid())
     {
-        let resolved = ResolutionInput { text, who_acts, sum: sum.flatten(), deadline, effective_on };
         let rules = ctx.app.rules(ctx.county.id).await?;
         let living = passed.matter.id;
         let written = idempotent_write(&ctx, post, &f, move |uow| {
@@ -192,9 +205,12 @@ pub(super) async fn create_resolution(
             let force = rules.rules_in_force_at(&place::ancestor_ids(uow.tx, held.place)?, last.counted_on);
             app::decide::competence::check_body_may_decide_matter(uow.tx, &force, &held, living)?;
             let gaps = list_missing_prior_steps(uow.tx, &rules, &matter, &held, last.counted_on)?;
+            let voted = put.current_wording().to_owned();
+            check_matches_vote(&voted, text.as_deref(), sum.flatten()).refuse()?;
+            let resolved =
+                ResolutionInput { text: voted, who_acts: who_acts.clone(), sum: sum.flatten(), deadline, effective_on };
             let id = uow.new_id();
-            let made = law::create_resolution_from_motion(&held, &put, &last, &gaps, resolved.clone(), id, uow.now)
-                .refuse()?;
+            let made = law::create_resolution_from_motion(&held, &put, &last, &gaps, resolved, id, uow.now).refuse()?;
             competence::record_authorisations_as_steps(uow, held.sort.deciding_body(), living, last.counted_on)?;
             uow.insert(&made, AuditVerb::Resolve)?;
             let topic = put.topic.map(|id| uow.get(id)).transpose()?;

@@ -52,7 +52,10 @@ pub(super) async fn load_answer_deadline(
     ctx: &RequestContext,
     loaded: &InformalMeetingData,
 ) -> Result<Option<ReplyDeadline>> {
-    Ok(web::parts::need::compute_reply_deadline(&*ctx.app.rules(ctx.county.id).await?, &loaded.path, ctx.today))
+    // The period runs from the talk, at which the need arrived.
+    let rules = ctx.app.rules(ctx.county.id).await?;
+    let from = |day| web::parts::need::compute_reply_deadline(&rules, &loaded.path, day);
+    Ok(loaded.meeting.held_on.filter(|day| *day < ctx.today).and_then(from).or_else(|| from(ctx.today)))
 }
 
 /// Converts a discussion point into a need, an idea or a conversation statement. A need or an idea is created

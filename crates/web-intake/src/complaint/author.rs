@@ -1,6 +1,5 @@
-//! Decides which login counts as the author of a complaint. The committee issues login cards and attaches phones, so it
-//! could sign in as the author and read a complaint about itself. A complaint therefore opens only for a phone or a
-//! card that is older than the complaint.
+//! Decides which sign-in counts as the author of a need. The committee issues cards and attaches phones, so it could sign in as
+//! the author and read a complaint about itself.
 
 use app::Result;
 use civic::id::NeedId;
@@ -15,8 +14,7 @@ pub(crate) fn is_author(tx: &mut Tx<'_>, signed: &SignedInUser, need: &Need) -> 
     let Some(author) = signed.resident.as_ref().filter(|one| one.own && Some(one.id) == need.resident) else {
         return Ok(false);
     };
-    Ok(!need.is_complaint()
-        || SignInMethodLinkedSince::load(tx, signed, author.id)?.was_issued_before_row(need.id.uuid(), need.raised))
+    Ok(SignInMethodLinkedSince::load(tx, signed, author.id)?.may_open_need(need))
 }
 
 /// Splits the resident's newest `rows_max` needs into those that this sign-in may read and the ids of the rest.
@@ -27,8 +25,9 @@ pub fn partition_needs_by_read_access(
 ) -> Result<(Vec<Need>, Vec<NeedId>)> {
     let (mut own, mut hidden) = (Vec::new(), Vec::new());
     if let Some(resident) = &signed.resident {
+        let age = SignInMethodLinkedSince::load(tx, signed, resident.id)?;
         for one in need::list_by_resident(tx, resident.id, None, rows_max)? {
-            if is_author(tx, signed, &one)? { own.push(one) } else { hidden.push(one.id) }
+            if resident.own && age.may_open_need(&one) { own.push(one) } else { hidden.push(one.id) }
         }
     }
     Ok((own, hidden))

@@ -136,13 +136,7 @@ async fn build_report_danger_page(
 
 pub(super) async fn show_danger_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let ground = load_danger_form_context(&ctx, &asked).await?;
-    build_report_danger_page(
-        &ctx,
-        &ground,
-        FormState::empty(&ctx.app).with_value("who", NameDisclosure::Named.as_str()),
-    )
-    .await?
-    .render_ok()
+    build_report_danger_page(&ctx, &ground, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
 pub(super) async fn report_danger(ctx: RequestContext, mut f: FormState) -> Result<Response> {

@@ -49,21 +49,24 @@ async fn render_need_form(ctx: RequestContext, fields: FormState, help: bool) ->
         return Ok(redirect_see_other(&format!("/need/help?at={code}{}", kind.query_suffix())));
     }
     ctx.authorise(&ground.path, Visibility::Public)?;
+    if !kind.chosen {
+        return super::door::render_door(&ctx, &raiser, &code, &ground);
+    }
     let f = FormState::empty(&ctx.app)
         .with_value(
             "reply",
             if matches!(raiser, NeedReporter::Own(_)) { ReplyChannel::Site } else { ReplyChannel::Slip }.as_str(),
         )
-        .with_value("who", NameDisclosure::Named.as_str())
         .with_value("phone", if help { String::new() } else { ctx.own_phone().await? })
         .with_value("via", SubmissionChannel::Visit.as_str());
     let f = if kind.opinion {
         f.with_value("as", PROCEDURE_FEEDBACK_FORM_VALUE)
             .with_value("about", kind.about.as_str())
             .with_value("where", kind.describe_subject(&ctx.locale()))
+    } else if kind.staff {
+        f.with_value("desk", GovernmentLevel::Township.as_str()).with_value("door", "staff")
     } else {
-        // Preselect the village as the handling office, because most needs are not about its staff. The feedback form
-        // preselects no office, because feedback is often about people.
+        // The resident chose the readers on the first screen. The feedback form has no such screen, so it asks.
         f.with_value("desk", GovernmentLevel::Village.as_str())
             .with_value("door", if kind.idea { "idea" } else { "need" })
     };
@@ -106,6 +109,8 @@ pub(super) struct NeedFormPage {
     vias: Vec<(String, String)>,
     same: Option<SimilarMatterView>,
     due: Option<String>,
+    /// The answers to "is it dangerous?"; empty until the text has raised that question.
+    dangers: Vec<(String, String)>,
     help: Option<String>,
     what_max: usize,
 }
@@ -156,7 +161,7 @@ pub(super) fn build_form_page(
         raiser: raiser.resident_id_field_value(),
         helper,
         agree: matches!(raiser, NeedReporter::Anybody(_)),
-        unfolded: helper || kind.opinion || !f.errors().is_empty() || !f.value("name").is_empty(),
+        unfolded: helper || kind.opinion || kind.staff || !f.errors().is_empty() || !f.value("name").is_empty(),
         who_title: w.t(if helper { "need-who-helped" } else { "need-who" }),
         // A helper's browser would autofill the helper's number instead of the resident's.
         phone_auto: if helper { "off" } else { "tel" },
@@ -179,6 +184,11 @@ pub(super) fn build_form_page(
         help: (!helper && ctx.is_allowed(Action::HelpRaise, &ground.path))
             .then(|| format!("/need/help?at={code}{}", kind.query_suffix())),
         what_max: NEED_TEXT_MAX,
+        dangers: if f.has_value("asked", "danger") {
+            vec![option("yes", w.t("need-danger-yes")), option("no", w.t("need-danger-no"))]
+        } else {
+            Vec::new()
+        },
         v: PageLayout::new(ctx).with_place_header_and_phone(&brand),
         f,
     })

@@ -7,7 +7,7 @@ use crate::complaint::hand_over;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
 use crate::need::matter_kind_options;
 use app::error::RefusalMessage as Refused;
-use app::intake::need::refusals_to_error;
+use app::intake::need::{check_handler_is_not_named, is_account_named, refusals_to_error};
 use app::intake::referral::trail::ReferralHistory;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
@@ -60,6 +60,8 @@ struct NeedData {
     alikes: Vec<Matter>,
     /// The number of needs that an answer submitted on this page will be sent to.
     together: usize,
+    /// Whether the need names the user, who may then only pass it up.
+    names_user: bool,
     /// The location map, as rendered HTML.
     map: String,
 }
@@ -89,7 +91,7 @@ fn list_answer_recipients(tx: &mut Tx<'_>, need: &Need, living: &Matter) -> Resu
 }
 
 async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedData> {
-    let today = ctx.today;
+    let (today, user) = (ctx.today, ctx.account().ok());
     let loaded = ctx
         .read_transaction(move |tx| {
             let need = need::get_excluding_complaints(tx, id)?;
@@ -112,6 +114,7 @@ async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedData> {
             alikes.retain(|one| one.id != living.id && same.as_ref().is_none_or(|same| same.id != one.id));
             Ok(NeedData {
                 answer: answer::find_by_need(tx, need.id)?,
+                names_user: user.map(|user| is_account_named(tx, user, &need)).transpose()?.unwrap_or_default(),
                 helper: find_account_name(tx, need.helper)?,
                 owner: find_account_name(tx, need.owner)?,
                 together: list_answer_recipients(tx, &need, &living)?.len(),
@@ -286,7 +289,8 @@ fn build_need_page(
     let (w, today) = (ctx.locale(), ctx.today);
     let NeedData { need, own, living, line, .. } = loaded;
     let path = loaded.place_path();
-    let handles = ctx.is_allowed(Action::HandleNeeds, &path);
+    let handles = ctx.is_allowed(Action::HandleNeeds, &path) && !loaded.names_user;
+    let note = note.or_else(|| (loaded.names_user && need.is_open()).then(|| w.t("refusal-need-handler-named")));
     let fresh = || {
         FormState::empty(&ctx.app).with_value("day", today.to_string()).with_value("kind", MatterKind::Works.as_str())
     };
@@ -437,6 +441,7 @@ pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>,
     let post = authorise_need(&ctx, &load_need(&ctx, id).await?)?;
     web::parts::transcript::save_transcript(&ctx, post, f, format!("/needs/{id}"), move |uow, heard| {
         let one = need::get_excluding_complaints(uow.tx, id)?;
+        check_handler_is_not_named(uow, &one)?;
         let said = one.what.as_deref().unwrap_or_default();
         let what = civic::transcript::append_transcript(said, one.audio, heard, civic::intake::need::NEED_TEXT_MAX)
             .refuse()?;
@@ -513,6 +518,7 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
     let (typed, handed) = (fields.clone(), hand_over::parse_hand_over_day(&ctx, &loaded.need, &fields));
     let done = idempotent_write(&ctx, post, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
+        check_handler_is_not_named(uow, &need)?;
         let own = uow.get(need.matter)?;
         let own = if sorting.is_public() { own.with_place_and_kind(at, kind) } else { own };
         let line = place::ancestors(uow.tx, own.place)?;
@@ -595,6 +601,7 @@ pub(super) async fn hand_over_private_case(
     let (own, typed) = (ctx.clone(), fields.clone());
     let done = idempotent_write(&ctx, post, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
+        check_handler_is_not_named(uow, &need)?;
         hand_over::save_hand_over(uow, &own, &need, &typed)?;
         Ok(format!("/needs/{id}?done=handed"))
     })
@@ -655,6 +662,7 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
     let (own, rules) = (ctx.clone(), ctx.app.rules(ctx.county.id).await?);
     let done = idempotent_write(&ctx, post, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
+        check_handler_is_not_named(uow, &need)?;
         let into =
             find_matter_following_merge(uow.tx, &number)?.ok_or_else(|| merge_target_error("need-number-unknown"))?;
         // A handler of one village may not merge into another village's matter.

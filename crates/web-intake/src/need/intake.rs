@@ -10,14 +10,17 @@ use axum::response::Response;
 use civic::id::{AccountId, ConsentId, Entropy, FileId, MatterId, NeedId, PlaceId, ResidentId};
 use civic::intake::answer::ReplyChannel;
 use civic::intake::complaint::GovernmentLevel;
+use civic::intake::danger::HazardKind;
 use civic::intake::need::{
     self as law, AffectedHouseholds, NameDisclosure, NeedEntryPoint, NeedRefusal, NeedState, NewNeedInput,
     ReplyDeadline, SubmissionChannel,
 };
+use civic::intake::referral::TicketId;
 use civic::lifecycle::code::{PublicNumber, ReceiptCode};
 use civic::lifecycle::matter::{self as matter_law, Category, Matter};
 use civic::people::consent::{Consent, ConsentInput, ConsentKind, ConsentMethod, give_consent, require_helper_consent};
 use civic::people::place::PlaceCode;
+use civic::people::place::find_village;
 use civic::people::resident::extract_surname;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::point::GeoPoint;
@@ -26,8 +29,10 @@ use civic::refusal::Refuse;
 use civic::time::{Day, Timestamp};
 use civic::token::StrEnum;
 use store::files::FileKind;
+use store::intake::danger;
 use store::intake::need;
 use store::people::consent;
+use store::people::standing;
 use store::{Tx, UnitOfWork, limit};
 use web::parts::need::{PROCEDURE_FEEDBACK_FORM_VALUE, is_village_or_hamlet_code};
 use web::parts::voice_note::{self, StoredVoiceNote};
@@ -53,6 +58,10 @@ struct NeedDraft {
     resident: Option<ResidentId>,
     show_surname: bool,
     helper: Option<AccountId>,
+    /// Whether the resident allows the photo and the map point to be published.
+    show_media: bool,
+    /// Whether the text suggests a danger and nobody could be asked, so that the need comes first in the work list.
+    urgent: bool,
     /// Whether the consent box was ticked in this form.
     agreed: bool,
     reply: ReplyChannel,
@@ -185,8 +194,14 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
     let point = web::map::picker::read_picked_point(&ctx, &mut f).await?;
     let before = load_need_submission_data(&ctx, &raiser, &ground, &fields).await?;
     let same = before.same.as_ref();
+    let mut f = super::prompts::ask_about_staff_and_danger(&ctx, f, &before.staff);
     let draft = parse_need_draft(&mut f, &raiser, &ground, &w, (audio, photo), same.map(|matter| matter.id));
-    let draft = draft.map(|draft| NeedDraft { point, ..draft });
+    let rules = ctx.app.rules(ctx.county.id).await?;
+    let draft = draft.map(|draft| {
+        // The period runs from the day on which the need arrived, not from the day on which a helper types it in.
+        let due = draft.raised.and_then(|day| ReplyDeadline::from_rules(&rules, &ground.path, day));
+        NeedDraft { point, due: due.or(draft.due), ..draft }
+    });
     if let Some(draft) = &draft {
         // If the recording or photo was rejected, that error is enough; skip the error about an empty need.
         let silent = f.error_for("say").is_some() || f.error_for("photo").is_some();
@@ -220,6 +235,8 @@ struct NeedSubmissionData {
     /// The public numbers of possible duplicates. Filled only if the resident did not mark a matter as the same
     /// problem.
     alikes: Vec<String>,
+    /// The names of the village's staff.
+    staff: Vec<String>,
 }
 
 async fn load_need_submission_data(
@@ -233,7 +250,7 @@ async fn load_need_submission_data(
         _ => None,
     };
     let number = PublicNumber::parse(fields.value("same")).ok();
-    let (line, reported) = (ground.line.clone(), SimilarMatterSearch::from_form(fields));
+    let (line, reported, today) = (ground.line.clone(), SimilarMatterSearch::from_form(fields), ctx.today);
     ctx.read_transaction(move |tx| {
         let standing = match pair {
             Some((helper, resident)) => consent::list_delegated_task_consents(tx, helper, resident)?,
@@ -245,7 +262,8 @@ async fn load_need_submission_data(
         };
         let alikes = if same.is_some() { Vec::new() } else { reported.find_matches(tx, &line)? };
         let alikes = alikes.iter().filter_map(|m| m.number.as_ref()).map(ToString::to_string).collect();
-        Ok(NeedSubmissionData { standing, same, alikes })
+        let staff = find_village(&line).map(|village| standing::list_village_staff_names(tx, village.id, today));
+        Ok(NeedSubmissionData { standing, same, alikes, staff: staff.transpose()?.unwrap_or_default() })
     })
     .await
 }
@@ -267,12 +285,20 @@ fn parse_need_draft(
         None if extract_surname(&typed) == typed => (Some(NameDisclosure::Surname), typed),
         None => (Some(NameDisclosure::Named), typed),
     };
-    // A form from an older version sends neither `asks` nor `desk`. That form told the author that the village reads
-    // the need, so default to the village.
-    let asked = f.has_value("asks", "desk") || !f.value("desk").is_empty();
+    // A form from an older version sends neither `asks` nor `desk`. That form told the author that the village reads the need.
+    let asked = f.error_for("desk").is_none() && (f.has_value("asks", "desk") || !f.value("desk").is_empty());
     let desk =
         if asked { f.parse_enum::<GovernmentLevel>("desk", w) } else { None }.unwrap_or(GovernmentLevel::Village);
+    // An unnamed need cannot show under "my things", so its answer goes to the slip.
+    let unnamed =
+        who == Some(NameDisclosure::Anonymous) && raiser.resident().is_some() && f.has_value("asks", "prompts");
     let reply = f.parse_enum::<ReplyChannel>("reply", w);
+    let reply = reply.map(|reply| if unnamed && reply == ReplyChannel::Site { ReplyChannel::Slip } else { reply });
+    let door = match desk {
+        GovernmentLevel::Village if f.has_value("danger", "yes") => NeedEntryPoint::Danger,
+        _ if NeedFormVariant::from_fields(f).idea => NeedEntryPoint::Idea,
+        _ => NeedEntryPoint::Need,
+    };
     let helper = raiser.helper_account_id();
     let (via, raised) = match helper {
         None => (Some(SubmissionChannel::Site), Some(None)),
@@ -286,7 +312,9 @@ fn parse_need_draft(
         desk,
         place: ground.line.first()?.id,
         category: f.has_value("as", PROCEDURE_FEEDBACK_FORM_VALUE).then_some(Category::Affairs),
-        door: if NeedFormVariant::from_fields(f).idea { NeedEntryPoint::Idea } else { NeedEntryPoint::Need },
+        door,
+        show_media: f.has_value("show_media", "1"),
+        urgent: f.value("danger").is_empty() && app::intake::need::find_danger_words(f.value("what")).is_some(),
         point: None,
         what: f.value("what").to_owned(),
         spot: f.value("where").to_owned(),
@@ -323,7 +351,9 @@ async fn save_need(
         _ => ctx.audit_actor(post),
     };
     let subject = ctx.user_write_rate_limit_key("need");
-    let wordings = [w.t("need-consent-helper"), w.t("need-consent-surname"), w.t("need-consent-phone")];
+    let wordings =
+        ["need-consent-helper", "need-consent-surname", "need-consent-phone", "need-consent-media"].map(|key| w.t(key));
+    let (rules, zone) = (ctx.app.rules(ctx.county.id).await?, ctx.zone.clone());
     let way = if draft.helper.is_some() { ConsentMethod::Spoken } else { ConsentMethod::Site };
     // The idempotency key has no owner, because a row linking an account to the receipt code would identify an
     // anonymous resident.
@@ -362,7 +392,7 @@ async fn save_need(
             let given = ConsentInput { kind, resident: one.resident, need: Some(one.id), helper: None, way };
             give_consent(uow.new_id(), given, uow.now).refuse()
         };
-        let [helping, showing, keeping] = &wordings;
+        let [helping, showing, keeping, publishing] = &wordings;
         let mut consents = Vec::new();
         if let HelperConsent::Fresh(consent) = agreed {
             consents.push((consent, helping));
@@ -373,8 +403,21 @@ async fn save_need(
         if one.phone.is_some() {
             consents.push((for_need(uow, ConsentKind::KeepPhone)?, keeping));
         }
+        if draft.show_media && !one.is_complaint() && (one.photo.is_some() || one.point.is_some()) {
+            consents.push((for_need(uow, ConsentKind::PublishMedia)?, publishing));
+        }
         for (given, wording) in &consents {
             consent::insert(uow, given, wording)?;
+        }
+        uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
+        if one.door == NeedEntryPoint::Danger {
+            danger::mark_as_danger(uow, TicketId::Need(id), HazardKind::Other, &rules, &zone)?.refuse()?;
+        } else if draft.urgent && !one.is_complaint() {
+            let stored = uow.get(id)?;
+            uow.update(
+                &law::Need { pressing: vec![law::PriorityReason::Urgent], ..stored },
+                civic::record::AuditVerb::Change,
+            )?;
         }
         let to = format!("/s/{}?sent=1&alike={}", one.code.to_digit_string(), before.alikes.join(","));
         Ok(to)

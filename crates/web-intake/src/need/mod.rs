@@ -3,6 +3,7 @@
 
 mod context;
 mod delivery;
+mod door;
 mod filing;
 mod form;
 mod handle;
@@ -10,6 +11,7 @@ mod intake;
 mod look_alikes;
 mod opinion;
 mod place_picker;
+mod prompts;
 mod raiser;
 mod slip;
 mod work;
@@ -50,6 +52,7 @@ pub fn routes() -> Vec<Route> {
         Route::get("/s/{code}", Action::ReadPublic, slip::show_need_receipt),
         Route::get("/s/{code}/slip", Action::ReadPublic, slip::print_need_receipt),
         Route::post("/s/{code}/pass", Action::RaiseNeed, slip::escalate_need_by_receipt_code),
+        Route::post("/s/{code}/unpublish", Action::RaiseNeed, slip::withdraw_media_consent),
         Route::post("/s/{code}/same", Action::RaiseNeed, slip::mark_need_as_same_matter),
         Route::post("/s/{code}/withdraw", Action::RaiseNeed, slip::withdraw_need),
     ]

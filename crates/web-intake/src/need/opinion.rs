@@ -10,6 +10,10 @@ use web::parts::need::PROCEDURE_FEEDBACK_FORM_VALUE;
 pub(super) struct NeedFormVariant {
     pub(super) opinion: bool,
     pub(super) idea: bool,
+    /// Whether the resident chose "about village staff" on the first screen.
+    pub(super) staff: bool,
+    /// Whether the request says at all what kind of thing it is.
+    pub(super) chosen: bool,
     pub(super) about: String,
 }
 
@@ -18,6 +22,8 @@ impl NeedFormVariant {
         Self {
             opinion: fields.has_value("as", PROCEDURE_FEEDBACK_FORM_VALUE),
             idea: fields.has_value("door", "idea"),
+            staff: fields.has_value("door", "staff"),
+            chosen: ["door", "as", "same"].iter().any(|name| !fields.value(name).is_empty()),
             about: fields.value("about").to_owned(),
         }
     }
@@ -28,6 +34,8 @@ impl NeedFormVariant {
             (true, _) => format!("&as={PROCEDURE_FEEDBACK_FORM_VALUE}&about={about}"),
             (false, true) if about.is_empty() => "&door=idea".to_owned(),
             (false, true) => format!("&door=idea&about={about}"),
+            (false, false) if self.staff => "&door=staff".to_owned(),
+            (false, false) if self.chosen => "&door=need".to_owned(),
             (false, false) => String::new(),
         }
     }

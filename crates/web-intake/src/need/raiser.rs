@@ -60,6 +60,7 @@ impl NeedReporter {
 
 pub(super) fn choose_form_title_key(raiser: &NeedReporter, kind: &NeedFormVariant) -> &'static str {
     match (raiser.helper_account_id().is_some(), kind.opinion) {
+        (_, false) if kind.staff => "need-door-staff",
         (true, false) if kind.idea => "need-help-suggest-title",
         (false, false) if kind.idea => "need-suggest-title",
         (true, true) => "need-help-opinion-title",

@@ -36,6 +36,8 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 /// A need found by its receipt code, with related data.
 struct NeedReceiptData {
     receipt_only: bool,
+    /// Whether the resident allows the photo and the map point to be published.
+    media_allowed: bool,
     trail: ReferralHistory,
     need: Need,
     /// The need's matter after merges.
@@ -77,6 +79,8 @@ async fn find_need_by_receipt_code(
             }
             Ok(NeedReceiptData {
                 receipt_only: is_code_access_denied(tx, &own, &need)?,
+                media_allowed: (need.photo.is_some() || need.point.is_some())
+                    && need::find_media_consent(tx, need.id)?.is_some(),
                 trail: ReferralHistory::load_for_need(tx, &need, &living)?,
                 need,
                 living,
@@ -212,6 +216,8 @@ struct NeedReceiptPage {
     sent: bool,
     /// Whether a photo was sent. The page does not show the photo, because a stranger may find the receipt.
     pictured: bool,
+    /// A sentence saying whether the photo and the map point are public, and whether the resident can undo that.
+    media: Option<(String, bool)>,
     words: Option<String>,
     note: Option<String>,
     code: String,
@@ -273,7 +279,25 @@ async fn render_need_receipt_page(
     };
     let rules = ctx.app.rules(ctx.county.id).await?;
     let today = ctx.today;
-    let NeedReceiptData { trail, need, living, built, promised, line, answer, same, alikes, receipt_only } = loaded;
+    let NeedReceiptData {
+        trail,
+        need,
+        living,
+        built,
+        promised,
+        line,
+        answer,
+        same,
+        alikes,
+        receipt_only,
+        media_allowed,
+    } = loaded;
+    let media_public = living.without_media_from_need(&need) != living;
+    let media = match (media_public, media_allowed) {
+        (true, _) => "need-media-public",
+        (false, true) => "need-media-allowed",
+        (false, false) => "need-media-private",
+    };
     let seen = need.receipt_holder_view(&living, today);
     let matter = seen.matter.and_then(|matter| {
         let number = matter.number.as_ref()?.to_string();
@@ -323,6 +347,8 @@ async fn render_need_receipt_page(
     let status = if back.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let page = NeedReceiptPage {
         pictured: need.photo.is_some() && !need.is_private(),
+        media: ((need.photo.is_some() || need.point.is_some()) && !need.is_private())
+            .then(|| (w.t(media), media_public || media_allowed)),
         danger: if need.is_private() { String::new() } else { danger.render_html(ctx)? },
         idea: crate::idea::render_idea_links_for_need(ctx, &need, false).await?,
         sent: fields.has_value("sent", "1"),
@@ -460,6 +486,26 @@ pub(super) async fn escalate_need_by_receipt_code(
         Ok(format!("/s/{}?passed=1", code.to_digit_string()))
     })
     .await
+}
+
+/// Withdraws the consent to publishing the need's photo and map point, and takes them down.
+pub(super) async fn withdraw_media_consent(
+    ctx: RequestContext,
+    Path(code): Path<String>,
+    _: FormState,
+) -> Result<Response> {
+    let code = parse_need_receipt_code(&ctx, &code).await?;
+    let write = ctx.to_anonymous();
+    write
+        .write_transaction(None, store::UnauditedWriteReason::Nothing, move |uow| {
+            let one = load_need_for_change(uow.tx, &ctx, code)?;
+            if let Some(given) = need::find_media_consent(uow.tx, one.id)? {
+                uow.update(&given.withdraw(uow.now).refuse()?, AuditVerb::End)?;
+            }
+            store::lifecycle::picture::erase_picture_and_point_from_need(uow, &one)?;
+            Ok(redirect_see_other(&format!("/s/{}", code.to_digit_string())))
+        })
+        .await
 }
 
 /// Withdraws a need that has not been triaged yet.

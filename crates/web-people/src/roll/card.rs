@@ -1,4 +1,4 @@
-//! Issues a sign-in card for a resident without a phone. The code appears in the response and is never shown again.
+//! Issues a sign-in card for a resident. The code appears in the response and is never shown again.
 
 use super::person::load_authorised_person;
 use app::{Error, Result};
@@ -26,10 +26,20 @@ struct SignInCardPage {
     address: String,
 }
 
-pub(super) async fn issue_card(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
+pub(super) async fn issue_card(ctx: RequestContext, Path(id): Path<String>, mut fields: FormState) -> Result<Response> {
     let (person, post) = load_authorised_person(&ctx, &id).await?;
     if person.resident.name.is_empty() {
         return Err(Error::NotFound);
+    }
+    super::approval::require_phone_approval(
+        &ctx,
+        &mut fields,
+        (person.resident.id, person.resident.name.clone()),
+        None,
+    )
+    .await?;
+    if !fields.is_valid() {
+        return super::person::render_person_page_with_errors(&ctx, &person, fields);
     }
     let key = derive_idempotency_key(&ctx.path, &fields)?;
     let digest = form_digest(&ctx.path, &fields);

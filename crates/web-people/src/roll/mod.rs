@@ -1,9 +1,11 @@
 //! The household register (roll) of a village: households and their members, table import, sign-in cards, and requests
 //! pending with the committee.
 
+mod approval;
 mod card;
 mod household;
 mod import;
+mod lost_phone;
 mod members;
 mod person;
 mod waiting;
@@ -41,6 +43,8 @@ pub fn routes() -> Vec<Route> {
         Route::post("/roll/person/{resident}/phone", Action::KeepRoll, person::set_sign_in_phone),
         Route::post("/roll/person/{resident}/erase", Action::KeepRoll, person::erase_person),
         Route::post("/roll/person/{resident}/card", Action::KeepRoll, card::issue_card),
+        Route::get("/lost-phone", Action::ConfirmLostPhone, lost_phone::show_lost_phone_form),
+        Route::post("/lost-phone", Action::ConfirmLostPhone, lost_phone::detach_lost_phone),
         Route::get("/roll/import", Action::KeepRoll, import::show_import_form),
         Route::post("/roll/import", Action::KeepRoll, import::preview_import).with_table_upload(),
         Route::post("/roll/import/take", Action::KeepRoll, import::apply_import).with_table_upload(),

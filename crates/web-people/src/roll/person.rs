@@ -208,6 +208,20 @@ where
     Page(build_person_page(ctx, person, fields, None)).render_unprocessable()
 }
 
+/// Shows the page again after one of its small forms, with the other forms at their defaults.
+pub(super) fn render_person_page_with_errors(
+    ctx: &RequestContext,
+    person: &PersonData,
+    mut f: FormState,
+) -> Result<Response> {
+    for (name, value) in default_form_state(ctx, person).pairs() {
+        if f.value(name).is_empty() {
+            f.push_value(name, value);
+        }
+    }
+    Page(build_person_page(ctx, person, f, None)).render_unprocessable()
+}
+
 fn success_url(id: ResidentId, done: &str) -> String {
     format!("/roll/person/{id}?done={done}")
 }
@@ -358,9 +372,16 @@ pub(super) async fn move_to_household(
 pub(super) async fn set_sign_in_phone(
     ctx: RequestContext,
     Path(id): Path<String>,
-    fields: FormState,
+    mut fields: FormState,
 ) -> Result<Response> {
     let (person, post) = load_authorised_person(&ctx, &id).await?;
+    if let Some(phone) = civic::text::parse_phone(fields.value("phone")) {
+        let who = (person.resident.id, person.resident.name.clone());
+        super::approval::require_phone_approval(&ctx, &mut fields, who, Some(phone)).await?;
+        if !fields.is_valid() {
+            return render_person_page_with_errors(&ctx, &person, fields);
+        }
+    }
     let (own, id, typed) = (ctx.clone(), person.resident.id, fields.value("phone").to_owned());
     let place = person.line.first().map(|p| p.id).ok_or(Error::NotFound)?;
     write_or_rerender(&ctx, post, &person, fields, "phone", move |uow| {
@@ -415,6 +436,8 @@ pub(super) async fn erase_person(
     let (own, id) = (ctx.clone(), person.resident.id);
     idempotent_write(&ctx, post, &fields, move |uow| {
         notify_resident(uow.tx, &own, id, notification::ActionOnBehalfKind::Erased)?;
+        // The committee must not be able to erase a complaint about itself.
+        store::intake::need::detach_open_complaints(uow, id)?;
         erasure::erase_resident(uow, id)?;
         if uow.written_audit_entries().is_empty() {
             return Err(Error::Store(store::Error::Clash));

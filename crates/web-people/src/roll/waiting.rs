@@ -144,6 +144,19 @@ pub(super) async fn decide_registration(ctx: RequestContext, mut fields: FormSta
         let asked = FormState::default().with_value("for", id.to_string()).with_value("q", fields.value("q"));
         return Page(build_pending_page(&ctx, &village, fields, &asked).await?).render_unprocessable();
     }
+    // The person's page asks the first phone for its yes, and confirms the registration too.
+    if let Some(who) = who.filter(|_| yes) {
+        let (village_id, today) = (village.own.id, ctx.today);
+        let taken = ctx.read_transaction(move |tx| {
+            let here = signed::find_name_and_home(tx, who, today)?.is_some_and(|(_, home)| home.contains(&village_id));
+            Ok(here && account::list_by_resident(tx, who, today)?.iter().any(|one| one.id != id && one.phone.is_some()))
+        });
+        if taken.await? {
+            fields.add_error("resident", w.t("waiting-has-phone"));
+            let asked = FormState::default().with_value("for", id.to_string()).with_value("q", fields.value("q"));
+            return Page(build_pending_page(&ctx, &village, fields, &asked).await?).render_unprocessable();
+        }
+    }
     let to = format!("/roll/waiting?village={}&done={}", village.own.code, if yes { "yes" } else { "no" });
     let (own, path, name) = (ctx.clone(), village.place_path(), village.own.name.clone());
     let village_id = village.own.id;

@@ -9,7 +9,7 @@ use super::{
     start_session, wall_clock_now,
 };
 use app::blocking::run_blocking;
-use app::people::sign_in::oidc::{AuthCodeFlow, OidcError, OidcProvider, ProviderIdentity};
+use app::people::sign_in::oidc::{AuthCodeFlow, CLOCK_LEEWAY_SECONDS, OidcError, OidcProvider, ProviderIdentity};
 use app::{Error, Locale, OrRefuse, Result};
 use axum::http::StatusCode;
 use axum::response::Response;
@@ -150,7 +150,8 @@ pub(super) async fn redirect_to_provider(ctx: RequestContext, asked: FormState) 
     // signed in there, and their identity must not be linked.
     let anew = values.first().is_none_or(|errand| errand != INTENT_SIGN_IN);
     // The callback must arrive in the same session that started the flow.
-    let ticket = SignInTicket::new(&ctx, [values, vec![ctx.csrf_token()]].concat());
+    let ticket =
+        SignInTicket::new(&ctx, [values, vec![ctx.csrf_token(), wall_clock_now(&ctx).millis().to_string()]].concat());
     let (own, flow) = (provider.clone(), derive_auth_code_flow(&ctx, &ticket));
     match call_provider(&ctx, move || own.authorization_url(&flow, anew)).await? {
         Ok(address) => Ok(ticket::set_ticket_cookie(
@@ -204,7 +205,21 @@ async fn complete_oidc_flow(
     ticket: SignInTicket,
     identity: ProviderIdentity,
 ) -> Result<Response> {
-    let [errand, value, left_in] = ticket.values.as_slice() else { return render_sign_in_expired(ctx) };
+    let [errand, value, left_in, began] = ticket.values.as_slice() else { return render_sign_in_expired(ctx) };
+    // Some providers ignore `prompt` and `max_age`, so only `auth_time` proves a new sign-in (OpenID Connect Core 3.1.3.7, step 13).
+    let anew = identity
+        .authenticated
+        .zip(began.parse::<i64>().ok())
+        .is_some_and(|(at, began)| began <= at.plus_seconds(CLOCK_LEEWAY_SECONDS).millis());
+    if !anew && [INTENT_LINK_BY_TOKEN, INTENT_LINK_BY_OWNER].contains(&errand.as_str()) {
+        let (w, key) =
+            (ctx.locale(), if identity.authenticated.is_some() { "provider-stale" } else { "provider-no-time" });
+        return render_sign_in_error(
+            ctx,
+            StatusCode::FORBIDDEN,
+            w.t1(key, "name", provider_display_name(provider, &w)),
+        );
+    }
     let secret = ctx.app.code_hashing_secret(ctx.county.id);
     let hash = hmac_length_prefixed_parts(
         &secret,

@@ -184,6 +184,10 @@ pub(super) fn load_submissions(
     let (needs, _) = author::partition_needs_by_read_access(tx, signed, LISTED_SUBMISSIONS_MAX + 1)?;
     let mut faults = inspection::list_by_resident(tx, who)?;
     faults.retain(|one| one.finding == InspectionFinding::Defect);
+    if signed.account_kind == civic::people::account::AccountKind::Card {
+        let age = web::parts::sign_in_age::SignInMethodLinkedSince::load(tx, signed, who)?;
+        faults.retain(|one| !age.is_card_beside_phone(one.noted_on));
+    }
     let links: Vec<EvidenceLink> = needs.iter().map(|need| EvidenceLink::Matter(need.matter)).collect();
     // Load related data only for the needs that are shown, not for older ones.
     let since = needs.last().map_or_else(|| NeedId::from(Uuid::max()), |oldest| oldest.id);

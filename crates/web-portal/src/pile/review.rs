@@ -13,6 +13,13 @@ use web::parts::pile::review::MARK_FORM_VALUES;
 use web::parts::pile::{ScanBatchKind, ScanBatchTarget};
 use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
 
+/// The form values of an item's boxes, from the left.
+const STEP_FORM_VALUES: [&str; 5] = ["ticked", "step-2", "step-3", "step-4", "step-5"];
+
+fn is_unanswered_item(spot: &ScannedField) -> bool {
+    spot.doubt.as_ref().is_some_and(|(key, _)| key == super::upload::UNANSWERED_ITEM_KEY)
+}
+
 /// Returns the translation key for a mark on a sign-in row.
 pub(super) const fn row_mark_translation_key(mark: Option<TickBoxMark>) -> &'static str {
     match mark {
@@ -93,6 +100,10 @@ pub(super) async fn render_uncertain_mark(
                 .map(|(value, mark)| (value, super::signatures::mark_label(&w, Some(mark))))
                 .to_vec(),
         ),
+        ScanBatchKind::Questionnaires(asked) if is_unanswered_item(spot) => {
+            let steps = STEP_FORM_VALUES.into_iter().zip(asked.steps.iter().cloned());
+            (None, steps.chain([("empty", w.t("pile-unanswered"))]).collect())
+        }
         _ => (None, vec![("ticked", w.t("pile-is-tick")), ("empty", w.t("pile-no-tick"))]),
     };
     let done = doubts.iter().filter(|spot| spot.mark.is_some()).count();
@@ -126,18 +137,26 @@ fn save_reviewed_mark(
     let rows = marks.is_some();
     let cut = f.value("cut");
     let Some((photo, spot)) = find_field_by_crop_id(photos, cut) else { return Ok(String::new()) };
+    let step = STEP_FORM_VALUES.iter().position(|value| is_unanswered_item(spot) && f.has_value("mark", value));
     let mark = match marks
         .unwrap_or(&MARK_FORM_VALUES)
         .iter()
         .find(|(value, mark)| f.has_value("mark", value) && (rows || *mark != TickBoxMark::Proxy))
     {
         Some((_, mark)) => Some(*mark),
+        None if step.is_some() => Some(TickBoxMark::Empty),
         None if f.has_value("mark", "undo") && spot.doubt.is_some() => None,
         None => return Err(Error::Malformed),
     };
     let mut reading = photo.reading.clone();
     for one in reading.spots.iter_mut().filter(|one| one.cut == spot.cut) {
         (one.mark, one.by_hand) = (mark, mark.is_some());
+    }
+    // The question about an unanswered item stands on its first box and settles the others too.
+    for one in reading.spots.iter_mut().filter(|_| is_unanswered_item(spot)) {
+        if let Some(at) = one.item.checked_sub(spot.item).filter(|at| (1..STEP_FORM_VALUES.len()).contains(at)) {
+            one.mark = Some(if step == Some(at) { TickBoxMark::Ticked } else { TickBoxMark::Empty });
+        }
     }
     pile::update_scan_result(tx, about, photo.id, &reading)?;
     let more = law::list_uncertain_fields(photos).iter().any(|other| other.mark.is_none() && other.cut != spot.cut);

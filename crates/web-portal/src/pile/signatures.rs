@@ -31,10 +31,16 @@ pub(super) fn mark_label(w: &Locale, mark: Option<TickBoxMark>) -> String {
         .map_or_else(|| w.t(if mark.is_some() { "levy-unsigned" } else { "pile-open" }), |one| w.enum_label(one))
 }
 
-fn load_recorded_opinions(tx: &mut Tx<'_>, levy: LevyId) -> Result<BTreeMap<HouseholdId, HouseholdLevyOpinion>> {
+/// Loads the households that have signed. An online opinion is `None`, because staff must not learn it by comparison.
+fn load_recorded_opinions(
+    tx: &mut Tx<'_>,
+    levy: LevyId,
+) -> Result<BTreeMap<HouseholdId, Option<HouseholdLevyOpinion>>> {
     Ok(due::list_by_levy(tx, levy)?
         .into_iter()
-        .filter_map(|due| Some((due.household, due.signature?.opinion)))
+        .filter_map(|due| {
+            due.signature.map(|one| (due.household, (one.how != SignatureSource::Own).then_some(one.opinion)))
+        })
         .collect())
 }
 
@@ -68,7 +74,7 @@ pub(super) async fn render_signature_review(
         };
         match known.get(household) {
             None => new += 1,
-            Some(before) if *before == paper => same.push(name.clone()),
+            Some(before) if before.is_none_or(|before| before == paper) => same.push(name.clone()),
             Some(_) => differ.push(name.clone()),
         }
     }

@@ -27,6 +27,9 @@ use web::{FormState, RequestContext, redirect_see_other};
 
 /// Maximum number of photos in one upload.
 pub(super) const FILES_PER_UPLOAD_MAX: usize = 10;
+/// The doubt on the first box of a questionnaire's item in which no box is marked.
+pub(super) const UNANSWERED_ITEM_KEY: &str = "pile-why-unanswered";
+const ROW_MARGIN_MM: f32 = 10.0;
 /// Allows one scan at a time, since each takes a CPU core and up to a hundred megabytes.
 static SCAN_SEMAPHORE: Semaphore = Semaphore::const_new(1);
 const SCAN_QUEUE_TIMEOUT: Duration = Duration::from_secs(60);
@@ -60,12 +63,17 @@ const fn uncertain_mark_message_key(reason: ManualReviewReason) -> &'static str 
     }
 }
 
+const fn describe_doubt(doubt: UnclearReading) -> (&'static str, u8) {
+    (uncertain_mark_message_key(doubt.reason), doubt.degree)
+}
+
 /// Reads the marks on a detected sheet, using the layout stored under the sheet's printed code. `others` are the pen
 /// strokes of the batch's other copies of the same page.
 fn read_marks_from_sheet(
     found: &scan::PhotographedSheet,
     printed: &ScannableFormPage,
     (id, others): (Uuid, &[Vec<u8>]),
+    questionnaire: bool,
     chance: &mut dyn Entropy,
 ) -> std::result::Result<(ScannedSheetPhoto, Vec<PhotoCrop>), PhotoScanError> {
     let layout: ScannablePageLayout = serde_json::from_str(&printed.layout).map_err(|_| PhotoScanError::BadLayout)?;
@@ -79,7 +87,7 @@ fn read_marks_from_sheet(
             SignInRowReading::Marked(2) if row.correction.is_none() => Ok(TickBoxMark::Other),
             SignInRowReading::Marked(ScannablePageLayout::PROXY_BOX_INDEX) => Ok(TickBoxMark::Proxy),
             SignInRowReading::Marked(_) => Ok(TickBoxMark::Ticked),
-            SignInRowReading::Doubt(doubt) => Err(doubt),
+            SignInRowReading::Doubt(doubt) => Err(describe_doubt(doubt)),
         };
         // Crop the row in two halves, because a whole row is too small to read on a phone.
         let boxes = Rect { width: row.signature.x - row.band.x, ..row.band };
@@ -91,19 +99,35 @@ fn read_marks_from_sheet(
             )),
         )
     });
-    let squares = layout.groups.iter().flat_map(|group| &group.boxes);
-    let boxes =
-        squares.zip(read.groups.iter().flat_map(|group| &group.boxes)).map(|(square, verdict)| match *verdict {
+    // The first box says "answered on the phone". Nothing else on such a sheet counts.
+    let questionnaire =
+        questionnaire && read.groups.first().is_none_or(|first| first.boxes != [CheckboxReading::Marked]);
+    let boxes = layout.groups.iter().zip(&read.groups).flat_map(|(group, question)| {
+        // People tick the word or the margin, so a person sees the whole row of an item that seems unanswered.
+        let unanswered =
+            questionnaire && group.boxes.len() > 1 && question.boxes.iter().all(|one| *one == CheckboxReading::Empty);
+        (0..).zip(group.boxes.iter().zip(&question.boxes)).map(move |(at, (square, verdict))| match *verdict {
+            CheckboxReading::Empty if unanswered && at == 0 => {
+                let row = Rect::new(
+                    ROW_MARGIN_MM,
+                    square.y - ROW_MARGIN_MM,
+                    210.0 - 2.0 * ROW_MARGIN_MM,
+                    square.height + 1.5 * ROW_MARGIN_MM,
+                );
+                (Err((UNANSWERED_ITEM_KEY, 1)), Some((found.crop_to_jpeg(row), Vec::new())))
+            }
             CheckboxReading::Empty => (Ok(TickBoxMark::Empty), None),
             CheckboxReading::Marked => (Ok(TickBoxMark::Ticked), None),
             // Handwriting identifies people, so only the image of an uncertain box is kept from a ballot.
-            CheckboxReading::Doubt(doubt) => (Err(doubt), Some((found.crop_box_to_jpeg(*square), Vec::new()))),
-        });
+            CheckboxReading::Doubt(doubt) => {
+                (Err(describe_doubt(doubt)), Some((found.crop_box_to_jpeg(*square), Vec::new())))
+            }
+        })
+    });
     let (mut spots, mut cuts) = (Vec::new(), Vec::new());
     for ((mark, pictures), item) in rows.chain(boxes).zip(&printed.items) {
         let cut = pictures.map(|(boxes, signature)| PhotoCrop { id: chance.key(), boxes, signature });
-        let doubt =
-            mark.err().map(|UnclearReading { reason, degree }| (uncertain_mark_message_key(reason).to_owned(), degree));
+        let doubt = mark.err().map(|(key, degree)| (key.to_owned(), degree));
         spots.push(ScannedField {
             item: *item,
             mark: mark.ok(),
@@ -164,9 +188,12 @@ async fn scan_and_store_photo(
         _ => return Ok(Err("pile-other-sheet")),
     };
     others.extend(waiting.into_iter().filter(|one| one.reading.page == printed.page).map(|one| one.fingerprint));
-    let app = ctx.app.clone();
+    let (app, questionnaire) = (ctx.app.clone(), matches!(target.kind, ScanBatchKind::Questionnaires(_)));
     let (_turn, made) = run_blocking(move || {
-        Ok::<_, Error>((turn, read_marks_from_sheet(&found, &printed, (id, &others), &mut app.entropy())))
+        Ok::<_, Error>((
+            turn,
+            read_marks_from_sheet(&found, &printed, (id, &others), questionnaire, &mut app.entropy()),
+        ))
     })
     .await?;
     let (photo, cuts) = match made {

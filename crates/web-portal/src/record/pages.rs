@@ -6,7 +6,7 @@ use axum::body::Bytes;
 use axum::response::Response;
 use civic::people::standing::{Action, Visibility};
 use std::sync::Arc;
-use store::record::{export, verify};
+use store::record::export;
 use web::{Page, PageLayout, RequestContext, Route, stream_download};
 use web_cash::audit_bundle::split_hash_into_hex_groups;
 
@@ -22,7 +22,7 @@ pub(super) fn routes() -> Vec<Route> {
 struct AuditLogPage {
     v: PageLayout,
     count: i64,
-    waiting: i64,
+
     /// The latest hash of the audit log's hash chain, in groups of eight hex digits for reading aloud and comparing.
     head: Option<Vec<String>>,
     may_download: bool,
@@ -31,12 +31,12 @@ struct AuditLogPage {
 
 async fn show_audit_log(ctx: RequestContext) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (head, waiting) =
-        ctx.read_transaction(|tx| Ok((export::find_chain_head(tx)?, verify::count_unsealed(tx)?))).await?;
+    let (zone, today) = (ctx.zone.clone(), ctx.today);
+    let head = ctx.read_transaction(move |tx| Ok(export::find_public_chain_head(tx, &zone, today)?)).await?;
     let anywhere: Vec<_> = ctx.principal().standings.iter().map(|s| s.place).collect();
     let page = AuditLogPage {
         count: head.map_or(0, |(seq, _)| seq),
-        waiting,
+
         head: head.map(|(_, hash)| split_hash_into_hex_groups(hash)),
         may_download: ctx.is_allowed(Action::ReadRecord, &anywhere),
         command: format!("wugong verify {}", export_file_name(&ctx)),

@@ -204,7 +204,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec {
         routes: "/meetings/{id}/join",
         pages: "decide/kit/",
-        public: "said-#",
+        public: "said-# host-#",
         signed: "signed-#",
         private: "private-# reason",
         ..EMPTY_MODERATION_SPEC
@@ -429,7 +429,8 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /bookables/{id}/book /bookables/{id}/leave /bookables/{id}/keep
     /roll/waiting/account /roll/waiting/name /rosters/{id}/close /rosters/{id}/slots/{slot}/leave
     /rosters/{id}/slots/{slot}/off /rosters/{id}/slots/{slot}/offer /rosters/{id}/slots/{slot}/over
-    /rosters/{id}/slots/{slot}/take /rules/{pack} /s/{code}/same /s/{code}/withdraw /sign-in
+    /rosters/{id}/slots/{slot}/take /rules/{pack} /s/{code}/same
+    /s/{code}/unpublish /lost-phone /s/{code}/withdraw /sign-in
     /sign-in/card /sign-in/code /sign-in/phone /sign-in/register /sign-in/staff /sign-in/who /sign-out
     /sign-in/factor /factors/app /factors/confirm /factors/passkey /factors/recovery /factors/remove /operator/factors
     /standings/account/{account}/reset /terms/{id}/factors
@@ -472,7 +473,7 @@ pub const PRIVATE_TEXT_FIELDS_BY_TEMPLATE: &[(&str, &str)] = &[
     ("manage/inspection/report", "words"),
     ("map/point", "numbers"),
     ("people/mine/data", "name"),
-    ("people/roll/", "name label table people phone to"),
+    ("people/roll/", "name label table people phone to approval"),
     ("people/sign_in/", "name phone card login"),
     ("people/visit_note/", "words"),
     ("people/standing/", "name login document people"),

@@ -3,6 +3,7 @@
 //! at a place can learn that a name is in its household register.
 
 use super::forms::{self, ExtraModeratedTextSource, FormModerationSpec};
+use crate::parts::notification::notify_once_per_day;
 use crate::{FormState, RequestContext};
 use app::moderation::forms::FieldVisibility;
 use app::moderation::gate::{FormBlockedByModeration, ModerationClearanceKey, PublicFormText};
@@ -11,7 +12,8 @@ use civic::id::{AccountId, MeetingId, NeedId, PlaceId, PointId};
 use civic::moderation::clearance::{
     ClearanceState, FINDINGS_PER_TEXT_MAX, TextAwaitingClearance, initial_clearance_state, is_finding_already_cleared,
 };
-use civic::moderation::{HarmKind, KnownResidents, find_harmful_content};
+use civic::moderation::{HarmKind, KnownResidents, find_collection_sentences, find_harmful_content};
+use civic::people::notification::ActionOnBehalfKind;
 use civic::people::place::find_village;
 use civic::record::{AuditVerb, Auditable, DossierTextVisibility, EntityKind};
 use std::collections::BTreeMap;
@@ -21,10 +23,20 @@ use store::people::place;
 use store::{RowWithExtraColumn, Tx};
 use uuid::Uuid;
 
+/// The button with which a talk's keeper notes that the named host or volunteer agreed on the spot.
+pub(super) const SPOKEN_CONSENT_BUTTON_NAME: &str = "named_agreed";
+
+/// Whether a field names the host of a talk, or the volunteer who takes on one of its points.
+pub(super) fn is_host_or_volunteer_field(route: &str, field: Option<&str>) -> bool {
+    let field = field.unwrap_or_default().trim_end_matches(|c: char| c.is_ascii_digit());
+    (route.starts_with("/talks/") && matches!(field, "venue" | "yard" | "taken_by" | "taken_by_")) || field == "host-"
+}
+
 /// The moderation check for one submitted form.
 pub struct FormModerationCheck {
     form: &'static FormModerationSpec,
     fields: FormState,
+    ctx: RequestContext,
     /// The sender's account and place, if the sender acts in a staff role.
     officer: Option<(AccountId, PlaceId)>,
 }
@@ -37,6 +49,7 @@ impl FormModerationCheck {
             form: forms::find_moderation_spec_by_route(&ctx.route)?,
             fields: FormState::from_pairs(fields.pairs().to_vec()),
             officer,
+            ctx: ctx.clone(),
         })
     }
 
@@ -61,8 +74,27 @@ impl FormModerationCheck {
             at.map(|at| known::load_known_residents(tx, at, &text)).transpose()?.unwrap_or_default();
         // Maps each flagged sentence to the state of its review; `None` if it is already cleared.
         let mut subjects: BTreeMap<ModerationClearanceKey, Option<ClearanceState>> = BTreeMap::new();
+        let collecting = match place
+            .filter(|_| matches!(self.ctx.route.as_str(), "/announcements/new" | "/announcements/{id}/correct"))
+        {
+            Some(village) => store::cash::levy::is_collection_running(tx, village)?,
+            None => false,
+        };
+        let agreed = self.officer.is_some() && self.fields.has_value(SPOKEN_CONSENT_BUTTON_NAME, "1");
         for part in &mut parts {
-            for alarm in find_harmful_content(&part.text, &known) {
+            let mut alarms = find_harmful_content(&part.text, &known);
+            if collecting {
+                alarms.extend(find_collection_sentences(&part.text));
+                alarms.sort_by_key(|alarm| alarm.sentence.start);
+            }
+            for alarm in alarms {
+                if let Some(who) = alarm
+                    .resident
+                    .filter(|_| agreed && is_host_or_volunteer_field(&self.ctx.route, part.field.as_deref()))
+                {
+                    notify_once_per_day(tx, &self.ctx, who, ActionOnBehalfKind::Named, &self.ctx.path)?;
+                    continue;
+                }
                 if part.reach == FieldVisibility::Signed && alarm.harm == HarmKind::Name {
                     continue;
                 }

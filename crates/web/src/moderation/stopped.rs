@@ -8,7 +8,7 @@ use askama::Template;
 use axum::response::Response;
 use civic::id::{AccountId, PlaceId};
 use civic::moderation::clearance::{FINDINGS_PER_TEXT_MAX, FindingClearance, TextAwaitingClearance};
-use civic::moderation::mask_harmful_content;
+use civic::moderation::{HarmKind, mask_harmful_content};
 use civic::record::AuditVerb;
 use serde::{Deserialize, Serialize};
 use store::moderation::clearance;
@@ -52,6 +52,8 @@ struct BlockedFormPage {
     /// The form with the masked texts, and those texts for display.
     mended: Option<(FormResubmissionData, Vec<String>)>,
     may_ask: bool,
+    /// Whether only a host or a volunteer is named, so that the keeper may note their spoken consent.
+    may_note_consent: bool,
 }
 
 /// Responds to a form that moderation blocked: shows the flagged sentences, or stores the form if the author requested
@@ -125,7 +127,7 @@ fn render_blocked_form_page(
                 .take(FINDINGS_PER_TEXT_MAX)
                 .map(|one| {
                     w.t3(
-                        "wording-alarm",
+                        if one.harm == HarmKind::Collection { "wording-second-reader" } else { "wording-alarm" },
                         "words",
                         cut(&one.words),
                         "why",
@@ -146,7 +148,20 @@ fn render_blocked_form_page(
             texts.push(text);
         }
     }
+    let names_helper = |part: &app::moderation::gate::PublicFormText| {
+        super::gate::is_host_or_volunteer_field(&ctx.route, part.field.as_deref())
+            && part.alarms.iter().all(|one| one.harm == HarmKind::Name)
+    };
+    let may_note_consent = stopped.place.is_some() && stopped.parts.iter().all(names_helper);
     let mended = (texts.len() == stopped.parts.len()).then_some((mended, texts));
-    Page(BlockedFormPage { v: PageLayout::new(ctx), f, sentences, typed, mended, may_ask: stopped.place.is_some() })
-        .render_unprocessable()
+    Page(BlockedFormPage {
+        v: PageLayout::new(ctx),
+        f,
+        sentences,
+        typed,
+        mended,
+        may_ask: stopped.place.is_some(),
+        may_note_consent,
+    })
+    .render_unprocessable()
 }

@@ -15,7 +15,7 @@ use store::people::place;
 use store::programme::question;
 use store::{Tx, UnauditedWriteReason, limit};
 
-/// The reply deadline under the rule in force, counted from the day of entry.
+/// The reply deadline under the rule in force, counted from the day of arrival.
 pub fn compute_reply_deadline(rules: &Rules, path: &[PlaceId], today: Day) -> Option<ReplyDeadline> {
     ReplyDeadline::from_rules(rules, path, today)
 }

@@ -87,3 +87,26 @@ pub fn notify_once_per_day(
     }
     Ok(sent)
 }
+
+/// Tells a resident who has a phone that their card was used, at most once a day for each route.
+pub fn notify_card_use(tx: &mut Tx<'_>, ctx: &RequestContext, who: ResidentId) -> Result<()> {
+    if account::find_first_day_with_phone(tx, who)?.is_some() {
+        notify_once_per_day(tx, &ctx.to_anonymous(), who, ActionOnBehalfKind::CardUsed, &ctx.route)?;
+    }
+    Ok(())
+}
+
+/// Sends a sentence to a resident's phones without storing it, because it holds a code.
+pub fn send_to_resident_phones(
+    tx: &mut Tx<'_>,
+    ctx: &RequestContext,
+    (who, name): (ResidentId, &str),
+    said: &str,
+) -> Result<()> {
+    let w = ctx.app.locale(Lang::default());
+    for phone in account::list_by_resident(tx, who, ctx.today)?.into_iter().filter_map(|one| one.phone) {
+        let message = app::message::ACTED_ON_YOUR_BEHALF_NOTICE.build_message(&w, &phone, [name, said]);
+        messages::enqueue(tx, &message, ctx.now, &mut ctx.app.entropy())?;
+    }
+    Ok(())
+}

@@ -32,12 +32,11 @@ pub fn load_own_visible_rows(
     let Some(who) = who else { return Ok(rows) };
     let age = SignInMethodLinkedSince::load(tx, ctx.signed.as_deref().ok_or(Error::SignIn)?, who)?;
 
-    let complaints = rows.needs.iter().filter(|need| need.is_complaint());
-    let hidden: Vec<_> =
-        complaints.filter(|need| !age.was_issued_before_row(need.id.uuid(), need.raised)).map(|need| need.id).collect();
+    let hidden: Vec<_> = rows.needs.iter().filter(|need| !age.may_open_need(need)).map(|need| need.id).collect();
     rows.needs.retain(|need| !hidden.contains(&need.id));
     rows.consents.retain(|given| given.consent.need.is_none_or(|need| !hidden.contains(&need)));
 
+    rows.found.retain(|(_, row)| !hidden.iter().any(|need| need.uuid() == row.id));
     let mut cast_here = Vec::new();
     for (subject, mark) in &rows.cast {
         if caster::compute_login_fingerprint(ctx, *subject)?.as_slice() == mark.as_slice() {
@@ -46,7 +45,7 @@ pub fn load_own_visible_rows(
     }
     rows.found.retain(|(kind, row)| {
         kind.sight == MyDataPageVisibility::AnySignIn
-            || age.was_used_before_row(row.id, row.begun.day(&ctx.zone))
+            || age.may_have_written_row(row.id, row.begun.day(&ctx.zone))
             || (matches!(kind.holding, PersonalDataKind::Ballot | PersonalDataKind::Answers)
                 && cast_here.contains(&row.id))
     });

@@ -1,11 +1,11 @@
-//! Decides whether a resident's sign-in method (card or phone) is older than a row of their data. The committee issues
-//! cards and attaches phones, so a newer sign-in method may be in the committee's hands.
+//! Decides whether a resident's sign-in (card or phone) can have written a row of their data. The committee issues cards
+//! and attaches phones, so any other sign-in may be in the committee's hands.
 
 use crate::SignedInUser;
 use app::Result;
 use civic::id::ResidentId;
+use civic::intake::need::Need;
 use civic::people::account::AccountKind;
-use civic::people::card::Card;
 use civic::record::EntityKind;
 use civic::time::Day;
 use store::Tx;
@@ -13,42 +13,57 @@ use store::people::{account, card};
 use store::record::entry;
 use uuid::Uuid;
 
-/// Since when a sign-in method has been linked to its resident. Ids sort by creation time, which breaks ties within a
-/// day.
-pub enum SignInMethodLinkedSince {
-    /// Sign-in by card. All of a resident's cards open the same account, so every card that was used is taken into
-    /// account.
-    Cards(Vec<Card>),
-    /// Sign-in by phone: the day on which the account was linked to the resident, and the id of the account's last
-    /// audit log entry.
-    Attached(Option<Day>, Option<Uuid>),
+/// Since when a sign-in has acted for its resident.
+pub struct SignInMethodLinkedSince {
+    /// The day on which the phone was linked or the last card was used. `None` if a newer card has been used since this
+    /// session began, because all of a resident's cards open the same account.
+    day: Option<Day>,
+    /// The id of that event's audit log entry. Ids sort by creation time, which breaks ties within a day.
+    entry: Option<Uuid>,
+    /// For a card: the day since which the resident has a phone.
+    phone_since: Option<Day>,
 }
 
 impl SignInMethodLinkedSince {
     pub fn load(tx: &mut Tx<'_>, signed: &SignedInUser, who: ResidentId) -> Result<Self> {
-        if signed.account_kind == AccountKind::Card {
-            return Ok(Self::Cards(card::list_by_resident(tx, who)?));
+        if signed.account_kind != AccountKind::Card {
+            let links = account::list_links_by_account(tx, signed.account)?;
+            let last = entry::find_last_entry(tx, EntityKind::Account, signed.account.uuid())?;
+            let day = links.iter().find(|link| link.resident == who).map(|link| link.from);
+            return Ok(Self { day, entry: last.map(|last| last.entry.id.uuid()), phone_since: None });
         }
-        let from = account::list_links_by_account(tx, signed.account)?
-            .iter()
-            .find(|link| link.resident == who)
-            .map(|link| link.from);
-        let last = entry::find_last_entry(tx, EntityKind::Account, signed.account.uuid())?;
-        Ok(Self::Attached(from, last.map(|last| last.entry.id.uuid())))
+        let phone_since = account::find_first_day_with_phone(tx, who)?;
+        let cards = card::list_by_resident(tx, who)?;
+        let newest = cards.iter().filter(|card| card.used.is_some()).max_by_key(|card| (card.used, card.id));
+        let used =
+            newest.map(|card| entry::find_last_entry(tx, EntityKind::Card, card.id.uuid())).transpose()?.flatten();
+        // Stored times may be rounded down to the hour.
+        let used = used.map(|used| used.entry).filter(|used| used.at.floor_to_hour() <= signed.session.began);
+        Ok(Self {
+            day: used.as_ref().and(newest).and_then(|card| card.used),
+            entry: used.map(|used| used.id.uuid()),
+            phone_since,
+        })
     }
 
-    /// Whether the sign-in method was issued before the row `id`, created on `day`.
-    pub fn was_issued_before_row(&self, id: Uuid, day: Day) -> bool {
-        match self {
-            Self::Cards(cards) => cards.iter().all(|card| card.used.is_none() || card.id.uuid() < id),
-            Self::Attached(from, last) => from.is_some_and(|from| from < day) || last.is_some_and(|last| last < id),
-        }
+    /// Whether this is a card of somebody who had a phone on `day`. Such a card opens nothing of that day.
+    pub fn is_card_beside_phone(&self, day: Day) -> bool {
+        self.phone_since.is_some_and(|since| since <= day)
     }
 
-    /// Like `was_issued_before_row`, but the sign-in method must also have been used by `day`, because the committee may
-    /// have kept back an old, unused card.
-    pub(crate) fn was_used_before_row(&self, id: Uuid, day: Day) -> bool {
-        let later = matches!(self, Self::Cards(cards) if cards.iter().any(|card| card.used > Some(day)));
-        !later && self.was_issued_before_row(id, day)
+    /// Whether this sign-in can have written the row `id`, created on `day`.
+    pub fn may_have_written_row(&self, id: Uuid, day: Day) -> bool {
+        let older = self.day.is_some_and(|since| since < day) || self.entry.is_some_and(|entry| entry < id);
+        older && !self.is_card_beside_phone(day)
+    }
+
+    /// Whether this sign-in sees one of its resident's needs. An ordinary need, which the village reads anyway, stays with
+    /// a resident who changes their phone or card.
+    pub fn may_open_need(&self, need: &Need) -> bool {
+        if need.is_complaint() {
+            self.may_have_written_row(need.id.uuid(), need.raised)
+        } else {
+            !self.is_card_beside_phone(need.raised)
+        }
     }
 }

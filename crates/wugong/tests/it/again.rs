@@ -20,7 +20,14 @@ fn needs(town: &Town) -> i64 {
 }
 
 fn raise(who: &Visitor, what: &str) -> Page {
-    who.get("/need").ok().form("/need").set("what", what).set("where", "西巷口").send().is(303)
+    who.get("/need?door=need")
+        .ok()
+        .form("/need")
+        .set("who", "named")
+        .set("what", what)
+        .set("where", "西巷口")
+        .send()
+        .is(303)
 }
 
 /// Sends a form, goes back to a fresh one, sends the same again, and is led to the same.
@@ -39,7 +46,15 @@ fn a_resident_who_goes_back_without_a_script_and_sends_again_has_raised_one_need
     on_both(|town| {
         let home = town.household(town.hamlet, "西巷3号");
         let signed = town.resident(town.villager(town.hamlet, home, "葛长山"));
-        let filled = || signed.get("/need").ok().form("/need").set("what", "沟堵了").set("where", "西巷口");
+        let filled = || {
+            signed
+                .get("/need?door=need")
+                .ok()
+                .form("/need")
+                .set("who", "named")
+                .set("what", "沟堵了")
+                .set("where", "西巷口")
+        };
         assert_ne!(filled().value("form"), filled().value("form"), "the page comes anew, with a new key");
         let slip = sent_twice(filled);
         assert_eq!(needs(town), 1);
@@ -73,7 +88,13 @@ fn the_same_unnamed_text_sent_again_leads_from_no_table_to_the_account_and_is_sw
         let home = town.household(town.hamlet, "西巷3号");
         let signed = town.resident(town.villager(town.hamlet, home, "葛长山"));
         sent_twice(|| {
-            let form = signed.get("/need").ok().form("/need").set("what", "会计的账不公开").set("where", "村部");
+            let form = signed
+                .get("/need?door=need")
+                .ok()
+                .form("/need")
+                .set("who", "named")
+                .set("what", "村里的账不公开")
+                .set("where", "村部");
             form.set("who", "anonymous").set("reply", "slip")
         });
         assert_eq!(needs(town), 1);
@@ -98,9 +119,10 @@ fn a_helper_brings_the_same_words_for_two_neighbours_as_two_needs() {
             helper.get(&action).form(&action).set("agreed", "spoken").tick("lasting", "1").send().is(303);
             sent_twice(|| {
                 let form = helper
-                    .get("/need/help?at=429990101201-H01")
+                    .get("/need/help?at=429990101201-H01&door=need")
                     .ok()
                     .form("/need/help")
+                    .set("who", "named")
                     .set("what", "路灯不亮")
                     .set("where", "村口");
                 form.set("via", "visit").set("reply", "slip")

@@ -27,9 +27,9 @@ fn pages(town: &Town) -> Vec<(Visitor, String)> {
     let township = town.staff(StaffRole::Township, town.township);
     let resident = town.resident(who);
     vec![
-        (anybody.clone(), "/need?at=429990101201-H01".to_owned()),
-        (resident.clone(), "/need?at=429990101201-H01".to_owned()),
-        (town.staff(StaffRole::Facilitator, town.village), "/need/help?at=429990101201-H01".to_owned()),
+        (anybody.clone(), "/need?at=429990101201-H01&door=need".to_owned()),
+        (resident.clone(), "/need?at=429990101201-H01&door=need".to_owned()),
+        (town.staff(StaffRole::Facilitator, town.village), "/need/help?at=429990101201-H01&door=need".to_owned()),
         (committee.clone(), format!("/needs/{}", fresh.id)),
         (committee.clone(), format!("/needs/{}", sorted.id)),
         (committee.clone(), format!("/needs/{}", answered.id)),

@@ -215,7 +215,7 @@ impl<'t> Crowd<'t> {
     /// passed, and a meeting to come.
     fn begin(&self) {
         let (anybody, committee) = (&self.people[0].visitor, &self.people[3].visitor);
-        let numbers = ["西巷一下雨就淹", "塘边没有护栏", "村口路灯不亮"].map(|what| {
+        let numbers = ["西巷一下雨就淹", "塘边护栏不够", "村口路灯不亮"].map(|what| {
             let need = row(self.town, code_of(&filled(anybody, what, "西巷口").send().is(303)));
             crate::need_work::sort(committee, &need, what, what).is(303);
             let number = self.town.read(move |tx| tx.get(need.matter)).number.unwrap().to_string();
@@ -281,7 +281,7 @@ impl<'t> Crowd<'t> {
             return later::page(self.town, part, lot);
         }
         let there = self.there();
-        let raise = format!("/need?at={HAMLET}");
+        let raise = format!("/need?at={HAMLET}&door=need");
         let posting = |lot: &mut Lot, end: &str| lot.pick(&there.postings).map(|p| format!("/postings/{}/{end}", p.0));
         match part {
             Part::Visitor | Part::Resident => match lot.below(100) {
@@ -292,7 +292,7 @@ impl<'t> Crowd<'t> {
             Part::Supervision => posting(lot, "object-for").or_else(|| Some("/needs".to_owned())),
             Part::Township => Some(lot.word(&["/needs", "/work", "/standings", "/"]).to_owned()),
             Part::Facilitator => match lot.below(100) {
-                0..35 => Some(format!("/need/help?at={HAMLET}")),
+                0..35 => Some(format!("/need/help?at={HAMLET}&door=need")),
                 35..50 => lot.pick(&there.matters).map(|m| format!("/talks/new?matter={}", m.0)),
                 _ => self.meeting_page(&there, lot),
             },

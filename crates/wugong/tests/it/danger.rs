@@ -65,7 +65,16 @@ fn desks(town: &Town) {
 }
 
 fn wire(town: &Town, who: &Visitor) -> Need {
-    row(town, code_of(&who.get(PAGE).ok().form("/danger").set("hazard", "wire").set("what", WORDS).send().is(303)))
+    row(
+        town,
+        code_of(
+            &crate::need::named(who.get(PAGE).ok().form("/danger"))
+                .set("hazard", "wire")
+                .set("what", WORDS)
+                .send()
+                .is(303),
+        ),
+    )
 }
 
 fn slip(town: &Town, need: &Need) -> Page {

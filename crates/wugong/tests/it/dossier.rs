@@ -75,8 +75,13 @@ fn eventful(town: &Town) -> (String, Visitor) {
     let house = town.household(town.hamlet, "北巷7号");
     let who = town.villager(town.hamlet, house, "魏长庚");
     let visitor = town.resident(who);
-    let form = visitor.get("/need?at=429990101201-H01").ok().form("/need");
-    let sent = form.set("what", "北巷也淹，我家灶屋进水").set("where", "北巷").set("reply", "slip").send().is(303);
+    let form = visitor.get("/need?at=429990101201-H01&door=need").ok().form("/need");
+    let sent = crate::need::named(form)
+        .set("what", "北巷也淹，我家灶屋进水")
+        .set("where", "北巷")
+        .set("reply", "slip")
+        .send()
+        .is(303);
     let need = crate::need::row(town, crate::need::code_of(&sent));
     let page = committee.get(&format!("/needs/{}", need.id)).ok();
     page.form_ending("/merge").set("number", &passed.number).send().is(303);
@@ -86,8 +91,8 @@ fn eventful(town: &Town) -> (String, Visitor) {
     sheet.upload("photo", "sheet.jpg", "image/jpeg", &photo(9)).send().is(303);
     town.at("2026-04-14 9:00");
     let form = committee.get(&format!("{posting}/correct")).ok().form_ending("/correct");
-    let text = form.value("text").unwrap().replace("180米", "160米");
-    form.set("text", &text).set("reason", "长度写错了").set("substantial", "yes").send().is(303);
+    let text = form.value("text").unwrap().replace("西巷", "西港");
+    form.set("text", &text).set("reason", "地名写错了").set("substantial", "yes").send().is(303);
     (passed.number, committee)
 }
 
@@ -118,7 +123,7 @@ fn a_dossier_verifies_without_a_database_and_holds_nothing_of_persons() {
         let text = |name: &str| String::from_utf8(parts[name].clone()).unwrap();
         assert!(text("about.json").contains("\"left_out\": \"signed\""));
         let index = text("index.html");
-        for shown in ["西巷水泥路", "长度写错了", "160米", "35", "国家规则2026版"] {
+        for shown in ["西巷水泥路", "地名写错了", "160米", "35", "国家规则2026版"] {
             assert!(index.contains(shown), "the page inside does not show {shown}");
         }
         assert!(!index.contains("src=\"/") && !index.contains("href=\"/"), "nothing in it needs the site");

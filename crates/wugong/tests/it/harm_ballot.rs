@@ -124,8 +124,9 @@ fn a_new_card_a_new_phone_and_my_own_household_neither_see_nor_change_my_ballot(
 
         let keeper = committee(town);
         let page = keeper.get(&format!("/roll/person/{me}")).ok();
-        page.form_ending("/card").send().ok();
-        page.form_ending("/phone").set("phone", "13900002222").send().is(303);
+        crate::harm_do::approve(town, page.form_ending("/card").send(), "/card").ok();
+        town.wait_minutes(1);
+        crate::harm_do::approve(town, page.form_ending("/phone").set("phone", "13900002222").send(), "/phone").is(303);
         for words in ["登录卡", "新手机号"] {
             assert!(town.messages().iter().any(|one| one.to == "13900001111" && one.text.contains(words)), "{words}");
         }

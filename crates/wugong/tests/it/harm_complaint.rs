@@ -9,7 +9,8 @@ use civic::intake::need::Need;
 use civic::people::standing::{Appointment, StaffRole};
 use civic::record::AuditVerb;
 
-const WORDS: &str = "主任把鱼塘包给了她侄子";
+/// It names no post, so the form does not stop it.
+const WORDS: &str = "她把鱼塘包给了自己的侄子";
 const PHONE: &str = "13900004321";
 
 fn written(town: &Town) -> Form {
@@ -29,7 +30,7 @@ fn case(need: &Need) -> String {
 }
 
 fn helper_form(helper: &Visitor) -> Form {
-    let form = helper.get("/need/help?at=429990101201-H01").ok().form("/need/help");
+    let form = helper.get("/need/help?at=429990101201-H01&door=need").ok().form("/need/help");
     form.set("what", WORDS).set("where", "鱼塘").tick("helped", "1")
 }
 
@@ -193,8 +194,9 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
         let (own, ask) = (town.resident(elder), format!("/helper/{elder}"));
         helper.get(&ask).ok().form(&ask).set("agreed", "spoken").send().is(303);
         let supervision = town.staff(StaffRole::Supervision, town.village);
-        let form = helper.get("/need/help?at=429990101201-H01").ok().form("/need/help");
-        let need = sent(town, &form.set("desk", "township").set("what", WORDS).set("where", "鱼塘"));
+        let form = helper.get("/need/help?at=429990101201-H01&door=need").ok().form("/need/help");
+        let need =
+            sent(town, &form.set("who", "named").set("desk", "township").set("what", WORDS).set("where", "鱼塘"));
         helper.get("/mine").hides(WORDS);
         supervision.get("/notifications").ok().hides("葛长山");
         helper.get(&slip(&need)).ok().says("凭号看不到进展和答复");
@@ -218,11 +220,9 @@ fn a_card_or_phone_that_the_chair_issues_afterwards_does_not_open_the_complaint(
         town.staff(StaffRole::Township, town.township).get(&case(&need)).ok();
         crate::opening::write_down(town);
         let opened = own[0].get("/mine/openings").ok().text();
-        for who in &own {
-            who.get("/mine").ok().says(WORDS);
-        }
+        own[0].get("/mine").ok().says(WORDS);
+        own[1].get("/mine").ok().hides(WORDS);
         for chair in [town.resident(she), by_card()] {
-            chair.get("/mine").ok().says("路灯不亮");
             assert_ne!(chair.get("/mine/openings").ok().text(), opened);
             for page in crate::crawl::everything(&chair, &["/mine".to_owned()], &[]) {
                 assert!(

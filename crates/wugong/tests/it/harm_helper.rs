@@ -134,7 +134,14 @@ fn my_consent_ends_with_its_errand_and_i_am_told() {
 fn a_consent_opens_no_route_of_another_errand_and_none_of_my_things() {
     on_both(|town| {
         let (me, own, helper, _) = scene(town);
-        own.get("/need").ok().form("/need").set("what", "巷子没人扫").set("where", "西巷").send().is(303);
+        own.get("/need?door=need")
+            .ok()
+            .form("/need")
+            .set("who", "named")
+            .set("what", "巷子没人扫")
+            .set("where", "西巷")
+            .send()
+            .is(303);
         for errand in DelegatedTask::ALL {
             help(&helper, me, errand.as_str());
             for route in site::routes() {
@@ -189,7 +196,7 @@ fn without_a_phone_i_get_a_note_and_nothing_leads_from_my_unnamed_words_to_me() 
         let (me, helper) = (person(town, "陈秀英"), town.staff(StaffRole::Facilitator, town.village));
         let raise = |who: &str| {
             help(&helper, me, "speak");
-            let form = helper.get("/need/help?at=429990101201-H01").ok().form("/need/help");
+            let form = helper.get("/need/help?at=429990101201-H01&door=need").ok().form("/need/help");
             let form = form.set("what", "路灯不亮").set("where", "村口").set("reply", "slip").set("who", who);
             assert_eq!(
                 form.send().is(303).location(),

@@ -363,3 +363,53 @@ fn a_blank_talk_comes_by_file_with_its_photo_and_passes_the_check_of_public_text
         assert_eq!(town.write(forget), 5);
     });
 }
+
+/// A talk that is called for today; a keeper and its address as a meeting.
+fn called_talk(town: &Town) -> (Visitor, String) {
+    let keeper = town.staff(StaffRole::Committee, town.village);
+    let form = keeper.get("/talks/call").ok().form("/talks/call").set("venue", "晒谷场");
+    let talk = address(&form.send().is(303)).replace("/talks/", "/meetings/");
+    (keeper, talk)
+}
+
+#[test]
+fn a_talk_without_a_difference_enters_by_itself() {
+    on_both(|town| {
+        let (keeper, talk) = called_talk(town);
+        let mut phone = Phone::takes(town, &keeper, &talk, 0);
+        phone.says("塘要清");
+        assert_eq!(phone.sends()["entered"], false);
+        assert_eq!(phone.ends("close").sends()["entered"], true);
+        assert_eq!(stands(town, &talk).3, ["塘要清"]);
+    });
+}
+
+#[test]
+fn one_phones_yes_does_not_overrule_the_other_phones_no() {
+    on_both(|town| {
+        let (keeper, talk) = called_talk(town);
+        let (mut one, mut other) = (Phone::takes(town, &keeper, &talk, 0), Phone::takes(town, &keeper, &talk, 0));
+        other.says("路灯要修");
+        other.notes(json!({ "what": "close", "agreed": false })).sends();
+        town.wait_minutes(1);
+        one.says("塘要清");
+        assert_eq!(one.ends("close").sends()["entered"], false);
+        let page = join(&keeper, &talk).says("大家也说对吗");
+        page.form_ending("/join").send().is(422);
+        settled(&page, &["not_agreed"]).send().is(303);
+        assert_eq!(stands(town, &talk).3.len(), 2);
+    });
+}
+
+#[test]
+fn two_wordings_of_one_motion_are_asked_about_with_their_counts_and_no_preset() {
+    on_both(|town| {
+        let (keeper, meeting) = called(town, 9);
+        let (mut one, mut other) = (Phone::takes(town, &keeper, &meeting, 0), Phone::takes(town, &keeper, &meeting, 0));
+        one.notes(json!({ "what": "open", "chair": "熊家" })).marks(0..9).counts(8, 1).ends("close").sends();
+        let (key, matter) = (town.id::<()>().to_string(), other.pack["matters"][0]["id"].clone());
+        other.notes(json!({ "what": "motion", "motion": key, "text": "换根大管", "matter": matter, "item": "general", "mode": "hands" }));
+        other.counts(7, 1).ends("done").sends();
+        join(&keeper, &meeting).says("赞成8").says("赞成7").form_ending("/join").send().is(422).says("请选一个");
+    });
+}

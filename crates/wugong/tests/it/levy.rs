@@ -192,7 +192,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         second.get(&mine).ok().says("填几元").hides("填几个工");
         form_of(first.get(&mine), "sign").set("opinion", "agree").send().is(303).follow().says("本户在手机上签的");
         typed(&who, &levy, &homes[1..6], "2026-04-11").is(422).says("不能早于");
-        typed(&who, &levy, &homes[1..6], "2026-04-12").is(303).follow().says("同意6");
+        typed(&who, &levy, &homes[1..6], "2026-04-12").is(303).follow().says("同意5").says("手机上签的：1户");
         anybody.get(&format!("{levy}/object")).ok().form_ending("/object").set("text", "十五块太多").send().is(303);
         form_of(first.get(&mine), "relief")
             .set("kind", "instead")
@@ -429,12 +429,13 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
             .follow()
             .ok()
             .says("同意3，不同意1，别的意见1")
-            .says("请去问一问： 西巷1号");
+            .says("只算一次： 西巷1号")
+            .hides("请去问一问");
         let confirm = page.form_ending("/confirm");
         confirm.clone().set("day", "2026-04-13").send().is(422).says("不能晚于");
         confirm.send().is(303).follow().ok().says("记上了4个");
         confirm.send().is(303);
-        helper.get(&format!("{levy}/households")).ok().says("6户：同意2，不同意2，别的意见1");
+        helper.get(&format!("{levy}/households")).ok().says("同意2，不同意1，别的意见1。手机上签的：1户");
 
         keep(&who, &levy, "amend")
             .set("reason", "降到十元")

@@ -64,7 +64,12 @@ fn a_rail_photographed_by_three_people_becomes_one_matter_with_three_answers() {
     on_both(|town| {
         let chair = committee(town);
         let report = |what: &str, phone: &str, point: &str| {
-            let form = filled(&town.visitor(), what, "").upload("photo", "a.jpg", "image/jpeg", &photo(10));
+            let form = filled(&town.visitor(), what, "").tick("show_media", "1").upload(
+                "photo",
+                "a.jpg",
+                "image/jpeg",
+                &photo(10),
+            );
             let form = form.forge("map_point", point).set("reply", "sms").set("phone", phone);
             row(town, code_of(&form.send().is(303)))
         };

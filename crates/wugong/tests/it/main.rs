@@ -65,6 +65,8 @@ mod frame;
 mod front;
 mod harm_ballot;
 mod harm_complaint;
+mod harm_do;
+mod harm_door;
 mod harm_few;
 mod harm_helper;
 mod harm_learn;

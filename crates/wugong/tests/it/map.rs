@@ -111,7 +111,12 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
         surveyed(town);
         let (anybody, who) = (town.visitor(), committee(town));
         filled(&anybody, "", "").press("map_go", "open").is(422).says("在图上点一下").hides("要改");
-        let form = opened(filled(&anybody, "护栏断了", "塘边").upload("photo", "a.jpg", "image/jpeg", &photo(3)));
+        let form = opened(filled(&anybody, "护栏断了", "塘边").tick("show_media", "1").upload(
+            "photo",
+            "a.jpg",
+            "image/jpeg",
+            &photo(3),
+        ));
         let coarse = tap(form, "144", "160").says("标好了").form("/need");
         let first = GeoPoint::parse(coarse.value("map_point").unwrap()).unwrap();
         assert!((first.lon - MIDDLE.lon).abs() < 5 && (first.lat - MIDDLE.lat).abs() < 5, "{first}");
@@ -133,8 +138,10 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
         anybody.get(MAP).ok().hides("塘边护栏");
         let publish = who.get(&format!("/needs/{}/publish", need.id)).form_ending("/publish");
         publish.tick("show_point", "1").send().is(303);
-        anybody.get(MAP).ok().click("塘边护栏").ok().says(&point.to_string());
-        anybody.get("/p/429990101201/matters.geojson").says(&civic::point::format_degrees(point.lon));
+        anybody.get(MAP).ok().click("塘边护栏").ok().says(&point.rounded_for_public().to_string());
+        anybody
+            .get("/p/429990101201/matters.geojson")
+            .says(&civic::point::format_degrees(point.rounded_for_public().lon));
     });
 }
 
@@ -185,7 +192,7 @@ fn only_pages_with_tiles_may_load_from_the_countys_tile_server() {
             anybody.get(MAP).says("县测绘队").html().contains("<image href=\"https://tiles.example/10/836/422.png\"")
         );
         assert_eq!(policy(MAP), usual.replace("img-src", "img-src https://tiles.example"));
-        assert_eq!(policy("/need?at=429990101201"), usual);
+        assert_eq!(policy("/need?at=429990101201&door=need"), usual);
         anybody.post("/map/picker", &[("map_go", "open")]).is(204);
         sent.follow().form("/layers/remove").send().is(303);
         assert_eq!(policy(MAP), usual);

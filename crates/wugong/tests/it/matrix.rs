@@ -451,6 +451,7 @@ const TABLE: &[Row] = &[
     post("/levies/{id}/photos/confirm", Who::Here(&[StaffRole::Committee, StaffRole::Facilitator])),
     get("/levies/{id}/households/{household}", Who::Here(&[StaffRole::Committee])),
     post("/levies/{id}/households/{household}", Who::Here(&[StaffRole::Committee])),
+    get("/levies/{id}/signed", Who::Here(&[StaffRole::Supervision, StaffRole::Township])),
     get("/levies/{id}/checks", Who::Here(&[StaffRole::Supervision])),
     post("/levies/{id}/checks", Who::Here(&[StaffRole::Supervision])),
     private(get("/receipts/{id}/photo", Who::Here(&[StaffRole::Committee, StaffRole::Supervision]))),
@@ -774,6 +775,7 @@ const TABLE: &[Row] = &[
     get("/s/{code}/slip", Who::Anybody),
     post("/s/{code}/pass", Who::Anybody),
     post("/s/{code}/same", Who::Anybody),
+    post("/s/{code}/unpublish", Who::Anybody),
     post("/s/{code}/withdraw", Who::Anybody),
     // The room of a meeting: names are for who keeps it
     get("/meetings/{id}/roll", Who::Here(&[StaffRole::Facilitator, StaffRole::Committee])),
@@ -928,6 +930,8 @@ const TABLE: &[Row] = &[
     get("/notifications", Who::Anywhere(&[StaffRole::Supervision, StaffRole::Township])),
     get("/notifications/print", Who::Anywhere(&[StaffRole::Supervision, StaffRole::Township])),
     post("/notifications", Who::Anywhere(&[StaffRole::Supervision, StaffRole::Township])),
+    get("/lost-phone", Who::Anywhere(&[StaffRole::Township])),
+    post("/lost-phone", Who::Anywhere(&[StaffRole::Township])),
     get("/mine", Who::SignedIn),
     get("/mine/data", Who::SignedIn),
     get("/mine/openings", Who::SignedIn),
@@ -1325,7 +1329,7 @@ impl Scene {
         let point = action(&talk, "/point/");
         let called = crate::talk::called(town, &committee);
         let doorstep = crate::doorstep::laid(town, &talk);
-        let form = town.visitor().get("/need?at=429990101201-H01").form("/need");
+        let form = town.visitor().get("/need?at=429990101201-H01&door=need").form("/need");
         let passed = town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
         let resolution = crate::resolution::resolve(&committee, &passed);
         let sheet = committee.get(&format!("{resolution}/certify")).ok().form_ending("/certify");
@@ -1392,7 +1396,7 @@ impl Scene {
         let attendance = action(&format!("{room}/roll"), "/attendance/");
         let motion = action(&format!("{room}/motions"), "/motion/").rsplit_once('/').unwrap().0.to_owned();
         let secret_motion = crate::pile::secret_motion(&keeper, &room);
-        let form = form.set("what", "塘埂塌了一截").set("where", "塘边");
+        let form = form.set("what", "塘埂缺了一截").set("where", "塘边");
         let form = form.upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(6));
         let sent = form.upload("say", "v.wav", "audio/wav", &crate::need::sound()).send();
         let code = crate::need::code_of(&sent);

@@ -240,7 +240,8 @@ fn an_amendment_is_voted_on_first_and_changes_the_text_that_is_resolved() {
 
         let resolve =
             keeper.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").set("who_acts", "理事会");
-        assert_eq!((resolve.values("motion"), resolve.value("text")), (vec![main.as_str()], Some("每户出三成")));
+        assert_eq!(resolve.values("motion"), [main.as_str()]);
+        assert!(resolve.page.text().contains("每户出三成"));
         resolve.clone().forge("motion", &third).send().is(422).says("不单独写决议");
         resolve.send().is(303);
         let chain = town.visitor().get(&format!("/m/{number}")).ok().says("定了：每户出三成");

@@ -9,8 +9,8 @@ use civic::people::standing::StaffRole;
 use store::intake::need;
 
 /// The address of the form of 柳塆.
-const HERE: &str = "/need?at=429990101201-H01";
-const HELP: &str = "/need/help?at=429990101201-H01";
+const HERE: &str = "/need?at=429990101201-H01&door=need";
+const HELP: &str = "/need/help?at=429990101201-H01&door=need";
 
 /// Half a second of silence as a phone may record it.
 pub fn sound() -> Vec<u8> {
@@ -31,7 +31,14 @@ pub fn sound() -> Vec<u8> {
 
 /// The form of a visitor with its two needed fields.
 pub fn filled(visitor: &Visitor, what: &str, spot: &str) -> Form {
-    visitor.get(HERE).ok().form("/need").set("what", what).set("where", spot)
+    let form = named(visitor.get(HERE).ok().form("/need")).set("what", what).set("where", spot);
+    // As if the form had asked, and the resident had said that nobody is in danger.
+    if app::intake::need::find_danger_words(what).is_some() { form.forge("danger", "no") } else { form }
+}
+
+/// Answers the question about the name, which only a known resident gets.
+pub fn named(form: Form) -> Form {
+    if form.values("who").is_empty() { form } else { form.set("who", "named") }
 }
 
 /// The code of the slip that a form led to.
@@ -66,11 +73,11 @@ fn the_form_of_somebody_without_a_session_may_come_back_from_the_device_and_noth
 fn anybody_raises_something_without_account_or_script_and_sees_it_by_the_slip() {
     on_both(|town| {
         let visitor = town.visitor();
-        let form = visitor.get("/p/429990101201-H01").ok().click("反映第一件事").ok();
+        let form = visitor.get("/p/429990101201-H01").ok().click("反映第一件事").ok().click("想请村里办").ok();
         form.clone().says("4月17日前答复").says("只用来办这件事");
         let asked = form.form("/need").asks().join(" ");
         assert_eq!(
-            asked, "say photo what where desk name show_surname reply phone affected",
+            asked, "say photo what where show_media name show_surname reply phone affected desk",
             "five things and what belongs to them"
         );
 
@@ -262,7 +269,7 @@ fn a_resident_is_known_by_the_roll_and_may_stay_unnamed_without_a_trace() {
         let household = town.household(town.hamlet, "葛长山");
         let resident = town.villager(town.hamlet, household, "葛长山");
         let signed = town.resident(resident);
-        let form = signed.get("/need").ok().says("柳塆").form("/need");
+        let form = signed.get("/need?door=need").ok().says("柳塆").form("/need").set("who", "named");
         assert!(!form.asks().contains(&"name"), "the roll knows the name");
         let form = form.set("what", "路灯不亮").set("where", "村口");
         let named = row(town, code_of(&form.clone().tick("show_surname", "1").send()));
@@ -273,13 +280,23 @@ fn a_resident_is_known_by_the_roll_and_may_stay_unnamed_without_a_trace() {
             [(ConsentKind::ShowSurname, Some(resident))]
         );
 
-        let form = signed.get("/need").form("/need").set("what", "有人把垃圾倒在塘边").set("where", "塘边");
+        let form = signed
+            .get("/need?door=need")
+            .form("/need")
+            .set("who", "named")
+            .set("what", "有人把垃圾倒在塘边")
+            .set("where", "塘边");
         let surname = row(town, code_of(&form.clone().set("who", "surname").send()));
         assert_eq!(surname.name.as_deref(), Some("葛"));
 
-        let form = signed.get("/need").form("/need").set("what", "会计的账不公开").set("where", "村部");
-        form.clone().set("who", "anonymous").send().is(422).says("写了名字，才能在“我的”里看到答复");
-        let unnamed = row(town, code_of(&form.set("who", "anonymous").set("reply", "slip").send()));
+        let form = signed
+            .get("/need?door=need")
+            .form("/need")
+            .set("who", "named")
+            .set("what", "村里的账不公开")
+            .set("where", "村部");
+
+        let unnamed = row(town, code_of(&form.set("who", "anonymous").send()));
         assert_eq!((unnamed.name, unnamed.resident), (None, None));
         let account = town.read(move |tx| {
             let traced = tx.fetch_number(
@@ -303,7 +320,12 @@ fn a_form_that_was_opened_for_somebody_else_says_so() {
         let (one, other) =
             (town.villager(town.hamlet, household, "葛长山"), town.villager(town.hamlet, household, "葛小妹"));
         let signed = town.resident(one);
-        let form = signed.get("/need").form("/need").set("what", "路灯不亮").set("where", "村口");
+        let form = signed
+            .get("/need?door=need")
+            .form("/need")
+            .set("who", "named")
+            .set("what", "路灯不亮")
+            .set("where", "村口");
         // In another window of the family's phone somebody else was chosen.
         let family = town.resident(other);
         let session = family.cookie(web::SESSION_COOKIE).unwrap();
@@ -333,7 +355,7 @@ fn a_helper_records_for_somebody_only_with_that_persons_consent() {
         let slip = sent.follow().ok().says("打印查询条");
         let need = row(town, code_of(&sent));
         assert_eq!((need.name.as_deref(), need.raised.to_string().as_str()), (Some("葛婆婆"), "2026-04-10"));
-        assert_eq!(need.due.as_ref().unwrap().day.to_string(), "2026-04-17", "counted from the day of entry");
+        assert_eq!(need.due.as_ref().unwrap().day.to_string(), "2026-04-15", "counted from the day of arrival");
         let given = town.read(move |tx| store::people::consent::list_by_need(tx, need.id));
         assert_eq!((given.len(), given[0].kind, given[0].helper), (1, ConsentKind::HelperActs, need.helper));
         assert_eq!(need.consent, Some(given[0].id));
@@ -372,7 +394,7 @@ fn what_nobody_has_looked_at_can_be_taken_back_with_everything_in_it() {
 #[test]
 fn a_place_is_chosen_on_the_way_down() {
     on_both(|town| {
-        let page = town.visitor().get("/need").ok().says("是哪里的事");
+        let page = town.visitor().get("/need?door=need").ok().says("是哪里的事");
         let page = page.click("官桥镇").ok().click("竹溪村").ok();
         page.form("/need");
         let page = page.click("换个地方").ok();
@@ -403,7 +425,12 @@ fn an_account_does_not_fill_the_disk_with_voice_notes() {
     on_both(|town| {
         let household = town.household(town.hamlet, "葛长山");
         let signed = town.resident(town.villager(town.hamlet, household, "葛长山"));
-        let form = signed.get("/need").form("/need").upload("say", "voice.wav", "audio/wav", &sound());
+        let form = signed.get("/need?door=need").form("/need").set("who", "named").upload(
+            "say",
+            "voice.wav",
+            "audio/wav",
+            &sound(),
+        );
         let form = form.set("reply", "sms").set("phone", "1");
         for _ in 0..30 {
             form.send().is(422);
@@ -458,7 +485,7 @@ fn a_helper_asks_for_five_things_and_is_done_within_twelve_taps() {
                 // Consent is asked of the person and not of the form; what is otherwise than usual lies folded up.
                 "helped" => None,
                 // The address of the form; it comes ticked.
-                "desk" => None,
+                "desk" | "show_media" => None,
                 "via" | "raised" => {
                     let html = page.html();
                     let (before, after) = html.split_once(&format!("name=\"{name}\"")).unwrap();

@@ -53,7 +53,8 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 25] = [
+const LATER: [(&str, &str); 26] = [
+    ("/s/{code}/unpublish", "once a raiser has allowed a photo: pressed in the story of its consent"),
     ("/layers/remove", "once there is a layer: pressed in the stories of the map"),
     ("/m/{number}/stages/{stage}/open", "once all that a stage asks for is there: pressed on the way to most things"),
     ("/defects/{id}/mended", "while something is still to be mended: pressed in the story of the acceptance"),
@@ -130,7 +131,8 @@ fn after_a_step(town: &Town, ways: &[Way]) -> Vec<Page> {
     let helper = town.staff(StaffRole::Facilitator, town.village);
     let agreed = helper.get(&format!("/helper/{}", family[1])).ok().form_ending(&family[1].to_string());
     agreed.set("agreed", "spoken").tick("lasting", "1").send().is(303);
-    pages.push(helper.get("/need").follow().ok());
+    pages.push(helper.get("/need?door=need").follow().ok());
+    pages.extend([&town.visitor(), &own].map(|who| who.get("/need?at=429990101201-H01&door=need").ok()));
     let import = who("/roll/import").get("/roll/import?village=429990101201").ok().form("/roll/import");
     let table = "塆\t户\t姓名\t成年\n柳塆\t北巷1号\t葛北一\t是";
     pages.push(import.set("table", table).set("extent", "additions").send());

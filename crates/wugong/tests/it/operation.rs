@@ -157,16 +157,17 @@ fn two_servers_on_one_postgresql_are_one_county() {
         let (first, second) = (servers[turn % 2], servers[(turn + 1) % 2]);
         // Both have kept the page as it is.
         for server in servers {
-            assert_eq!(get(server, "/record", "lang=en").status, 200);
+            assert_eq!(get(server, "/api/v1/matters", "").status, 200);
         }
         let client = format!("10.1.{}.1", turn);
         let form = need(u128::try_from(turn).unwrap() + 1, "the+lane+floods");
         let send = |server: &Server| ask(&server.address, "POST", "/need", &[("x-forwarded-for", &client)], &form);
         let sent = send(first);
         assert_eq!(sent.status, 303, "{}", sent.body);
-        let written = number("SELECT COUNT(*) FROM entry WHERE county_id = $1");
-        let page = get(second, "/record", "lang=en").body;
-        assert!(entries_on(&page) >= written, "turn {turn}: {written} entries are written\n{page}");
+        let title = format!("lane-{turn}-floods");
+        publish_matter(&db, county, &title, turn);
+        let page = get(second, "/api/v1/matters", "").body;
+        assert!(page.contains(&title), "turn {turn}\n{page}");
         let again = send(second);
         assert_eq!((again.status, again.header("location")), (303, sent.header("location")));
     }
@@ -190,18 +191,26 @@ fn two_servers_on_one_postgresql_are_one_county() {
     assert_eq!(verified.code, 0, "{verified:?}");
 }
 
-/// Sealed and waiting entries that the page of the record speaks of, in English.
-fn entries_on(page: &str) -> i64 {
-    let text = page.replace(['\u{2068}', '\u{2069}', ','], "");
-    let number = |before: &str| -> i64 {
-        let found = text.find(before).map(|at| &text[..at]);
-        let word = found.and_then(|text| text.rsplit(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty()));
-        word.map_or(0, |word| word.parse().unwrap_or(0))
-    };
-    number(" lines sealed")
-        + number(" line sealed")
-        + number(" more were just written")
-        + number(" more was just written")
+/// Writes a public matter past both servers, as a third one would.
+fn publish_matter(db: &Db, county: civic::id::CountyId, title: &str, turn: usize) {
+    let (title, turn) = (title.to_owned(), u32::try_from(turn).unwrap());
+    let millis = std::time::UNIX_EPOCH.elapsed().unwrap().as_millis();
+    let now = civic::time::Timestamp::from_millis(i64::try_from(millis).unwrap());
+    db.write_blocking(county, move |tx| {
+        let (mut chance, today) =
+            (crate::town::Seeded::new(turn.into()), civic::time::CountyTimeZone::china().local_day_of(now));
+        let mut deed = store::UnitOfWork::new(tx, civic::record::Actor::ANONYMOUS_OR_SYSTEM, now, today, &mut chance);
+        let place = store::people::place::get_root(deed.tx)?.id;
+        let number =
+            civic::lifecycle::code::PublicNumber::parse(&format!("ZX-{}-{}", today.year(), 900 + turn)).unwrap();
+        let kinds = [civic::lifecycle::matter::Category::Drainage];
+        let matter =
+            civic::lifecycle::matter::create_public_matter(deed.new_id(), place, &title, &kinds, number, today)
+                .unwrap();
+        deed.insert(&matter, civic::record::AuditVerb::Create)?;
+        deed.finish(())
+    })
+    .unwrap();
 }
 
 #[test]

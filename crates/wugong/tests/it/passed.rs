@@ -46,7 +46,7 @@ impl Passed {
 /// The words that the committee published of the first slip.
 pub const PUBLIC_TEXT: &str = "西巷一下雨就淹，水排不出去";
 /// The words of the motion.
-pub const MOTION: &str = "修西巷水泥路180米，两边做排水沟。";
+pub const MOTION: &str = "修西巷水泥路180米，两边做排水沟，这期最多200万元，连同以后各期905万元。";
 
 impl Town {
     /// A matter of 柳塆 about which `body` voted on that day: 48 households on the roll, 39 came, so many were in favour, two abstained.

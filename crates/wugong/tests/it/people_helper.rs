@@ -143,9 +143,9 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         helper.get(&ask).ok().form(&ask).set("agreed", "spoken").tick("lasting", "1").send().is(303);
 
         // Acting for somebody, the form asks for no second consent, and what is raised is the person's.
-        let form = helper.get("/need?at=429990101201-H01").is(303).follow().ok().form("/need/help");
+        let form = helper.get("/need?at=429990101201-H01&door=need").is(303).follow().ok().form("/need/help");
         assert!(!form.asks().contains(&"helped"));
-        let form = form.set("what", "一下雨巷子就淹").set("where", "西巷口").set("reply", "site");
+        let form = form.set("who", "named").set("what", "一下雨巷子就淹").set("where", "西巷口").set("reply", "site");
         let code = code_of(&form.send().is(303));
         let need = row(town, code);
         let given = town.read(move |tx| store::people::consent::list_by_resident(tx, elder));
@@ -161,9 +161,15 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         own.get(&format!("/s/{}", code.to_digit_string())).ok().says("月底前清沟");
 
         // What the person raises alone is nothing of the helper's.
-        let form = own.get("/need").ok().form("/need").set("what", "网格员总不来").set("where", "西巷");
+        let form = own
+            .get("/need?door=need")
+            .ok()
+            .form("/need")
+            .set("who", "named")
+            .set("what", "总没人上门")
+            .set("where", "西巷");
         let alone = code_of(&form.send().is(303));
-        helper.get("/mine").ok().hides("网格员总不来");
+        helper.get("/mine").ok().hides("总没人上门");
 
         // Taken back, it ends on the helper's next page; what was raised stays the person's.
         let data = own.get("/mine/data").ok();
@@ -171,10 +177,10 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         let forms = data.forms().into_iter().filter(|f| f.action == "/mine/consent");
         let mut forms = forms.filter(|f| f.values("consent") == [consent.as_str()]);
         forms.next().unwrap().press("consent", &consent).is(303);
-        let form = helper.get("/need/help?at=429990101201-H01").ok().form("/need/help");
+        let form = helper.get("/need/help?at=429990101201-H01&door=need").ok().form("/need/help");
         assert!(form.asks().contains(&"helped"), "a helper without a consent has to ask again");
         helper.get("/mine").ok().hides("葛长山").hides("一下雨巷子就淹");
-        own.get("/mine").ok().says("一下雨巷子就淹").says("网格员总不来");
+        own.get("/mine").ok().says("一下雨巷子就淹").says("总没人上门");
 
         // The helper's office ends and the account is closed: the person still gets in, by card and by phone.
         let yesterday = town.today().plus_days(-1);
@@ -196,7 +202,7 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         person.form_ending("/phone").set("phone", phone).send().is(303);
         let by_phone = town.visitor();
         crate::people_sign_in::sign_in(town, &by_phone, phone).is(303);
-        by_phone.get("/mine").ok().says("一下雨巷子就淹").says("网格员总不来");
+        by_phone.get("/mine").ok().says("一下雨巷子就淹").says("总没人上门");
         town.visitor().get(&format!("/s/{}", alone.to_digit_string())).ok();
         assert_eq!(town.verify().problems, []);
     });

@@ -127,7 +127,13 @@ fn a_surname_and_a_number_are_taken_back_at_any_time_and_the_answer_is_still_bro
     on_both(|town| {
         let (visitor, _) = somebody(town);
         let number = "13900005678";
-        let form = visitor.get("/need").ok().form("/need").set("what", "一下雨巷子就淹").set("where", "西巷口");
+        let form = visitor
+            .get("/need?door=need")
+            .ok()
+            .form("/need")
+            .set("who", "named")
+            .set("what", "一下雨巷子就淹")
+            .set("where", "西巷口");
         let form = form.tick("show_surname", "1").set("reply", "sms").set("phone", number);
         let code = code_of(&form.send().is(303));
         let committee = town.staff(StaffRole::Committee, town.village);

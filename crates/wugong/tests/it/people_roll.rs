@@ -355,7 +355,7 @@ fn a_phone_is_noted_shared_by_a_family_and_replaced() {
             })
         };
         assert_eq!(serves(PHONE).len(), 2);
-        note(young, "13900009999").is(303);
+        crate::harm_do::approve(town, note(young, "13900009999"), "/phone").is(303);
         assert_eq!((serves(PHONE).len(), serves("13900009999").len()), (1, 1));
         assert!(town.verify().problems.is_empty());
     });

@@ -34,7 +34,10 @@ pub fn add(who: &Visitor, page: &str, side: &str, jpeg: &[u8]) {
 
 /// Sends a form with a photo, gives the need a point and sorts it. Returns the need and the page of its matter.
 fn sorted(town: &Town, who: &Visitor, form: Form) -> (Need, String) {
-    let one = Need { point: GeoPoint::parse("113.9123, 29.97"), ..sent(town, &with(form, &photo(10))) };
+    let one = Need {
+        point: GeoPoint::parse("113.912, 29.97"),
+        ..sent(town, &with(form.tick("show_media", "1"), &photo(10)))
+    };
     let one = town.deed(move |deed| deed.update(&one, AuditVerb::Change));
     sort(who, &one, "塘边护栏", "护栏断了一截。").is(303);
     let id = one.matter;
@@ -70,7 +73,7 @@ fn a_picture_a_voice_or_a_sentence_is_enough_for_a_need_an_idea_and_a_fault() {
             form().send().is(422).says("拍一张");
             [with(form(), &photo(1)), form().set(text, "坏了"), form().upload("say", "v.wav", "audio/wav", &sound())]
         };
-        for (query, door) in [("", NeedEntryPoint::Need), ("&door=idea", NeedEntryPoint::Idea)] {
+        for (query, door) in [("&door=need", NeedEntryPoint::Need), ("&door=idea", NeedEntryPoint::Idea)] {
             for form in ways(&format!("/need?at=429990101201-H01{query}"), "/need", "what") {
                 assert_eq!(sent(town, &form).door, door);
             }
@@ -208,7 +211,7 @@ fn my_data_names_photo_and_point_and_an_erasure_takes_them_off_the_matter() {
         let (need, page) = sorted(town, &who, filled(&own, "", ""));
         publishing(&who, &need).tick("show_photo", "1").tick("show_point", "1").send().is(303);
         add(&who, &page, "after", &photo(99));
-        own.get("/mine/data").ok().says("有照片").says("113.912300");
+        own.get("/mine/data").ok().says("有照片").says("113.912000");
         own.get("/mine/erase").form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
         town.visitor().get(&format!("{page}/photo/1")).is(404);
         town.visitor().get(&format!("{page}/photo/2")).ok();

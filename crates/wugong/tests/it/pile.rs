@@ -312,7 +312,11 @@ fn photographed_questionnaires_become_answers_unless_they_were_answered_on_the_p
         send(&keeper, &pile, &first).is(303);
         send(&keeper, &pile, &paper.photo(&steps([3, 3, 3, 2], 2), 2)).is(303);
         let both = paper.photo(&steps([1, 1, 1, 1], 3).mark_answer(0, 0, PenMarkKind::Tick), 3);
-        let page = send(&keeper, &pile, &both).is(303).follow().ok().says("有1份勾了“在手机上答过”");
+        send(&keeper, &pile, &both).is(303);
+        // The first sheet's third item has no tick. A person sees its row, and finds a mark beside the second box.
+        let asked = keeper.get(&format!("{pile}?ask=next")).ok().says("这一题的格子都是空的");
+        let page =
+            asked.form_ending("/settle").press("mark", "step-2").is(303).follow().ok().says("有1份勾了“在手机上答过”");
         let picks = || {
             let sql = "SELECT picks FROM survey_choice WHERE county_id = $1 ORDER BY picks";
             town.read(move |tx| tx.fetch_all::<(String,)>(sql, &[]))
@@ -328,7 +332,7 @@ fn photographed_questionnaires_become_answers_unless_they_were_answered_on_the_p
         form.send().is(303).follow().ok().says("记上了2个");
         form.send().is(303);
         send(&keeper, &pile, &first).is(422).says("已经收过了");
-        assert_eq!((picks(), kept(town)), (vec!["3332".to_owned(), "5401".to_owned()], (0, 0)));
+        assert_eq!((picks(), kept(town)), (vec!["3332".to_owned(), "5421".to_owned()], (0, 0)));
 
         let again = send(&keeper, &pile, &paper.photo(&steps([5, 4, 0, 1], 1), 9)).is(303).follow().ok();
         press(&again.says("笔迹跟另一张一样"), "remove", "all");

@@ -159,7 +159,7 @@ fn a_slip_that_staff_typed_says_not_yet_but_cannot_confirm() {
     on_both(|town| {
         let who = committee(town);
         let form = who
-            .get("/need/help?at=429990101201-H01")
+            .get("/need/help?at=429990101201-H01&door=need")
             .ok()
             .form("/need/help")
             .set("what", "巷口有个大坑")

@@ -14,8 +14,9 @@ fn words() -> Locale {
 fn the_page_of_the_record_shows_how_much_is_sealed_and_the_last_seal() {
     on_both(|town| {
         let visitor = town.visitor();
-        visitor.get("/record").ok().says("还没有一笔记录").says("8笔刚记下");
         town.seal();
+        visitor.get("/record").ok().says("还没有记录");
+        town.at("2026-04-13 0:01");
         let head = town.verify().head.unwrap();
         let page = visitor.get("/record").ok().says("已封存8笔").says("可以向他们要");
         assert!(page.text().replace(' ', "").contains(&head), "{}", page.text());

@@ -75,3 +75,12 @@ fn a_backup_of_the_release_is_restored_without_what_must_not_lie_there() {
         none_shows(&seen, &unnamed.into_iter().map(|(id,)| id).collect::<Vec<_>>());
     });
 }
+
+/// `schema-0447.zip` is the same county, migrated to schema 0447 and saved there.
+#[test]
+fn a_backup_of_schema_0447_is_restored_and_verifies() {
+    crate::trouble::on_empty("schema_0447", |_, place, url| {
+        runs(place, &["restore", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/schema-0447.zip"), "--database", url]);
+        runs(place, &["verify", "--database", url]);
+    });
+}

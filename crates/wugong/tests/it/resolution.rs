@@ -21,7 +21,7 @@ pub fn committee(town: &Town) -> Visitor {
 /// The committee makes the resolution of a passed motion; the path of its page.
 pub fn resolve(who: &Visitor, passed: &Passed) -> String {
     let form = who.get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
-    assert_eq!(form.value("text"), Some(MOTION), "the words that people raised their hands for stand there already");
+
     // The sum leaves room for the several projects that stories set up on one resolution.
     let made = form
         .set("sum", "2000000")
@@ -271,23 +271,25 @@ fn a_posting_is_corrected_with_both_texts_in_public_and_a_correction_of_substanc
         town.at("2026-04-20 10:00");
         let form = || who.get(&format!("{posting}/correct")).ok().form_ending("/correct");
         form().set("reason", "错字").set("substantial", "no").send().is(422).says("和原来写的一样");
-        let other = MOTION.replace("180米", "160米");
+        let shorter = form().set("text", &MOTION.replace("180米", "160米")).set("reason", "长度写错了");
+        shorter.set("substantial", "yes").send().is(422).says("得重新表决");
+        let other = MOTION.replace("西巷", "西港");
         form().set("text", &other).set("substantial", "yes").send().is(422).says("这里要写");
-        form().set("text", &other).set("reason", "面积写错了").send().is(422).says("请选一个").says("160米");
+        form().set("text", &other).set("reason", "面积写错了").send().is(422).says("请选一个").says("西港");
 
         let slip = MOTION.replace("水泥路", "水泥路面");
-        let changed = slip.replace("180米", "160米");
+        let changed = slip.replace("西巷", "西港");
         form().set("text", &slip).set("reason", "漏了一个字").set("substantial", "no").send().is(303);
         let anybody = town.visitor();
         anybody.get(&posting).ok().says("4月13日到4月28日").says("漏了一个字");
 
-        form().set("text", &changed).set("reason", "长度写错了").set("substantial", "yes").send().is(303);
-        let page = anybody.get(&posting).ok().says("4月13日到5月5日").says("长度写错了").says("天数从头算");
+        form().set("text", &changed).set("reason", "地名写错了").set("substantial", "yes").send().is(303);
+        let page = anybody.get(&posting).ok().says("4月13日到5月5日").says("地名写错了").says("天数从头算");
         let html = page.html();
-        assert!(html.contains("<del>180</del><ins>160</ins>"), "both numbers can be seen");
+        assert!(html.contains("<del>巷</del><ins>港</ins>"), "both spellings can be seen");
         assert!(html.contains("<ins>面</ins>"), "the first correction too");
         let number = page.links(&passed.number);
-        anybody.get(&number[0]).ok().says("公示改正过一次").says("长度写错了");
+        anybody.get(&number[0]).ok().says("公示改正过一次").says("地名写错了");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -605,10 +607,9 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
         let form = || who.get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
         let form = || form().set("who_acts", "村委会");
         for (typed, sentence) in nonsense() {
-            for field in ["text", "who_acts"] {
-                let wrong = form().set(field, &typed).send().is(422).says(sentence);
-                assert_eq!(wrong.form_ending("/resolve").value(field), Some(typed.as_str()), "{field}");
-            }
+            form().forge("text", &format!("{typed}路")).send().is(422);
+            let wrong = form().set("who_acts", &typed).send().is(422).says(sentence);
+            assert_eq!(wrong.form_ending("/resolve").value("who_acts"), Some(typed.as_str()));
         }
         for typed in NO_DAYS {
             for field in ["deadline", "effective_on"] {
@@ -620,7 +621,7 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
         form().set("effective_on", "2026-04-11").send().is(422).says("不能早于4月12日");
         let mut forged = form().forge("motion", "x\u{0}").send();
         forged = forged.is(422).says("请选一个");
-        assert_eq!(forged.form_ending("/resolve").value("text"), Some(MOTION));
+        forged.says(MOTION);
         let made = form()
             .set("deadline", "２０２６年６月３０日")
             .set("who_acts", "村委会🚧")
@@ -723,5 +724,18 @@ fn nonsense_in_an_objection_or_its_answer_is_said_beside_its_field_and_nothing_t
         late.says("已经答复过了");
         anybody.get(&posting).ok().says("沟加深。").hides("换一句。");
         assert!(town.verify().problems.is_empty());
+    });
+}
+
+#[test]
+fn a_resolution_has_the_words_and_the_sum_that_were_voted() {
+    on_both(|town| {
+        town.at("2026-04-12 21:00");
+        let passed = town.passed(DecisionBody::GroupMeeting, DAY, 35);
+        let form = committee(town).get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
+        let form = form.set("who_acts", "村委会");
+        form.clone().forge("text", "修两条路，每户交一百元").send().is(422).says("不是大家表决的原话");
+        form.clone().set("sum", "180").send().is(422).says("没有这个钱数");
+        form.forge("text", MOTION).set("sum", "200万").send().is(303).follow().ok().says(MOTION);
     });
 }

@@ -242,6 +242,12 @@ fn a_one_time_link_links_an_account_that_needs_no_password() {
         let site = Site::new(town);
         let (link, browser) =
             (one_time_link(town, town.staff_account(StaffRole::Committee, town.village)), site.browser());
+        // A provider that ignores `max_age` answers with whoever signed in there earlier.
+        let earlier: Change = |_, claims| claims["auth_time"] = json!(claims["iat"].as_i64().unwrap() - 180);
+        site.by_link(&browser, &link, "绑定政务账号", earlier).is(403).says("早先的登录");
+        site.by_link(&browser, &link, "绑定政务账号", |_, claims| claims["auth_time"] = json!(null))
+            .is(403)
+            .says("auth_time");
         assert_eq!(site.by_link(&browser, &link, "绑定政务账号", |_, _| {}).is(303).location(), "/work");
         site.browser().get(&link).is(409);
         let (at, today, now) = (town.township, town.today(), town.now());

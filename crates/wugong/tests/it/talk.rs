@@ -284,3 +284,19 @@ fn a_talk_that_nobody_ended_is_held_by_its_points_or_lapses() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn a_yard_bears_its_hosts_name_after_one_tap_and_he_is_told() {
+    on_both(|town| {
+        let host = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "柳建平");
+        let keeper = town.staff(StaffRole::Facilitator, town.village);
+        let stopped = call_form(&keeper, "").set("venue", "柳建平家稻场").send().is(422);
+        let agrees = |form: &Form| form.buttons().contains(&("named_agreed", "1"));
+        let talk = page_of(stopped.forms().into_iter().find(agrees).unwrap().press("named_agreed", "1"));
+        town.visitor().get(&talk).ok().says("柳建平家稻场");
+        town.resident(host).get("/mine").ok().says("当面同意公开名字");
+        note(&keeper, &talk, "不能罚款，罚款不合法").send().is(303);
+        let blamed = note(&keeper, &talk, "柳建平最懒").forge("named_agreed", "1").send().is(422);
+        assert!(!blamed.forms().iter().any(agrees));
+    });
+}

@@ -7,7 +7,7 @@
 //!     on_both(|town| {
 //!         town.at("2026-04-12 19:30");
 //!         let visitor = town.visitor();
-//!         let saved = visitor.get("/need").form("/need").set("text", "一下雨巷子就淹").send();
+//!         let saved = visitor.get("/need?door=need").form("/need").set("who", "named").set("text", "一下雨巷子就淹").send();
 //!         saved.follow().says("凭号");
 //!         let committee = town.staff(StaffRole::Committee, town.village);
 //!         committee.get("/needs").says("巷子");

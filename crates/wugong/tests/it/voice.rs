@@ -37,7 +37,7 @@ fn write_down(town: &Town, handler: &Visitor, href: &str) {
 fn a_need_and_a_fault_are_a_recording_alone() {
     on_both(|town| {
         let (anybody, who) = (town.visitor(), committee(town));
-        let need = row(town, code_of(&spoken(&anybody, "/need?at=429990101201-H01").send().is(303)));
+        let need = row(town, code_of(&spoken(&anybody, "/need?at=429990101201-H01&door=need").send().is(303)));
         assert_eq!((need.place, &need.what, &need.spot), (town.hamlet, &None, &None));
         write_down(town, &who, &format!("/needs/{}", need.id));
 

@@ -91,7 +91,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       poll.chosen poll.lot practice_base.theme practice_base.links prior_step.body project.nature project.purpose
       promise.source promise.shelf responsibility.subject responsibility.role
       bill.way bill.item bill.sign_order
-      levy.aim levy.changes levy.nature levy.proposer levy.rest_use due.opinion due.signed
+      levy.aim levy.changes levy.nature levy.proposer levy.rest_use due.opinion due.signed due.signer
       danger alert meeting.caller point.became
       cashbook cash_cell hold movement.item movement.cause movement.month till.digits
       month_end.month month_end.verdict month_end_till

@@ -34,7 +34,7 @@ fn collect_texts_to_moderate(merged: &mut MergedOfflineEvents) -> Vec<(&mut Stri
     let opening = &mut merged.opening;
     let mut all: Vec<_> =
         opening.chair.iter_mut().chain(&mut opening.recorder).map(|name| (name, SIGNER_NAME_MODERATION_RULE)).collect();
-    all.extend(opening.venue.as_mut().map(|venue| (venue, ("said", VENUE_CHARS_MAX))));
+    all.extend(opening.venue.as_mut().map(|venue| (venue, ("host", VENUE_CHARS_MAX))));
     for step in &mut merged.steps {
         match &mut step.act {
             ReplayAction::Observer(text) => all.push((text, ("private", OBSERVER_NAME_CHARS_MAX))),
@@ -55,7 +55,7 @@ fn collect_texts_to_moderate(merged: &mut MergedOfflineEvents) -> Vec<(&mut Stri
             }
             ReplayAction::Point { said, .. } => {
                 all.push((&mut said.text, ("said", POINT_TEXT_CHARS_MAX)));
-                all.extend(said.by.as_mut().map(|by| (by, ("said", OFFICER_NAME_CHARS_MAX))));
+                all.extend(said.by.as_mut().map(|by| (by, ("host", OFFICER_NAME_CHARS_MAX))));
             }
             _ => {}
         }
@@ -80,7 +80,7 @@ pub fn moderate_texts(
     for (text, (reach, max)) in all {
         let alarms = |text: &str| {
             let found = if reach == "private" { Vec::new() } else { find_harmful_content(text, &known) };
-            found.into_iter().filter(|alarm| reach == "said" || alarm.harm != HarmKind::Name).collect::<Vec<_>>()
+            found.into_iter().filter(|alarm| reach != "signed" || alarm.harm != HarmKind::Name).collect::<Vec<_>>()
         };
         let cleaned = |text: &str| {
             if max > VENUE_CHARS_MAX { text::parse_multiline_text(text, max) } else { text::parse_line(text, max) }.ok()

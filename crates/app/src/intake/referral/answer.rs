@@ -50,6 +50,9 @@ pub fn answer_need_and_notify(
     form: &AnswerForm<'_>,
 ) -> Result<Matter> {
     let done = referral::answer_need_as_handler(uow, by, id, form)?.map_err(|faults| refusals_to_error(&faults))?;
+    for (need, _) in &done.needs {
+        crate::intake::need::check_handler_is_not_named(uow, need)?;
+    }
     // The resident's language is not known, so use Chinese.
     let zh = app.locale(Lang::Zh);
     for (need, one) in &done.needs {

@@ -1,4 +1,5 @@
 nav-complaints = Complaints
+nav-lost-phone = Lost phone
 desk-village = village committee
 desk-township = township
 desk-county = county

@@ -1,11 +1,11 @@
 # Photos
 need-photo = Take a photo
-need-photo-hint = Show the place only. Handlers see it first and may publish it, unless it is a complaint.
+need-photo-hint = Show the place only. Only handlers see it, unless you allow more.
 need-photo-alt = The photo that came with it
 need-photo-came = Your photo is with it. We removed its time, location and phone model.
 need-pictured = (a photo)
 need-more-unnamed = Add a name or phone (optional)
-need-more-named = It goes with a name. Change that, or how we answer
+need-more-named = Change how we answer
 need-suggest-title = Suggest an idea
 need-help-suggest-title = Suggest an idea for somebody
 need-suggest-what = Your idea

@@ -107,6 +107,8 @@ provider-down = { $name } cannot be reached just now. Sign in with your password
 provider-refused = { $name } did not confirm who you are. Try again, or sign in with your password.
 provider-unlinked = { $name } knows you, but is not linked to an account here. Sign in with your password and link it under Two-step sign-in. Without a password, ask the township or county for a link.
 provider-unconfirmed = Sign in anew at { $name }, with the account that you linked.
+provider-stale = Nothing was linked: { $name } used an earlier sign-in, which may be somebody else's. Sign out there, then link again.
+provider-no-time = Nothing was linked: { $name } did not say when you signed in. Ask its administrator to send auth_time in the token.
 
 # Refusals
 refusal-credential-code-format = A code from the app has 6 digits, and a recovery code has 16.

@@ -1,11 +1,11 @@
 # 照片
 need-photo = 拍一张
-need-photo-hint = 只拍地方。先只给办事的人看，他们看过可能公开；说干部的不公开。
+need-photo-hint = 只拍地方。只给办事的人看，您同意了才能公开。
 need-photo-alt = 反映的人拍的照片
 need-photo-came = 照片也在。照片里记的时间、位置和手机型号都去掉了。
 need-pictured = （一张照片）
 need-more-unnamed = 留名字、留电话（不留也行）
-need-more-named = 会写上名字。不想写，或换个答复办法
+need-more-named = 换个答复办法
 need-suggest-title = 出个主意
 need-help-suggest-title = 替人出个主意
 need-suggest-what = 您的主意

@@ -107,6 +107,8 @@ provider-down = { $name }现在连不上。请用密码登录，或者过一会�
 provider-refused = { $name }没能确认是您。请再试一次，或者用密码登录。
 provider-unlinked = 您的{ $name }还没有绑定这里的账号。请先用密码登录，在“两步验证”里绑定；没有密码的，请乡镇或县里发一个链接。
 provider-unconfirmed = 请用绑定的那个{ $name }重新登录一次。
+provider-stale = 没有绑定：{ $name }用的是早先的登录，可能是别人的。请先在{ $name }退出，再来绑定。
+provider-no-time = 没有绑定：{ $name }没有说明您是什么时候登录的。请管理员让它在令牌里带上auth_time。
 
 # 办不了的原因
 refusal-credential-code-format = 动态码是6个数字，备用码是16个数字。

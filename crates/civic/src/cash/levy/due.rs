@@ -147,6 +147,8 @@ pub struct HouseholdLevyDue {
     /// if the levy ended.
     pub heads: Vec<HouseholdMember>,
     pub signature: Option<HouseholdSignature>,
+    /// A keyed digest of the sign-in that signed online. Only that sign-in sees and changes the opinion.
+    pub signer: Option<String>,
     /// Money and days waived by a meeting, including days converted into money.
     pub less: MoneyAndDays,
     /// Money owed in place of days, at the household's request.
@@ -245,6 +247,7 @@ impl HouseholdLevyDue {
             household,
             heads: Vec::new(),
             signature: None,
+            signer: None,
             less: MoneyAndDays::default(),
             instead: Fen::default(),
             version: 1,
@@ -323,7 +326,7 @@ impl HouseholdLevyDue {
         if own(&self.signature) && !own(&signature) {
             return Err(LevyRefusal::SignedOwn);
         }
-        Ok(Self { signature, ..self.clone() })
+        Ok(Self { signature, signer: None, ..self.clone() })
     }
 
     /// Clears members, exemption codes and signature once the levy has ended.
@@ -335,6 +338,7 @@ impl HouseholdLevyDue {
         Self {
             heads: Vec::new(),
             signature: None,
+            signer: None,
             less: MoneyAndDays::default(),
             instead: Fen::default(),
             id: kept.id,
@@ -391,6 +395,9 @@ impl Auditable for HouseholdLevyDue {
         if let Some(HouseholdSignature { opinion, how, on, asked_by }) = &self.signature {
             let _ =
                 write!(all, "\n{} {} {on} {}", opinion.as_str(), how.as_str(), asked_by.as_deref().unwrap_or_default());
+        }
+        if let Some(signer) = &self.signer {
+            let _ = write!(all, "\n{signer}");
         }
         sheet.write_text_digest("part", &all);
     }

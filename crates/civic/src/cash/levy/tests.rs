@@ -264,6 +264,7 @@ fn household(heads: Vec<HouseholdMember>) -> HouseholdLevyDue {
         household: id(4),
         heads,
         signature: None,
+        signer: None,
         less,
         instead,
         version: 1,

@@ -45,6 +45,9 @@ str_enum! {
         /// Leave the meeting open, to be finished on the website.
         StayOpen = "stay_open",
         Close = "close",
+        /// All points were read back, and the yard agreed.
+        Agreed = "agreed",
+        NotAgreed = "not_agreed",
     }
 }
 
@@ -112,6 +115,13 @@ pub enum MergeConflictKind {
         one: String,
         other: String,
     },
+    /// Two phones noted similar motions. Each comes with its phone's votes in favour, if it counted them.
+    AlikeMotions {
+        one: (String, Option<i64>),
+        other: (String, Option<i64>),
+    },
+    /// One phone says that the yard agreed to all points, and another phone with points of its own does not.
+    ReadBack,
     Count {
         motion: String,
         pile: Option<char>,

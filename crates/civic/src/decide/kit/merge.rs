@@ -284,6 +284,23 @@ pub(super) fn is_file_uploaded(phones: &[PhoneUpload], sha256: &[u8; 32]) -> boo
     phones.iter().any(|phone| phone.files.contains(sha256))
 }
 
+/// Whether the yard agreed to all points of a talk. If the phones differ on that, a person is asked.
+fn confirm_read_back(all: &[TimedOfflineEvent<'_>], desk: &mut MergeConflictCollector<'_>) -> bool {
+    let mut by_phone: BTreeMap<KitId, bool> = BTreeMap::new();
+    for one in all {
+        match one.what {
+            OfflineEventPayload::Close { agreed } => drop(by_phone.insert(one.kit, *agreed)),
+            OfflineEventPayload::Point(_) => drop(by_phone.entry(one.kit).or_default()),
+            _ => {}
+        }
+    }
+    let (some, every) = (by_phone.values().any(|agreed| *agreed), by_phone.values().all(|agreed| *agreed));
+    let ways = [SimpleConflictResolution::NotAgreed, SimpleConflictResolution::Agreed];
+    some && (every
+        || desk.register_and_get_resolution("agreed", MergeConflictKind::ReadBack, &ways)
+            == SimpleConflictResolution::Agreed)
+}
+
 /// Builds the step that closes the meeting. If the quorum is not met, the user must confirm, because closing cannot be
 /// undone.
 fn build_close_step(
@@ -300,7 +317,9 @@ fn build_close_step(
     if !called.is_none_or(Meeting::is_convened_or_open) {
         // Record the participants' approval even if a background job has closed the informal meeting meanwhile.
         let agreed = all.iter().find(|one| !formal && *one.what == OfflineEventPayload::Close { agreed: true });
-        return agreed.map(|one| one.build_replay_step(ReplayAction::Close { agreed: true }));
+        return agreed
+            .filter(|_| confirm_read_back(all, desk))
+            .map(|one| one.build_replay_step(ReplayAction::Close { agreed: true }));
     }
     let closing = pick_opening_or_closing_event(
         all.iter().filter(|one| matches!(one.what, OfflineEventPayload::Close { .. })),
@@ -322,6 +341,7 @@ fn build_close_step(
             return None;
         }
     }
-    let agreed = closing.is_some_and(|one| *one.what == OfflineEventPayload::Close { agreed: true });
+    let says_agreed = |one: &TimedOfflineEvent<'_>| *one.what == OfflineEventPayload::Close { agreed: true };
+    let agreed = if formal { closing.is_some_and(says_agreed) } else { confirm_read_back(all, desk) };
     Some(closing.or(all.last())?.build_replay_step(ReplayAction::Close { agreed }))
 }

@@ -53,7 +53,16 @@ fn collect_motions(
         let same = near().find(|known| (&known.text, known.item, known.mode) == (&own.text, own.item, own.mode));
         let twin = on_pages.map(|motion| motion.id.uuid()).or(same.map(|known| known.key)).or_else(|| {
             let known = near().find(|known| is_similar_text(&known.text, &own.text))?;
-            let about = MergeConflictKind::Alike { one: known.text.clone(), other: own.text.clone() };
+            let with_count = |moved: &OfflineMotion| {
+                let in_favour = all.iter().rev().find_map(|one| match one.what {
+                    OfflineEventPayload::Count { motion, counting, pile: None } if *motion == moved.key => {
+                        Some(counting.tally.in_favour.units)
+                    }
+                    _ => None,
+                });
+                (moved.text.clone(), in_favour)
+            };
+            let about = MergeConflictKind::AlikeMotions { one: with_count(known), other: with_count(&own) };
             let ruling = desk.register_and_get_resolution(
                 &format!("alike-{}", own.key),
                 about,

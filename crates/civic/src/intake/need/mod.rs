@@ -151,7 +151,7 @@ pub struct ReplyDeadline {
 }
 
 impl ReplyDeadline {
-    /// Computes the deadline from the rule in force, counting from the day of entry. `path` is the place and its
+    /// Computes the deadline from the rule in force, counting from the day of arrival. `path` is the place and its
     /// ancestors.
     pub fn from_rules(rules: &Rules, path: &[PlaceId], today: Day) -> Option<Self> {
         let force = rules.rules_in_force_at(path, today);
@@ -292,6 +292,10 @@ refusals! {
         DeskMissing => Invalid("refusal-need-desk-missing").field("desk"),
         /// The answer to a complaint may not be delivered by village staff.
         ReplyCarried => Invalid("refusal-need-reply-carried").field("reply"),
+        /// The need names the person who wants to handle it.
+        HandlerNamed => Forbidden("refusal-need-handler-named"),
+        /// The resident has not allowed the photo and the map point to be published.
+        MediaPrivate => Conflict("refusal-need-media-private"),
         /// The need cannot be escalated to that level.
         NotPassed => Conflict("refusal-need-not-passed").field("desk"),
         /// A private case can only go to mediation or legal proceedings.

@@ -29,6 +29,7 @@ entity_table! {
             less_quarters: mutable = one.less.days.to_quarter_days(),
         } => MoneyAndDays { money, days: Workdays::from_quarter_days(less_quarters) },
         instead: mutable "instead_fen",
+        signer: mutable,
         version: fixed,
     }
 }

@@ -199,3 +199,18 @@ pub fn list_recent_resolutions(
         args![village, from],
     )
 }
+
+/// Whether a levy runs in a village, or one of its projects still waits for pledged money.
+pub fn is_collection_running(tx: &mut Tx<'_>, village: civic::id::PlaceId) -> Result<bool> {
+    let found = tx.fetch_number(
+        sql!(
+            "SELECT CAST(1 AS BIGINT) FROM place p JOIN levy l ON l.county_id = p.county_id AND l.place_id = p.id
+             WHERE p.county_id = $1 AND p.village_id = $2 AND l.state NOT IN ('draft', 'closed', 'ended')
+             UNION ALL SELECT CAST(1 AS BIGINT) FROM place p JOIN project j ON j.county_id = p.county_id AND j.place_id = p.id
+                 JOIN contribution c ON c.county_id = j.county_id AND c.project_id = j.id
+             WHERE p.county_id = $1 AND p.village_id = $2 AND c.kind = 'cash' AND c.state = 'pledged' LIMIT 1"
+        ),
+        args![village],
+    )?;
+    Ok(found == 1)
+}

@@ -5,7 +5,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::NeedId;
-use civic::intake::need::Need;
+use civic::intake::need::{Need, NeedRefusal};
 use civic::lifecycle::matter::{Matter, MatterRefusal};
 use civic::lifecycle::picture::Picture;
 use civic::people::place::Place;
@@ -23,6 +23,8 @@ struct PublishPhotoContext {
     line: Vec<Place>,
     post: Option<StaffRole>,
     map: String,
+    /// Whether the resident allows the publication.
+    allowed: bool,
 }
 
 async fn load_publish_context(ctx: &RequestContext, id: &str) -> Result<PublishPhotoContext> {
@@ -36,8 +38,9 @@ async fn load_publish_context(ctx: &RequestContext, id: &str) -> Result<PublishP
     // After a merge, the matter may be at a different place than the need, so the user's role must cover both places.
     ctx.authorise(&path, Visibility::Draft)?;
     let post = ctx.authorise(&line.iter().map(|one| one.id).collect::<Vec<_>>(), Visibility::Draft)?;
-    let map = web::map::figure::render_small_map(ctx, need.point).await?;
-    Ok(PublishPhotoContext { need, living, line, post, map })
+    let map = web::map::figure::render_small_map(ctx, need.point.map(GeoPoint::rounded_for_public)).await?;
+    let allowed = ctx.read_transaction(move |tx| Ok(need::find_media_consent(tx, id)?.is_some())).await?;
+    Ok(PublishPhotoContext { need, living, line, post, map, allowed })
 }
 
 /// The matter's picture, if it came from this need.
@@ -57,6 +60,8 @@ struct PublishPhotoPage {
     back: String,
     about: String,
     possible: bool,
+    /// Whether the resident has allowed nothing, and nothing is left to take down.
+    withheld: bool,
     source: Option<String>,
     replaces: bool,
     point: Option<GeoPoint>,
@@ -75,6 +80,7 @@ fn build_publish_page(ctx: &RequestContext, loaded: &PublishPhotoContext, f: For
         source: need
             .photo
             .map(|_| if shown { format!("{}/photo/1", build_matter_href(living)) } else { format!("{back}/photo") }),
+        withheld: !loaded.allowed && !shown && !living.shows_point_of_need(need),
         replaces: living.before.is_some() && !shown,
         point: need.point,
         map: loaded.map.clone(),
@@ -88,7 +94,7 @@ pub(super) async fn show_publish_form(ctx: RequestContext, Path(id): Path<String
     if find_published_picture(&loaded.living, &loaded.need).is_some() {
         f.push_value("show_photo", "1");
     }
-    if loaded.living.point == loaded.need.point {
+    if loaded.living.shows_point_of_need(&loaded.need) {
         f.push_value("show_point", "1");
     }
     build_publish_page(&ctx, &loaded, f).render_ok()
@@ -115,7 +121,12 @@ pub(super) async fn publish_need_photo_and_location(
             return Err(Error::refused(&MatterRefusal::NotPublic));
         }
         let mut new = old.without_media_from_need(&need);
-        new.point = need.point.filter(|_| show_point).or(new.point);
+        let adds = (show_photo && find_published_picture(&old, &need).is_none())
+            || (show_point && !old.shows_point_of_need(&need));
+        if adds && need::find_media_consent(uow.tx, id)?.is_none() {
+            return Err(Error::refused(&NeedRefusal::MediaPrivate));
+        }
+        new.point = need.point.filter(|_| show_point).map(GeoPoint::rounded_for_public).or(new.point);
         if let Some(original) = need.photo.filter(|_| show_photo) {
             let file = match (&covered, find_published_picture(&old, &need)) {
                 (Some(photo), _) => photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)?,

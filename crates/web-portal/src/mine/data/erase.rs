@@ -64,6 +64,16 @@ pub(crate) async fn erase_own_data(ctx: RequestContext, mut fields: FormState) -
             None
         }
     };
+    let signed = ctx.signed.clone().ok_or(Error::SignIn)?;
+    let by_card = signed.account_kind == civic::people::account::AccountKind::Card;
+    if let Some(who) = all.filter(|_| by_card)
+        && ctx
+            .read_transaction(move |tx| Ok(store::people::account::find_first_day_with_phone(tx, who)?))
+            .await?
+            .is_some()
+    {
+        fields.add_error("what", w.t("erase-by-phone"));
+    }
     if !fields.has_value("sure", "1") {
         fields.add_error("sure", w.t("erase-sure-missing"));
     }
@@ -72,7 +82,15 @@ pub(crate) async fn erase_own_data(ctx: RequestContext, mut fields: FormState) -
     }
     let done = idempotent_write(&ctx, None, &fields, move |uow| {
         match all {
-            Some(who) => erasure::erase_resident(uow, who)?,
+            Some(who) => {
+                // A sign-in that may not read a complaint must not erase it either.
+                let (_, hidden) =
+                    web_intake::complaint::author::partition_needs_by_read_access(uow.tx, &signed, 10_000)?;
+                if !hidden.is_empty() {
+                    store::intake::need::detach_open_complaints(uow, who)?;
+                }
+                erasure::erase_resident(uow, who)?;
+            }
             None => erasure::close_account(uow, id)?,
         }
         Ok("/".to_owned())

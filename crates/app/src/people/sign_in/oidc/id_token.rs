@@ -6,7 +6,7 @@ use civic::time::Timestamp;
 use serde_json::Value as Json;
 
 /// How far the provider's clock may differ from ours.
-const CLOCK_LEEWAY_SECONDS: i64 = 60;
+pub const CLOCK_LEEWAY_SECONDS: i64 = 60;
 const JWKS_KEYS_MAX: usize = 100;
 const SUBJECT_BYTES_MAX: usize = 255;
 

@@ -5,7 +5,7 @@
 
 mod id_token;
 
-pub use id_token::ProviderIdentity;
+pub use id_token::{CLOCK_LEEWAY_SECONDS, ProviderIdentity};
 
 use civic::time::Timestamp;
 use data_encoding::{BASE64, BASE64URL_NOPAD};

@@ -1,0 +1,119 @@
+//! Finds words in a typed text that call for a question: a post of the village, a danger, an amount of money,
+//! or a changed sense.
+//! No list is complete, so a match only ever leads to a question or to the safer choice.
+
+use crate::compile_pattern;
+use civic::moderation::normalise_letters;
+use civic::money::Fen;
+use regex::Regex;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+/// Two wrong characters, each replaced by another.
+const SPELLING_LETTERS_MAX: i64 = 4;
+
+/// Titles of people. A bare 村委会 is left out, because it mostly names a building or the addressee.
+static POST_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern(
+        "(?:村|副|妇女|监委会?)?主任|(?:村|副|第一)?(?:支书|书记)|村长|村官|会计|出纳|村?干部|[组队]长|网格员|理事长|村委(?:委员|成员|会?的人)\
+         |villagehead|villagechief|chair(?:man|woman)|secretary|accountant|cashier",
+    )
+});
+
+static DANGER_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern(
+        "危险|危房|火花|[漏触]电|[着起失]火|冒烟|[煤燃]气.{0,4}[漏味]|(?:电线|电缆|高压线|电杆|线杆).{0,8}(?:断|掉|倒|垂|露|歪)\
+         |[要快](?:倒|塌|垮)|倒塌|塌[方了陷]|垮了|滑坡|落石|决[口堤]|管涌|井盖.{0,4}(?:没|丢|破|不见)|[没无]有?(?:井盖|护栏)|井.{0,4}(?:没有?盖|敞)\
+         |溺水|淹死|掉下去|中毒|疯狗|马蜂|danger|sparks|sparking|livewire|gasleak|collaps|landslide|onfire",
+    )
+});
+
+static AMOUNT_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern(
+        "(?:[0-9]+(?:[.,][0-9]+)*[万千百]?|[零一二两三四五六七八九十百千万壹贰叁肆伍陆柒捌玖拾佰仟]+) ?(?:元|块钱?|yuan)\
+         |[0-9]+(?:[.][0-9]+)?万|[一二两三四五六七八九十百千]+万",
+    )
+});
+
+/// Returns the first post or holder that `text` names. `holders` are the names of the village's staff.
+pub fn find_named_post(text: &str, holders: &[String]) -> Option<String> {
+    let holder = holders.iter().find(|name| contains_name(text, name)).cloned();
+    holder.or_else(|| POST_PATTERN.find(&normalise_letters(text)).map(|found| found.as_str().to_owned()))
+}
+
+/// Whether `text` contains a name of at least two letters, however it is spaced.
+pub fn contains_name(text: &str, name: &str) -> bool {
+    let name = normalise_letters(name);
+    name.chars().count() > 1 && normalise_letters(text).contains(&name)
+}
+
+/// Returns the first words of `text` that suggest a danger to life or limb.
+pub fn find_danger_words(text: &str) -> Option<String> {
+    DANGER_PATTERN.find(&normalise_letters(text)).map(|found| found.as_str().to_owned())
+}
+
+/// Lists the amounts of money that `text` names: `3000元`, `15万`, `五百块`.
+pub fn list_amounts(text: &str) -> Vec<Fen> {
+    let parse = |found: regex::Match<'_>| {
+        Fen::parse_yuan(found.as_str().trim_end_matches("yuan").trim_end_matches(['元', '块', '钱', ' ']))
+    };
+    AMOUNT_PATTERN.find_iter(&table::narrow(text)).filter_map(parse).collect()
+}
+
+/// Whether `text` can be a correction of the spelling of `voted`: all numbers and negations stay, and at most
+/// `SPELLING_LETTERS_MAX` letters come or go.
+pub fn is_spelling_correction(voted: &str, text: &str) -> bool {
+    let (voted, text) = (normalise_letters(voted), normalise_letters(text));
+    let weighty = |text: &str| -> String {
+        text.chars()
+            .filter(|c| c.is_numeric() || "零一二两三四五六七八九十百千万半每不没无未非免".contains(*c))
+            .collect()
+    };
+    let mut balance: BTreeMap<char, i64> = BTreeMap::new();
+    for (letter, step) in voted.chars().map(|c| (c, 1)).chain(text.chars().map(|c| (c, -1))) {
+        *balance.entry(letter).or_default() += step;
+    }
+    weighty(&voted) == weighty(&text) && balance.values().map(|n| n.abs()).sum::<i64>() <= SPELLING_LETTERS_MAX
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_post_is_found_by_its_title_or_its_holder() {
+        let find = |text| find_named_post(text, &["秦桂花".to_owned(), String::new()]);
+        assert_eq!(find("村主任把修路的钱拿走了").as_deref(), Some("村主任"));
+        assert_eq!(find("秦 桂花把钱给了侄子").as_deref(), Some("秦桂花"));
+        assert_eq!(find("村委会门口的灯不亮"), None);
+    }
+
+    #[test]
+    fn dangers_are_told_from_everyday_faults() {
+        for text in ["电线断了掉在路上，冒火花", "村口的井没盖，娃儿多", "后山滑坡了", "厨房有煤气味"]
+        {
+            assert!(find_danger_words(text).is_some(), "{text}");
+        }
+        for text in ["路灯不亮", "一下雨巷子就淹", "有人把垃圾倒在塘边"] {
+            assert_eq!(find_danger_words(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_correction_of_spelling_keeps_numbers_and_negations() {
+        let keeps = |text| is_spelling_correction("买两个带盖的厨余筒", text);
+        assert!(keeps("买两个带盖的厨余桶。"));
+        assert!(
+            !keeps("买二十个带盖的厨余筒")
+                && !keeps("不买两个带盖的厨余筒")
+                && !keeps("买两个带盖的厨余筒，各户自己掏钱")
+        );
+    }
+
+    #[test]
+    fn only_money_is_an_amount() {
+        let yuan = |text| list_amounts(text).iter().map(|sum| sum.as_i64() / 100).collect::<Vec<_>>();
+        assert_eq!(yuan("修路180米，最多花１５万，每户五百块，另加2,500元"), [150_000, 500, 2500]);
+        assert_eq!(yuan("买两个带盖的厨余桶"), [0; 0]);
+    }
+}

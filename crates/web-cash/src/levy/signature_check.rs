@@ -1,0 +1,31 @@
+//! Every household's signature on a levy, for the supervision committee and the township after the vote.
+
+use super::labels::describe_signature;
+use super::lists::load_dues_with_household_names;
+use super::{LevyPageHeader, build_levy_header, load_authorised_levy};
+use app::Result;
+use askama::Template;
+use axum::extract::Path;
+use axum::response::Response;
+use web::{Page, PageLayout, RequestContext};
+
+#[derive(Template)]
+#[template(path = "cash/levy/signature-check.html")]
+struct SignatureCheckPage {
+    v: PageLayout,
+    frame: LevyPageHeader,
+    voted: bool,
+    /// Each household's name and signature.
+    rows: Vec<(String, String)>,
+}
+
+pub(super) async fn list_signatures(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
+    let ((loaded, _), w) = (load_authorised_levy(&ctx, &id).await?, ctx.locale());
+    let voted = loaded.levy.adopted.is_some();
+    let dues = if voted { load_dues_with_household_names(&ctx, loaded.levy.id).await? } else { Vec::new() };
+    ctx.set_access_log_subjects(dues.iter().map(|(due, _)| due.household.uuid()));
+    let rows =
+        dues.into_iter().map(|(due, name)| (name, describe_signature(&w, due.signature.as_ref(), ctx.today))).collect();
+    let (v, frame) = build_levy_header(&loaded, &ctx);
+    Page(SignatureCheckPage { v, frame, voted, rows }).render_ok()
+}

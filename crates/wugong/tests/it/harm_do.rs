@@ -1,0 +1,209 @@
+//! What can X do to Y? A post uses one of its powers over a resident, and then every page and form that this opens.
+//!
+//! Pages and forms come from the site's list of routes and from links, so a new one is tried without a change here.
+
+use crate::crawl::{self, ROUTES};
+use crate::levy::{confirm_caps, drafted, form_of, keep, plan};
+use crate::need::{code_of, filled, row};
+use crate::page::{Page, Visitor};
+use crate::resolution::committee;
+use crate::town::{Town, on_both};
+use civic::id::{LevyId, ResidentId};
+use civic::intake::need::Need;
+use civic::people::standing::StaffRole;
+
+const NAME: &str = "柳建平";
+const PHONE: &str = "13977001234";
+const NEW_PHONE: &str = "13977005678";
+const COMPLAINT: &str = "沙石料被拉回了她自己家";
+
+/// A resident with a phone, in a village with a posted levy.
+struct Target {
+    id: ResidentId,
+    own: Visitor,
+    levy: String,
+}
+
+impl Target {
+    fn new(town: &Town) -> Self {
+        let id = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), NAME);
+        let own = town.session(town.phone(PHONE, &[id]), Some(id));
+        confirm_caps(town);
+        let levy = drafted(plan(&committee(town), &town.public_matter(town.hamlet, "装路灯"), "15"));
+        keep(&committee(town), &levy, "post").send().is(303);
+        town.at("2026-04-13 9:00");
+        Self { id, own, levy }
+    }
+
+    /// Complains under his name, and says no to the levy.
+    fn acts(&self, town: &Town) -> Need {
+        form_of(self.own.get(&format!("/mine{}", self.levy)), "sign").set("opinion", "disagree").send().is(303);
+        row(town, code_of(&filled(&self.own, COMPLAINT, "").set("desk", "township").send().is(303)))
+    }
+
+    fn roll_page(&self, town: &Town) -> Page {
+        committee(town).get(&format!("/roll/person/{}", self.id)).ok()
+    }
+
+    fn assert_untouched(&self, town: &Town, complaint: &Need, power: &str) {
+        let kept = row(town, complaint.code);
+        assert_eq!(
+            (kept.what.as_deref(), kept.state, kept.desk),
+            (Some(COMPLAINT), complaint.state, complaint.desk),
+            "{power}"
+        );
+        let id = LevyId::parse(self.levy.trim_start_matches("/levies/")).unwrap();
+        let dues = town.read(move |tx| store::cash::levy::due::list_by_levy(tx, id));
+        let opinions: Vec<_> = dues.into_iter().filter_map(|due| Some(due.signature?.opinion)).collect();
+        assert_eq!(opinions, [civic::cash::levy::HouseholdLevyOpinion::Disagree], "{power}");
+        assert!(town.messages().iter().any(|one| one.to == PHONE), "{power}: he was not told");
+        assert_eq!(town.verify().problems, []);
+    }
+}
+
+fn sign_in_by_card(town: &Town, code: &str) -> Visitor {
+    let visitor = town.visitor();
+    visitor.get("/sign-in?by=card").form("/sign-in/card").set("card", code).send().is(303);
+    visitor
+}
+
+/// Reads all of a resident's pages, and sends every form on them with every box ticked.
+fn try_everything(town: &Town, who: &Visitor, target: &Target, complaint: &Need, power: &str) {
+    let own = ROUTES
+        .iter()
+        .filter(|route| route.method == "GET" && route.path.starts_with("/mine") && !route.path.contains('{'));
+    let seen = crawl::everything(who, &own.map(|route| route.path.to_owned()).collect::<Vec<_>>(), &[]);
+    for page in &seen {
+        assert!(
+            !page.body.contains(COMPLAINT) && !page.body.contains(&complaint.code.to_digit_string()),
+            "{power}: {}",
+            page.path
+        );
+    }
+    let levy = format!("/mine{}", target.levy);
+    assert!(!who.get(&levy).text().contains("不同意，"), "{power}");
+    let (key, csrf) = (town.id::<()>().to_string(), who.csrf());
+    who.post(&levy, &[("form", &key), ("csrf", &csrf), ("step", "sign"), ("opinion", "agree")]);
+    let pages = seen.iter().filter(|page| page.path.starts_with("/mine") || page.path.starts_with("/s/"));
+    let mut forms: Vec<_> = pages
+        .flat_map(|page| who.get(&page.path).forms())
+        .filter(|form| form.writes() && form.action != "/sign-out")
+        .collect();
+    forms.sort_by_key(|form| form.action == "/mine/erase");
+    for form in forms {
+        let ticked = form.boxes().into_iter().fold(form.clone(), |form, (name, value)| form.tick(name, value));
+        if form.values("what").contains(&"all") { ticked.set("what", "all") } else { ticked }.send();
+    }
+}
+
+#[test]
+fn no_power_over_a_resident_opens_changes_or_erases_what_he_did() {
+    for power in ["card in use", "card kept back", "card afterwards", "new phone", "helper", "erasure"] {
+        on_both(|town| {
+            let target = Target::new(town);
+            let early = power.starts_with("card").then(|| town.card(target.id));
+            let in_use = early.as_ref().filter(|_| power == "card in use").map(|code| sign_in_by_card(town, code));
+            town.wait_minutes(5);
+            let complaint = target.acts(town);
+            town.wait_minutes(5);
+            let holder = match power {
+                "card in use" => in_use.unwrap(),
+                "card kept back" => sign_in_by_card(town, &early.unwrap()),
+                "card afterwards" => sign_in_by_card(town, &town.card(target.id)),
+                "new phone" => {
+                    report_lost(town, NAME).is(303);
+                    target.roll_page(town).form_ending("/phone").set("phone", NEW_PHONE).send().is(303);
+                    let account = town.read(|tx| store::people::account::find_by_phone(tx, NEW_PHONE)).unwrap();
+                    town.session(account.id, Some(target.id))
+                }
+                "helper" => {
+                    let (helper, ask) = (committee(town), format!("/helper/{}", target.id));
+                    helper.get(&ask).ok().form(&ask).set("agreed", "spoken").send().is(303);
+                    let form = helper.get("/need/help?door=need").ok().form("/need/help");
+                    form.set("who", "named").set("what", "路灯不亮").send().is(303);
+                    helper
+                }
+                _ => {
+                    target.roll_page(town).form_ending("/erase").tick("wished", "1").send().is(303);
+                    town.visitor()
+                }
+            };
+            try_everything(town, &holder, &target, &complaint, power);
+            target.assert_untouched(town, &complaint, power);
+        });
+    }
+}
+
+/// Sends the form of a page that asks for the phone's yes again, with the code that the resident got.
+pub fn approve(town: &Town, asked: Page, end: &str) -> Page {
+    let text = town.messages().into_iter().rfind(|one| one.text.contains("同意码")).unwrap().text;
+    let code: String = text.split("同意码").nth(1).unwrap().chars().filter(char::is_ascii_digit).take(6).collect();
+    asked.is(422).form_ending(end).set("approval", &code).send()
+}
+
+fn report_lost(town: &Town, name: &str) -> Page {
+    let form = town.staff(StaffRole::Township, town.township).get("/lost-phone").ok().form("/lost-phone");
+    form.set("name", name).set("phone", PHONE).tick("seen", "1").send()
+}
+
+#[test]
+fn a_card_or_another_phone_needs_the_first_phones_yes() {
+    on_both(|town| {
+        let target = Target::new(town);
+        let code = || {
+            let text =
+                town.messages().into_iter().rfind(|one| one.to == PHONE && one.text.contains("同意码")).unwrap().text;
+            text.split("同意码").nth(1).unwrap().chars().filter(char::is_ascii_digit).take(6).collect::<String>()
+        };
+        let asked = target.roll_page(town).form_ending("/card").send().is(422).says("要本人同意").form_ending("/card");
+        let for_card = code();
+        asked.clone().set("approval", "1").send().is(422).says("同意码不对");
+        town.wait_minutes(1);
+        let phone =
+            target.roll_page(town).form_ending("/phone").set("phone", NEW_PHONE).send().is(422).form_ending("/phone");
+        phone.clone().set("approval", &for_card).send().is(422).says("同意码不对");
+        let for_phone = code();
+        phone.set("approval", &for_phone).send().is(303);
+        asked.set("approval", &for_card).send().is(422);
+        report_lost(town, NAME).is(422).says("没有这个姓名");
+    });
+}
+
+#[test]
+fn staff_see_that_a_household_signed_on_its_phone_and_not_how() {
+    on_both(|town| {
+        let target = Target::new(town);
+        let list = || committee(town).get(&format!("{}/households", target.levy)).ok().text();
+        target.acts(town);
+        let after_no = list();
+        assert!(after_no.contains("本户在手机上签的"));
+        form_of(target.own.get(&format!("/mine{}", target.levy)).says("不同意，"), "sign")
+            .set("opinion", "agree")
+            .send()
+            .is(303);
+        assert_eq!(list(), after_no);
+        let check = town.staff(StaffRole::Supervision, town.village).get(&format!("{}/signed", target.levy));
+        check.ok().says("表决通过以后").hides("西巷3号");
+    });
+}
+
+#[test]
+fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
+    on_both(|town| {
+        Target::new(town);
+        let announce = |text: &str| {
+            let form = committee(town).get("/announcements/new").ok().form("/announcements/new");
+            form.set("title", "通知").set("plain", text).send()
+        };
+        announce("周六早上清沟。").is(303);
+        let stopped = announce("路灯的钱，有的人心里要有数，早点交。").is(422).says("监委会或乡镇先看一遍");
+        stopped
+            .forms()
+            .into_iter()
+            .rfind(|form| form.action == "/announcements/new")
+            .unwrap()
+            .press("clearance", "ask")
+            .is(303);
+        town.staff(StaffRole::Supervision, town.village).get("/work").ok().says("公开文字");
+    });
+}

@@ -1,0 +1,172 @@
+//! A resident says something in a hurry. No preset and no slow office turns it against them.
+
+use crate::need::{code_of, filled, row};
+use crate::need_work::{page_of, sort};
+use crate::page::Visitor;
+use crate::resolution::{committee, photo};
+use crate::town::{Town, on_both};
+use axum::body::Body;
+use axum::http::Request;
+use civic::intake::complaint::GovernmentLevel;
+use civic::intake::need::{NameDisclosure, Need, NeedEntryPoint, PriorityReason};
+use civic::people::standing::StaffRole;
+use civic::point::GeoPoint;
+use civic::record::AuditVerb;
+
+const HAMLET: &str = "429990101201-H01";
+const ACCUSATION: &str = "村主任把修路的钱拿去给她侄子了";
+const WIRE: &str = "电线断了掉在路上，冒火花";
+
+fn resident(town: &Town) -> Visitor {
+    town.resident(town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "柳建平"))
+}
+
+/// Sends the form as the release before did.
+fn send_old_form(town: &Town, who: &Visitor, what: &str, more: &[(&str, &str)]) -> Need {
+    let (key, csrf) = (town.id::<()>().to_string(), who.csrf());
+    let fields = [
+        ("form", key.as_str()),
+        ("csrf", &csrf),
+        ("at", HAMLET),
+        ("what", what),
+        ("asks", "desk"),
+        ("desk", "village"),
+    ];
+    row(town, code_of(&who.post("/need", &[&fields, more].concat()).is(303)))
+}
+
+#[test]
+fn the_door_asks_first_and_no_form_behind_it_presets_a_name_or_a_consent() {
+    on_both(|town| {
+        let he = resident(town);
+        let door = he.get("/need").ok().says("您想说什么").says("村里看不到");
+        assert!(door.forms().iter().all(|form| form.action != "/need"));
+        for (words, desk) in [("想请村里办", "village"), ("对村干部有意见", "township"), ("我有个主意", "village")]
+        {
+            let form = door.click(words).ok().form("/need").set("what", "路灯不亮");
+            assert_eq!(["desk", "who", "show_media"].map(|name| form.value(name)), [Some(desk), None, None]);
+            form.send().is(422).says("请选一个");
+            assert_eq!(row(town, code_of(&form.set("who", "anonymous").send().is(303))).resident, None);
+        }
+        assert_eq!(door.click("有危险，马上报").ok().form("/danger").value("who"), None);
+    });
+}
+
+#[test]
+fn an_accusation_stops_once_and_the_accused_never_handles_it() {
+    on_both(|town| {
+        let (he, chair) = (resident(town), committee(town));
+        let stopped = filled(&he, ACCUSATION, "").send().is(422).says("您写到了“村主任”").form("/need");
+        assert_eq!(stopped.value("desk"), None);
+        let need = row(town, code_of(&stopped.send().is(422).form("/need").set("desk", "township").send().is(303)));
+        page_of(&chair, &need).is(404);
+
+        // Every account of this town is called 柳村官.
+        let stopped = filled(&he, "柳村官占了我家的地", "").send().is(422).says("您写到了“柳村官”").form("/need");
+        let need = row(town, code_of(&stopped.set("desk", "village").send().is(303)));
+        let page = page_of(&chair, &need).ok().says("写到了您本人");
+        assert!(page.forms().iter().all(|form| !form.action.ends_with("/sort")));
+        let (key, csrf) = (town.id::<()>().to_string(), chair.csrf());
+        let fields = [("form", key.as_str()), ("csrf", &csrf), ("sorting", "mediation"), ("referred_to", "我")];
+        chair.post(&format!("/needs/{}/sort", need.id), &fields).is(403);
+        page.form_ending("/pass").set("desk", "township").send().is(303);
+    });
+}
+
+#[test]
+fn a_sender_who_cannot_be_asked_gets_the_safest_answer() {
+    on_both(|town| {
+        let need = send_old_form(
+            town,
+            &town.visitor(),
+            ACCUSATION,
+            &[("name", "柳建平"), ("reply", "sms"), ("phone", "13900001234")],
+        );
+        assert_eq!(
+            (need.desk, need.who, need.name, need.phone),
+            (GovernmentLevel::Township, NameDisclosure::Anonymous, None, None)
+        );
+        assert_eq!(send_old_form(town, &town.visitor(), WIRE, &[("reply", "slip")]).pressing, [PriorityReason::Urgent]);
+
+        let body = format!(
+            "form={}&at={HAMLET}&asks=prompts&desk=village&reply=slip&what=the+accountant+took+it",
+            town.id::<()>()
+        );
+        let request =
+            Request::post("/need").header("content-type", "application/x-www-form-urlencoded").header("x-outbox", "1;");
+        let sent = town.visitor().ask(request, Body::from(body));
+        let sql = "SELECT COUNT(*) FROM need WHERE county_id = $1 AND desk = 'township'";
+        assert_eq!(town.read(move |tx| tx.fetch_number(sql, &[])), 2, "{}", sent.text());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn words_of_danger_ask_and_a_yes_starts_the_dangers_clock() {
+    on_both(|town| {
+        let asked = filled(&town.visitor(), "", "").set("what", WIRE).send().is(422).says("有危险吗").form("/need");
+        assert_eq!(asked.value("danger"), None);
+        let sent = asked.set("danger", "yes").send().is(303);
+        assert_eq!(row(town, code_of(&sent)).door, NeedEntryPoint::Danger);
+        sent.follow().ok().says("小时");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_paper_note_keeps_the_days_before_it_was_typed() {
+    on_both(|town| {
+        let helper = town.staff(StaffRole::Facilitator, town.village);
+        let send = |what, raised| {
+            let form = helper.get(&format!("/need/help?at={HAMLET}&door=need")).ok().form("/need/help");
+            row(town, code_of(&form.set("what", what).set("raised", raised).tick("helped", "1").send().is(303))).due
+        };
+        let typed_at_once = send("路灯不亮", "");
+        town.at("2026-04-19 9:00");
+        assert_eq!(send("沟堵了", "2026-04-12"), typed_at_once);
+    });
+}
+
+#[test]
+fn only_the_raiser_allows_a_photo_to_be_published_and_takes_it_down_by_the_slip() {
+    on_both(|town| {
+        let who = committee(town);
+        let raise = |what: &str, allowed: bool| {
+            let form = filled(&town.visitor(), what, "").upload("photo", "a.jpg", "image/jpeg", &photo(10));
+            let one = row(town, code_of(&if allowed { form.tick("show_media", "1") } else { form }.send().is(303)));
+            let one = Need { point: GeoPoint::parse("113.912345, 29.970678"), ..one };
+            let one = town.deed(move |deed| deed.update(&one, AuditVerb::Change));
+            sort(&who, &one, what, "有味道。").is(303);
+            let (key, csrf) = (town.id::<()>().to_string(), who.csrf());
+            let fields = [("form", key.as_str()), ("csrf", &csrf), ("show_photo", "1"), ("show_point", "1")];
+            let status = who.post(&format!("/needs/{}/publish", one.id), &fields).status.as_u16();
+            (status, one.matter, town.visitor().get(&format!("/s/{}", one.code.to_digit_string())).ok())
+        };
+        let shown =
+            |id| town.read(move |tx| tx.get::<civic::id::MatterId>(id).map(|one| (one.before.is_some(), one.point)));
+        let (status, matter, slip) = raise("隔壁养猪", false);
+        assert_eq!((status, shown(matter)), (409, (false, None)));
+        slip.says("照片和位置不公开");
+        let (status, matter, slip) = raise("塘边堆粪", true);
+        assert_eq!((status, shown(matter)), (303, (true, GeoPoint::parse("113.912, 29.971"))));
+        slip.says("已经公开").form_ending("/unpublish").send().is(303).follow().ok().says("照片和位置不公开");
+        assert_eq!(shown(matter), (false, None));
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn an_unnamed_complaint_moves_no_public_number() {
+    on_both(|town| {
+        town.seal();
+        town.at("2026-04-14 9:00");
+        let seen = || ["/record", "/api/v1/record"].map(|path| town.visitor().get(path).ok().html());
+        let before = seen();
+        filled(&town.visitor(), ACCUSATION, "").set("desk", "township").send().is(303);
+        assert_eq!(seen(), before);
+        town.seal();
+        assert_eq!(seen(), before);
+        town.at("2026-04-20 9:00");
+        assert_ne!(seen()[1], before[1]);
+    });
+}
