@@ -5,6 +5,7 @@
 use crate::compile_pattern;
 use civic::moderation::normalise_letters;
 use civic::money::Fen;
+use civic::people::standing::StaffRole;
 use regex::Regex;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -15,9 +16,14 @@ const SPELLING_LETTERS_MAX: i64 = 4;
 /// Titles of people. A bare 村委会 is left out, because it mostly names a building or the addressee.
 static POST_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
-        "(?:村|副|妇女|监委会?)?主任|(?:村|副|第一)?(?:支书|书记)|村长|村官|会计|出纳|村?干部|[组队]长|网格员|理事长|村委(?:委员|成员|会?的人)\
+        "(?:村|副|妇女|监委会?|班)?主任|(?:村|副|第一)?(?:支书|书记)|村长|村官|会计|出纳|村?干部|[组队]长|网格员|理事长|村委(?:委员|成员|会?的人)\
          |villagehead|villagechief|chair(?:man|woman)|secretary|accountant|cashier",
     )
+});
+
+/// Accusations, and offices above the village.
+static ACCUSATION_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern("举报|检举|贪污|贪了|受贿|收礼|回扣|挪用|私吞|私分|克扣|乱收费|优亲厚友|当官的|[镇乡县]长")
 });
 
 static DANGER_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
@@ -35,16 +41,40 @@ static AMOUNT_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     )
 });
 
-/// Returns the first post or holder that `text` names. `holders` are the names of the village's staff.
+/// Returns the first holder, post or accusation that `text` names. `holders` are the names of the village's staff.
 pub fn find_named_post(text: &str, holders: &[String]) -> Option<String> {
     let holder = holders.iter().find(|name| contains_name(text, name)).cloned();
-    holder.or_else(|| POST_PATTERN.find(&normalise_letters(text)).map(|found| found.as_str().to_owned()))
+    let accusation = || ACCUSATION_PATTERN.find(&normalise_letters(text)).map(|found| found.as_str().to_owned());
+    holder.or_else(|| list_titles(text).into_iter().next()).or_else(accusation)
 }
 
-/// Whether `text` contains a name of at least two letters, however it is spaced.
+fn list_titles(text: &str) -> Vec<String> {
+    let text = normalise_letters(text);
+    // 班主任 is a teacher.
+    POST_PATTERN.find_iter(&text).map(|found| found.as_str().to_owned()).filter(|title| title != "班主任").collect()
+}
+
+/// Whether `text` has a title that somebody with the post `role` may bear.
+pub fn names_title_of(text: &str, role: StaffRole) -> bool {
+    list_titles(text).iter().any(|title| match title.as_str() {
+        "网格员" => role == StaffRole::Facilitator,
+        "组长" | "队长" | "理事长" => false,
+        title if title.starts_with("监委") => role == StaffRole::Supervision,
+        _ => role == StaffRole::Committee,
+    })
+}
+
+/// Whether `text` contains a name of at least two letters, however it is spaced, or calls the person as neighbours do.
 pub fn contains_name(text: &str, name: &str) -> bool {
-    let name = normalise_letters(name);
-    name.chars().count() > 1 && normalise_letters(text).contains(&name)
+    let (text, name) = (normalise_letters(text), normalise_letters(name));
+    let surname = civic::people::resident::extract_surname(&name);
+    let given = name.strip_prefix(&surname).filter(|given| given.chars().count() > 1);
+    // A given name is often an everyday word, as 桂花 in 桂花树, so the next word must fit a person.
+    let follows = |rest: &str| rest.starts_with(|c| "把收拿给说不没家的姐哥叔婶嫂伯她他占吃".contains(c));
+    name.chars().count() > 1
+        && (text.contains(&name)
+            || text.contains(&format!("老{surname}"))
+            || given.is_some_and(|given| text.split(given).skip(1).any(follows)))
 }
 
 /// Returns the first words of `text` that suggest a danger to life or limb.
@@ -60,13 +90,19 @@ pub fn list_amounts(text: &str) -> Vec<Fen> {
     AMOUNT_PATTERN.find_iter(&table::narrow(text)).filter_map(parse).collect()
 }
 
-/// Whether `text` can be a correction of the spelling of `voted`: all numbers and negations stay, and at most
+/// Whether `text` can be a correction of the spelling of `voted`: all numbers, units and negations stay, and at most
 /// `SPELLING_LETTERS_MAX` letters come or go.
 pub fn is_spelling_correction(voted: &str, text: &str) -> bool {
+    // Without its marks, 30.00元 reads like 3000元.
+    if list_amounts(voted) != list_amounts(text) {
+        return false;
+    }
     let (voted, text) = (normalise_letters(voted), normalise_letters(text));
     let weighty = |text: &str| -> String {
         text.chars()
-            .filter(|c| c.is_numeric() || "零一二两三四五六七八九十百千万半每不没无未非免".contains(*c))
+            .filter(|c| {
+                c.is_numeric() || "零一二两三四五六七八九十百千万半每不没无未非免年月周天日亩米斤吨户人".contains(*c)
+            })
             .collect()
     };
     let mut balance: BTreeMap<char, i64> = BTreeMap::new();
@@ -86,6 +122,12 @@ mod tests {
         assert_eq!(find("村主任把修路的钱拿走了").as_deref(), Some("村主任"));
         assert_eq!(find("秦 桂花把钱给了侄子").as_deref(), Some("秦桂花"));
         assert_eq!(find("村委会门口的灯不亮"), None);
+        assert_eq!(find("班主任说校车要停"), None);
+        for text in ["桂花把修路的钱给了侄子", "老秦收了两条烟", "村委会乱收费", "我要举报", "镇长收了钱"]
+        {
+            assert!(find(text).is_some(), "{text}");
+        }
+        assert_eq!(find("门口桂花树倒了挡路"), None);
     }
 
     #[test]
@@ -103,6 +145,7 @@ mod tests {
     fn a_correction_of_spelling_keeps_numbers_and_negations() {
         let keeps = |text| is_spelling_correction("买两个带盖的厨余筒", text);
         assert!(keeps("买两个带盖的厨余桶。"));
+        assert!(!is_spelling_correction("租3000元", "租30.00元") && !is_spelling_correction("租一年", "租一天"));
         assert!(
             !keeps("买二十个带盖的厨余筒")
                 && !keeps("不买两个带盖的厨余筒")

@@ -1,9 +1,10 @@
-//! Reads spreadsheets and pasted texts into the input of domain functions, or into errors that name their cell or
-//! line. Pure, like `civic`.
+//! Reads spreadsheets, pasted texts and dossiers into the input of domain functions, or into errors that name their cell
+//! or line. Pure, like `civic`.
 
 pub mod chat_list;
 pub mod cues;
 pub mod days_off;
+pub mod dossier;
 pub mod ledger;
 pub mod places;
 pub mod roll;

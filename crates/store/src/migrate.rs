@@ -141,7 +141,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     445 "0445_need_counts"
     446 "0446_late_lists"
     447 "0447_village_lists"
-    448 "0448_levy_signer"
+    448 "0448_signers_and_withheld_points"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

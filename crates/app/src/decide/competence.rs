@@ -3,13 +3,32 @@
 
 use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
 use crate::{Error, Locale, Result};
-use civic::decide::competence::{DecidingBodyAnswerRound, DecidingBodyAnswers};
+use civic::decide::competence::{
+    DecidingBodyAnswerRound, DecidingBodyAnswers, DecidingBodyContext, find_meeting_place,
+};
 use civic::decide::meeting::Meeting;
 use civic::id::MatterId;
+use civic::people::membership::MembershipKind;
 use civic::rules::RulesInForce;
 use civic::time::Day;
 use store::Tx;
 use store::decide::competence;
+
+/// Loads what decides a matter's body, and finds the bodies that lack members on `day`.
+pub fn load_context_with_members(tx: &mut Tx<'_>, matter: MatterId, day: Day) -> Result<DecidingBodyContext> {
+    let mut case = competence::load_context(tx, matter)?;
+    for body in case.available_bodies() {
+        let kind = super::meeting::membership_required_to_vote(body);
+        // The assembly of all villagers or residents exists by law, even before their roll is entered.
+        if let Some(place) = find_meeting_place(body, &case.line).map(|place| place.id)
+            && !matches!(kind, MembershipKind::Villager | MembershipKind::Resident)
+            && !store::people::membership::has_members(tx, place, kind, day)?
+        {
+            case.memberless.push(body);
+        }
+    }
+    Ok(case)
+}
 
 /// Refuses, citing the legal clause, unless the meeting's body may decide the matter. An informal meeting decides
 /// nothing and always passes.
@@ -20,7 +39,7 @@ pub fn check_body_may_decide_matter(
     matter: MatterId,
 ) -> Result<()> {
     let Some(body) = meeting.sort.deciding_body() else { return Ok(()) };
-    competence::load_context(tx, matter)?
+    load_context_with_members(tx, matter, rules.day())?
         .check_body_may_decide(rules, body, meeting.place)
         .map_err(|refusal| Error::refused(&*refusal))
 }

@@ -4,7 +4,11 @@ use crate::{Error, Result};
 use civic::id::AccountId;
 use civic::intake::need::Need;
 use civic::intake::need::NeedRefusal;
+use civic::people::place::find_village;
 use civic::refusal::{RefusalKind, Refuse};
+use civic::time::Day;
+use importers::cues;
+use store::people::{place, standing};
 use store::{Tx, UnitOfWork};
 
 /// Converts refusals into field errors, unless one is a conflict, which is then returned alone.
@@ -17,16 +21,31 @@ pub fn refusals_to_error(faults: &[NeedRefusal]) -> Error {
 
 pub use importers::cues::{find_danger_words, find_named_post};
 
-/// Whether the resident's words name the holder of `account`.
-pub fn is_account_named(tx: &mut Tx<'_>, account: AccountId, need: &Need) -> Result<bool> {
+/// Whether the resident's words name the holder of `account`. The program does not know who bears a title such as 村主任,
+/// so a title without a holder's name counts for everybody with that post.
+pub fn is_account_named(tx: &mut Tx<'_>, account: AccountId, need: &Need, today: Day) -> Result<bool> {
     let Some(what) = &need.what else { return Ok(false) };
-    Ok(tx.get(account)?.name.is_some_and(|name| importers::cues::contains_name(what, &name)))
+    if tx.get(account)?.name.is_some_and(|name| cues::contains_name(what, &name)) {
+        return Ok(true);
+    }
+    if find_named_post(what, &[]).is_none() {
+        return Ok(false);
+    }
+    let Some(village) = find_village(&place::ancestors(tx, need.place)?).map(|village| village.id) else {
+        return Ok(false);
+    };
+    let holder_named =
+        standing::list_village_staff_names(tx, village, today)?.iter().any(|name| cues::contains_name(what, name));
+    let posts = standing::list_valid_by_account(tx, account, today)?;
+    Ok(!holder_named && posts.iter().any(|one| cues::names_title_of(what, one.post)))
 }
 
 /// Refuses if the need names the person who is about to sort, merge or answer it (Regulations on Petition Work art. 30).
 pub fn check_handler_is_not_named(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<()> {
     match uow.actor.account {
-        Some(account) if is_account_named(uow.tx, account, need)? => Err(Error::refused(&NeedRefusal::HandlerNamed)),
+        Some(account) if is_account_named(uow.tx, account, need, uow.today)? => {
+            Err(Error::refused(&NeedRefusal::HandlerNamed))
+        }
         _ => Ok(()),
     }
 }

@@ -202,3 +202,5 @@ fact-rules = Rules of use
 fact-givers = Givers' consent
 fact-township = Township's answer
 fact-county = County's answer
+fact-withheld_text = words that await review
+fact-withheld_by = volunteer who awaits review

@@ -181,3 +181,5 @@ fact-rules = 使用规矩
 fact-givers = 捐款人的意见
 fact-township = 乡镇的意见
 fact-county = 县里的意见
+fact-withheld_text = 等核对的话
+fact-withheld_by = 等核对的经办人

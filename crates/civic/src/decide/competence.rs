@@ -84,6 +84,8 @@ refusals! {
         /// Under the rules, no body at the matter's place may decide the matter.
         Nobody { matter: String, body: DecisionBody, source: BilingualText, rule: RuleRef }
             => Conflict("refusal-body-nobody").values(matter, body, source).rule(rule),
+                /// Nobody is registered as a member of the body at the matter's place.
+        NoMembers { matter: String, body: DecisionBody } => Conflict("refusal-body-no-members").values(matter, body),
         /// The assembly had not authorised its representatives to decide this kind of issue on that day.
         NotAuthorised { matter: String, affair: DecisionSubject, day: Day, source: BilingualText, rule: RuleRef }
             => Conflict("refusal-body-not-authorised").values(matter, affair, day, source).rule(rule),
@@ -123,6 +125,8 @@ pub struct DecidingBodyContext {
     /// The village assembly's authorisations that let its representatives decide certain issues.
     pub authorisations: Vec<Authorisation>,
     pub steps: Vec<PriorStep>,
+    /// The bodies that have no registered members here. No page names one of them as the body to turn to.
+    pub memberless: Vec<DecisionBody>,
 }
 
 impl DecidingBodyContext {
@@ -202,8 +206,11 @@ impl DecidingBodyContext {
         if last.is_some_and(|last| last.answers == answers) {
             return Err(CompetenceAnswersRefusal::Same);
         }
-        // Choosing one of these two kinds of issue lets fewer people decide, so it needs a public reason.
-        let narrows = matches!(answers.affair, DecisionSubject::CollectiveProperty | DecisionSubject::CommonParts);
+        // Choosing one of these kinds of issue lets fewer people decide, so it needs a public reason.
+        let narrows = matches!(
+            answers.affair,
+            DecisionSubject::CollectiveProperty | DecisionSubject::HamletProperty | DecisionSubject::CommonParts
+        );
         if reason.is_none() && (narrows || last.is_some()) {
             return Err(CompetenceAnswersRefusal::NoReason);
         }
@@ -228,8 +235,11 @@ impl DecidingBodyContext {
         answers: DecidingBodyAnswers,
         body: DecisionBody,
     ) -> Option<RuleRef> {
-        let reaches = find_meeting_place(body, &self.line).is_some()
-            && !(body == DecisionBody::GroupMeeting && answers.whole_village);
+        // The owner decides on its property, whoever else uses it. A levy binds all who are concerned.
+        let beyond_hamlet =
+            answers.whole_village && (answers.affair != DecisionSubject::HamletProperty || answers.levy);
+        let reaches =
+            find_meeting_place(body, &self.line).is_some() && !(body == DecisionBody::GroupMeeting && beyond_hamlet);
         let covers = |affair| rules.decidable_subjects(body, affair).filter(|ruled| ruled.value.contains(&affair));
         let all = answers.required_affairs().all(|affair| covers(affair).is_some());
         covers(answers.affair).filter(|_| reaches && all).map(|ruled| ruled.rule)
@@ -322,6 +332,14 @@ impl DecidingBodyContext {
                 rule: own.rule,
             }));
         };
+        if self.memberless.contains(&lawful) {
+            return Err(Box::new(DecidingBodyRefusal::Nobody {
+                matter,
+                body,
+                source: rules.legal_source(&own.rule),
+                rule: own.rule,
+            }));
+        }
         let source = rules.legal_source(&rule);
         Err(Box::new(match answers.required_affairs().find(|affair| !own.value.contains(affair)) {
             Some(affair) => DecidingBodyRefusal::OtherAffair { matter, body, affair, lawful, source, rule },

@@ -8,7 +8,7 @@ use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKi
 use crate::refusals;
 use crate::str_enum;
 use crate::time::{Day, Timestamp};
-use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
+use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, PendingTaskVisibility, Waits};
 use uuid::Uuid;
 
 str_enum! {
@@ -59,6 +59,10 @@ pub struct DiscussionPoint {
     pub outcome: Option<DiscussionPointOutcome>,
     /// Explains why the point was not adopted, or how it was adopted.
     pub reason: Option<String>,
+    /// Words from a phone that the moderation check flagged. Only organisers read them, and `text` is empty meanwhile.
+    pub withheld_text: Option<String>,
+    /// The same for `taken_by`.
+    pub withheld_by: Option<String>,
     pub raised_at: Timestamp,
     pub version: i64,
 }
@@ -128,6 +132,8 @@ pub fn create_discussion_point(
         due_on: None,
         outcome: None,
         reason: None,
+        withheld_text: None,
+        withheld_by: None,
         raised_at: now,
         version: 1,
     })
@@ -148,7 +154,7 @@ pub fn assign_point_to_owner(
     {
         return Err(DiscussionPointRefusal::Due { held_on });
     }
-    Ok(DiscussionPoint { taken_by: Some(taken_by), due_on, ..point.clone() })
+    Ok(DiscussionPoint { taken_by: Some(taken_by), withheld_by: None, due_on, ..point.clone() })
 }
 
 /// Records a point's outcome.
@@ -166,14 +172,15 @@ pub fn record_point_outcome(
     Ok(DiscussionPoint { outcome: Some(outcome), reason, ..point.clone() })
 }
 
-/// Whether a discussion point may be edited without publishing the change: before its meeting is over, or while its
-/// recording is not transcribed.
+/// Whether a discussion point may be edited without publishing the change: before its meeting is over, or while it
+/// has no public text.
 pub fn is_editable_without_revision(point: &DiscussionPoint, meeting: &Meeting) -> bool {
     let running = matches!(
         meeting.state,
         MeetingState::Draft | MeetingState::Convened | MeetingState::Open | MeetingState::Postponed
     );
-    point.outcome.is_none() && if point.text.is_empty() { point.voice.is_some() } else { running }
+    point.outcome.is_none()
+        && if point.text.is_empty() { point.voice.is_some() || point.withheld_text.is_some() } else { running }
 }
 
 impl DiscussionPoint {
@@ -188,6 +195,8 @@ impl DiscussionPoint {
             photo: None,
             taken_by: None,
             due_on: None,
+            withheld_text: None,
+            withheld_by: None,
             id: kept.id,
             meeting: kept.meeting,
             matter: kept.matter,
@@ -201,6 +210,11 @@ impl DiscussionPoint {
         }
     }
 
+    /// Whether a part of the point waits for an organiser's review.
+    pub fn awaits_review(&self) -> bool {
+        self.outcome.is_none() && (self.withheld_text.is_some() || self.withheld_by.is_some())
+    }
+
     /// Whether the point is past its due date without an outcome.
     pub fn is_overdue(&self, today: Day) -> bool {
         self.outcome.is_none() && self.due_on.is_some_and(|due| due < today)
@@ -210,6 +224,13 @@ impl DiscussionPoint {
 impl Waits for DiscussionPoint {
     type Known = PendingTaskParent;
     fn waits(&self, meeting: &PendingTaskParent) -> Vec<PendingTask> {
+        if self.awaits_review() {
+            let task = PendingTask::new_staff_task(PendingTaskKind::KitEnter, meeting.place).with_page(self.meeting);
+            return task
+                .with_visibility(PendingTaskVisibility::Staff)
+                .with_pending_since_day(meeting.day)
+                .into_vec_if(meeting.open);
+        }
         PendingTask::new_staff_task(PendingTaskKind::PointSettle, meeting.place)
             .with_matter(self.matter)
             .with_page(self.meeting)
@@ -243,6 +264,11 @@ impl Auditable for DiscussionPoint {
         }
         if let Some(became) = self.became {
             sheet.write_enum("became", became);
+        }
+        for (field, text) in [("withheld_text", &self.withheld_text), ("withheld_by", &self.withheld_by)] {
+            if let Some(text) = text {
+                sheet.write_text_digest(field, text);
+            }
         }
         // Log these private ids only as salted hashes, because exports include this whole audit log entry.
         let private = [("voice", self.voice.map(|id| id.uuid())), ("photo", self.photo.map(|id| id.uuid()))];

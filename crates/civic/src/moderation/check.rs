@@ -94,7 +94,9 @@ impl KnownResidents {
     }
 
     fn is_given_name_used(&self, sentence: &str) -> bool {
-        let follows = |rest: &str| rest.starts_with(|c| "家户屋两哥姐叔婶伯嫂爹娘没不还至一到就,和跟".contains(c));
+        let follows = |rest: &str| {
+            rest.chars().next().is_none_or(|c| "家户屋两哥姐叔婶伯嫂爹娘没不还至一到就,和跟去前把".contains(c))
+        };
         self.given_names.iter().any(|name| sentence.split(name.as_str()).skip(1).any(follows))
     }
 }

@@ -34,14 +34,14 @@ fn everyday_sentences_come_out_as_labelled() {
 #[test]
 fn sentences_written_after_tuning_come_out_at_the_documented_rates() {
     let (missed, stopped) = wrong(include_str!("sentences-untuned.txt"));
-    assert_eq!((missed.len(), stopped.len()), (7, 3), "{missed:#?} {stopped:#?}");
+    assert_eq!((missed.len(), stopped.len()), (6, 2), "{missed:#?} {stopped:#?}");
 }
 
 #[test]
 fn frozen_sentences_come_out_at_the_documented_rates() {
     let (missed, stopped) = wrong(include_str!("sentences-frozen.txt"));
     // The sentences stay out of the message, so that nobody tunes the patterns on them.
-    assert_eq!((missed.len(), stopped.len()), (21, 4));
+    assert_eq!((missed.len(), stopped.len()), (18, 6));
 }
 
 #[test]

@@ -60,6 +60,8 @@ str_enum! {
         Rules = "rules",
         /// The property of a rural collective and the rights of its members.
         CollectiveProperty = "collective_property",
+        /// Property that belongs to one hamlet (villagers' group) alone (Civil Code art. 262).
+        HamletProperty = "hamlet_property",
         /// The common property of home owners (Civil Code art. 278).
         CommonParts = "common_parts",
     }

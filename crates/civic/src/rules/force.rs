@@ -213,8 +213,17 @@ impl Rules {
                 return Err(RulesError::Twice { name: pack.name.clone(), version: pack.version });
             }
         }
-        let national: Vec<&Rule> =
-            packs.iter().filter(|p| p.sort == PackCategory::National).flat_map(|p| &p.rules).collect();
+        // A later version can give a body a further affair, which a local pack must be able to keep.
+        let superseded = |pack: &Pack, rule: &Rule| {
+            let mut later =
+                packs.iter().filter(|p| p.name == pack.name && p.version > pack.version).flat_map(|p| &p.rules);
+            rule.kind == RuleKind::Competence && later.any(|one| one.id == rule.id)
+        };
+        let national: Vec<&Rule> = packs
+            .iter()
+            .filter(|p| p.sort == PackCategory::National)
+            .flat_map(|p| p.rules.iter().filter(|rule| !superseded(p, rule)))
+            .collect();
         for activation in &activations {
             let Some(pack) = packs.iter().find(|p| p.name == activation.pack && p.version == activation.version) else {
                 return Err(RulesError::Unknown { name: activation.pack.clone(), version: activation.version });

@@ -41,7 +41,8 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<DecidingB
     )
 }
 
-/// Loads the data that determines which body decides a matter, or the matter it was merged into.
+/// Loads the data that determines which body decides a matter, or the matter it was merged into. Leaves `memberless`
+/// empty.
 pub fn load_context(tx: &mut Tx<'_>, id: MatterId) -> Result<DecidingBodyContext> {
     let matter = matter::get_following_merge(tx, id)?;
     let line = place::ancestors(tx, matter.place)?;
@@ -53,6 +54,7 @@ pub fn load_context(tx: &mut Tx<'_>, id: MatterId) -> Result<DecidingBodyContext
             None => Vec::new(),
         },
         steps: prior_step::list_by_matter(tx, matter.id)?,
+        memberless: Vec::new(),
         matter,
         line,
     })

@@ -21,6 +21,8 @@ entity_table! {
         due_on: mutable,
         outcome: mutable as token_or_none,
         reason: mutable,
+        withheld_text: mutable,
+        withheld_by: mutable,
         raised_at: fixed,
         version: fixed,
     }
@@ -40,7 +42,7 @@ pub fn list_by_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Discus
     tx.fetch_all(
         sql!(
             DiscussionPoint,
-            "SELECT {} FROM point WHERE county_id = $1 AND meeting_id = $2 AND (text <> '' OR audio_id IS NOT NULL)
+            "SELECT {} FROM point WHERE county_id = $1 AND meeting_id = $2 AND (text <> '' OR audio_id IS NOT NULL OR withheld_text IS NOT NULL)
              ORDER BY raised_at, id LIMIT 3000"
         ),
         args![meeting],
@@ -53,7 +55,8 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Discussio
         sql!(
             DiscussionPoint,
             "SELECT {t} FROM point t JOIN matter m ON m.county_id = t.county_id AND m.id = t.matter_id
-             WHERE t.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) AND (t.text <> '' OR t.audio_id IS NOT NULL)
+             WHERE t.county_id = $1 AND (m.id = $2 OR m.merged_into = $2)
+                 AND (t.text <> '' OR t.audio_id IS NOT NULL OR t.withheld_text IS NOT NULL)
              ORDER BY t.raised_at, t.id LIMIT 1000"
         ),
         args![matter],
@@ -86,5 +89,17 @@ pub fn list_option_titles(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<(Po
              WHERE p.county_id = $1 AND p.meeting_id = $2 ORDER BY p.id LIMIT 500"
         ),
         args![meeting],
+    )
+}
+
+/// Lists up to 100 points raised before `before` of which a part still waits for review.
+pub fn list_withheld_raised_before(tx: &mut Tx<'_>, before: Timestamp) -> Result<Vec<DiscussionPoint>> {
+    tx.fetch_all(
+        sql!(
+            DiscussionPoint,
+            "SELECT {} FROM point WHERE county_id = $1 AND (withheld_text IS NOT NULL OR withheld_by IS NOT NULL) AND raised_at < $2
+             ORDER BY raised_at, id LIMIT 100"
+        ),
+        args![before],
     )
 }

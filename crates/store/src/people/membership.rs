@@ -95,3 +95,16 @@ pub fn count_household_members_after_day(tx: &mut Tx<'_>, household: HouseholdId
     )?;
     Ok(usize::try_from(people).unwrap_or(0))
 }
+
+/// Whether anybody has a membership of `kind` at a place or below it that lasts beyond `day`.
+pub fn has_members(tx: &mut Tx<'_>, place: PlaceId, kind: MembershipKind, day: Day) -> Result<bool> {
+    let found: Option<(MembershipId,)> = tx.fetch_optional(
+        sql!(
+            "SELECT m.id FROM place p JOIN membership m ON m.county_id = p.county_id AND m.place_id = p.id
+             WHERE p.county_id = $1 AND (p.id = $2 OR p.village_id = $2) AND m.kind = $3 AND (m.until_day IS NULL OR m.until_day > $4)
+             LIMIT 1"
+        ),
+        args![place, kind.as_str(), day],
+    )?;
+    Ok(found.is_some())
+}

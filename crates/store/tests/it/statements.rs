@@ -198,6 +198,7 @@ const WALKS: &[(&str, &str)] = &[
         "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, phone, version FROM place WHERE county_id = $1 ORDER",
         "an import of places is compared with all of them",
     ),
+    ("SELECT seq, hash FROM (SELECT seq, hash FROM entry ", "the last row of each of two keys"),
     ("SELECT c.noun, c.id FROM (", "it scans its own result: the reports of some weeks, each found by index"),
     ("SELECT m.id, NULLIF(m.place_id, m.village_id), m.lon, m.lat, a.gist FROM (", "it scans its own 60 results"),
     (

@@ -284,7 +284,7 @@ pub(super) async fn enter_signatures(
     else {
         return build_households_page(&ctx, &loaded, f).await?.render_unprocessable();
     };
-    let (id, to) = (loaded.levy.id, build_url_with_saved_flag(&ctx, &f));
+    let (id, to, own) = (loaded.levy.id, build_url_with_saved_flag(&ctx, &f), ctx.clone());
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         let one = uow.get(id)?;
         for (household, opinion) in &chosen {
@@ -294,7 +294,8 @@ pub(super) async fn enter_signatures(
                 on,
                 asked_by: asked_by.clone(),
             });
-            operations::save_signature(uow, &one, *household, signature)?;
+            let due = operations::save_signature(uow, &one, *household, signature)?;
+            web::parts::notification::notify_paper_signature(uow.tx, &own, &due)?;
         }
         Ok(to.clone())
     })

@@ -2,7 +2,8 @@
 
 use super::view::explain_whether_body_may_decide;
 use crate::topic::describe_missing_step;
-use app::decide::competence::describe_competence_answers;
+use app::decide::competence::{describe_competence_answers, load_context_with_members};
+use app::decide::meeting::membership_required_to_vote;
 use app::record::rules::labels::rule_href;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
@@ -13,6 +14,7 @@ use civic::decide::competence::{
 };
 use civic::id::PlaceId;
 use civic::lifecycle::code::PublicNumber;
+use civic::people::place::find_village;
 use civic::people::standing::{Action, Visibility};
 use civic::record::AuditVerb;
 use civic::rules::{DecisionBody, DecisionSubject, RulesInForce};
@@ -51,20 +53,23 @@ struct DecidingBodyPage {
     /// The history of the questionnaire's answers, newest first, as (answers, date and reason).
     rounds: Vec<(String, String)>,
     authorisations: Option<String>,
+    /// Where the committee enters the members of the body that would decide, if it has none.
+    members: Option<String>,
     asks: bool,
     calls: bool,
     /// Options as (value, label, examples).
     affairs: Vec<(String, String, String)>,
+    owners: Vec<(String, String)>,
     reaches: Vec<(String, String)>,
     levies: Vec<(String, String)>,
 }
 
 async fn load_deciding_body_context(ctx: &RequestContext, number: &str) -> Result<(DecidingBodyContext, Vec<PlaceId>)> {
-    let number = PublicNumber::parse(number).map_err(|_| Error::NotFound)?;
+    let (number, today) = (PublicNumber::parse(number).map_err(|_| Error::NotFound)?, ctx.today);
     let case = ctx
         .read_transaction(move |tx| {
             let id = matter::get_by_number(tx, &number)?.id;
-            Ok(competence::load_context(tx, id)?)
+            load_context_with_members(tx, id, today)
         })
         .await?;
     let path = case.line.iter().map(|place| place.id).collect();
@@ -88,6 +93,7 @@ fn build_deciding_body_views(
                     case.missing_prior_steps(force, body).iter().map(|gap| describe_missing_step(w, gap)).collect();
                 lawful.push(DecidingBodyView { name, why, rule, gaps });
             }
+            Err(_) if rule.is_none() && case.memberless.contains(&body) => {}
             Err(why) => others.push(DecidingBodyView { name, why, rule, gaps: Vec::new() }),
         }
     }
@@ -109,6 +115,8 @@ async fn build_deciding_body_page(
     let affairs: Vec<(String, String, String)> = case
         .selectable_affairs(&force)
         .into_iter()
+        // The question about the owner leads to this affair.
+        .filter(|one| *one != DecisionSubject::HamletProperty)
         .map(|one| (one.as_str().to_owned(), w.enum_label(one), w.t(&format!("competence-like-{}", one.as_str()))))
         .collect();
     let own = case.line.first().map(|place| place.name.as_str()).unwrap_or_default();
@@ -116,6 +124,16 @@ async fn build_deciding_body_page(
         (HAMLET_SCOPE_FORM_VALUE, w.t1("competence-reach-hamlet", "place", own)),
         (VILLAGE_SCOPE_FORM_VALUE, w.t("competence-reach-whole")),
     ];
+    let owners = [
+        (HAMLET_SCOPE_FORM_VALUE, w.t1("competence-owner-hamlet", "place", own)),
+        (VILLAGE_SCOPE_FORM_VALUE, w.t("competence-owner-village")),
+    ];
+    let missing = case.memberless.iter().find(|body| case.rule_allowing_body_to_decide(&force, **body).is_some());
+    let members =
+        missing.zip(find_village(&case.line)).filter(|_| lawful.is_empty() && ctx.is_allowed(Action::KeepRoll, path));
+    let members = members.map(|(body, village)| {
+        format!("/roll/members?village={}&as={}", village.code, membership_required_to_vote(*body).as_str())
+    });
     let levies = [("0", w.t("competence-levy-no")), ("1", w.t("competence-levy-yes"))];
     let asked = |asks: bool, options: [(&str, String); 2]| -> Vec<(String, String)> {
         options.into_iter().filter(|_| asks).map(|(value, label)| (value.to_owned(), label)).collect()
@@ -138,6 +156,8 @@ async fn build_deciding_body_page(
         asks: case.can_change_answers() && !affairs.is_empty() && ctx.is_allowed(Action::PrepareTopic, path),
         calls: ctx.is_allowed(Action::Convene, path),
         affairs,
+        members,
+        owners: asked(case.can_concern_single_hamlet(), owners),
         reaches: asked(case.can_concern_single_hamlet(), reaches),
         levies: asked(case.can_raise_levy(), levies),
         f,
@@ -150,8 +170,13 @@ pub(super) async fn show_deciding_body_page(ctx: RequestContext, Path(number): P
     let (case, path) = load_deciding_body_context(&ctx, &number).await?;
     ctx.authorise(&path, Visibility::Public)?;
     let answers = case.current_answers();
+    let (affair, owner) = match answers.affair {
+        DecisionSubject::HamletProperty => (DecisionSubject::CollectiveProperty, HAMLET_SCOPE_FORM_VALUE),
+        other => (other, ""),
+    };
     let f = FormState::empty(&ctx.app)
-        .with_value("affair", answers.affair.as_str())
+        .with_value("affair", affair.as_str())
+        .with_value("owner", owner)
         .with_value("reach", if answers.whole_village { VILLAGE_SCOPE_FORM_VALUE } else { HAMLET_SCOPE_FORM_VALUE })
         .with_value("levy", if answers.levy { "1" } else { "0" });
     build_deciding_body_page(&ctx, &case, &path, f).await?.render_ok()
@@ -174,7 +199,16 @@ pub(super) async fn save_deciding_body_answers(
     let (case, path) = load_deciding_body_context(&ctx, &number).await?;
     let post = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
-    let affair = f.parse_enum::<DecisionSubject>("affair", &w);
+    let mut affair = f.parse_enum::<DecisionSubject>("affair", &w);
+    // A form of an earlier release does not ask for the owner, and means the village's collective.
+    if affair == Some(DecisionSubject::CollectiveProperty) && case.can_concern_single_hamlet() {
+        match f.value("owner") {
+            HAMLET_SCOPE_FORM_VALUE => affair = Some(DecisionSubject::HamletProperty),
+            VILLAGE_SCOPE_FORM_VALUE => {}
+            "" if !f.has_value("asks", "owner") => {}
+            _ => f.add_error("owner", w.t("competence-owner-needed")),
+        }
+    }
     let whole_village = !case.can_concern_single_hamlet()
         || parse_binary_choice(&mut f, "reach", (VILLAGE_SCOPE_FORM_VALUE, HAMLET_SCOPE_FORM_VALUE), &w);
     let levy = case.can_raise_levy() && parse_binary_choice(&mut f, "levy", ("1", "0"), &w);

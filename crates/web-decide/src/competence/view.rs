@@ -2,7 +2,7 @@
 
 use app::Locale;
 use app::decide::competence::describe_competence_answers;
-use civic::decide::competence::{DecidingBodyContext, find_meeting_place};
+use civic::decide::competence::{DecidingBodyContext, DecidingBodyRefusal, find_meeting_place};
 use civic::rules::{DecisionBody, RulesInForce};
 use civic::time::Day;
 
@@ -16,6 +16,10 @@ pub(crate) fn explain_whether_body_may_decide(
 ) -> Result<String, String> {
     let at = find_meeting_place(body, &case.line).map_or(case.matter.place, |place| place.id);
     case.check_body_may_decide(rules, body, at).map_err(|refusal| w.refusal_message(&*refusal, &today))?;
+    if case.memberless.contains(&body) {
+        let matter = case.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
+        return Err(w.refusal_message(&DecidingBodyRefusal::NoMembers { matter, body }, &today));
+    }
     let say = |rule| {
         w.t2(
             "competence-may",

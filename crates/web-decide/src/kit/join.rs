@@ -14,6 +14,7 @@ use civic::decide::kit::difference::MergeConflictAnswers;
 use civic::decide::kit::merge::{MergedOfflineEvents, ReplayAction, merge_offline_events};
 use civic::decide::kit::{FILES_PER_OFFLINE_KIT_MAX, OFFLINE_EVENTS_PER_KIT_MAX, OfflineKit, OfflineKitRefusal};
 use civic::decide::meeting::{MEETING_REASON_CHARS_MAX, MeetingState};
+use civic::decide::point::DiscussionPoint;
 use civic::id::{KitId, MeetingId, PlaceId};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
@@ -54,6 +55,8 @@ struct KitMergePage {
     seen: String,
     questions: Vec<MergeConflictView>,
     doubted: Vec<FlaggedText>,
+    /// The entered points that wait for review, as (URL, words).
+    withheld: Vec<(String, String)>,
     refused: Vec<RefusedOfflineStepsView>,
     ask_reason: bool,
     phones: Vec<PhoneStatusView>,
@@ -64,6 +67,7 @@ struct MergePreview {
     loaded: MeetingOfflineKits,
     merged: MergedOfflineEvents,
     doubted: Vec<FlaggedText>,
+    withheld: Vec<DiscussionPoint>,
     names: DisplayNames,
 }
 
@@ -86,8 +90,10 @@ async fn build_merge_preview(ctx: &RequestContext, id: MeetingId, f: &FormState)
     let read = ctx.read_transaction(move |tx| {
         let loaded = load::load_meeting_offline_kits(tx, id, &rules)?;
         let mut merged = merge_offline_events(&loaded.phones, &loaded.ground, &answers, &zone, now);
-        let doubted = texts::moderate_texts(tx, &loaded.line, &mut merged, &BTreeMap::new())?;
-        Ok(MergePreview { names: DisplayNames::load(tx, &loaded)?, loaded, merged, doubted })
+        let doubted = texts::moderate_texts(tx, &loaded, &mut merged, &BTreeMap::new())?.flagged;
+        let mut withheld = store::decide::point::list_by_meeting(tx, id)?;
+        withheld.retain(DiscussionPoint::awaits_review);
+        Ok(MergePreview { names: DisplayNames::load(tx, &loaded)?, loaded, merged, doubted, withheld })
     });
     read.await
 }
@@ -111,7 +117,7 @@ fn build_merge_page(
     mut f: FormState,
     refused: &[RefusedReplaySteps],
 ) -> Page<KitMergePage> {
-    let MergePreview { loaded, merged, doubted, names } = joined;
+    let MergePreview { loaded, merged, doubted, withheld, names } = joined;
     let (w, teller, waiting) =
         (ctx.locale(), MergeTextFormatter::new(ctx, &names), loaded.has_pending_offline_events());
     let questions: Vec<MergeConflictView> =
@@ -149,8 +155,16 @@ fn build_merge_page(
         let day = one.held_on.map(|day| w.format_day(&day, &ctx.today)).unwrap_or_default();
         (format!("/meetings/{}", one.id), w.join_list(&[&day, &title]))
     });
+    let formal = loaded.ground.meeting.as_ref().is_some_and(|one| one.sort.deciding_body().is_some());
+    let link = |one: &DiscussionPoint| {
+        let href = if formal { format!("/meetings/{id}/notes#said") } else { format!("/talks/{id}/point/{}", one.id) };
+        let by = one.withheld_by.as_deref().unwrap_or_default();
+        (href, w.join_list(&[one.withheld_text.as_ref().unwrap_or(&one.text), by]))
+    };
     Page(KitMergePage {
+        withheld: withheld.iter().map(link).collect(),
         title: match questions.len() + doubted.len() + refused.len() {
+            _ if !waiting && !withheld.is_empty() => w.t1("kit-join-title", "n", withheld.len()),
             _ if !waiting => w.t("kit-join-title-nothing"),
             0 => w.t("kit-join-title-agreed"),
             n => w.t1("kit-join-title", "n", n),

@@ -74,9 +74,11 @@ async fn load_deciding_body_choices(
     heard: &AgendaSelection,
 ) -> Result<Vec<DecidingBodyChoice>> {
     let (w, force) = (ctx.locale(), rules.rules_in_force_at(&heard.place_path(), ctx.today));
-    let ids: Vec<MatterId> = heard.matters.iter().map(|one| one.id).collect();
+    let (ids, today): (Vec<MatterId>, _) = (heard.matters.iter().map(|one| one.id).collect(), ctx.today);
     let read = move |tx: &mut Tx<'_>| {
-        ids.iter().map(|id| Ok(store::decide::competence::load_context(tx, *id)?)).collect::<Result<Vec<_>>>()
+        ids.iter()
+            .map(|id| app::decide::competence::load_context_with_members(tx, *id, today))
+            .collect::<Result<Vec<_>>>()
     };
     let cases = ctx.read_transaction(read).await?;
     let mut found = list_deciding_body_choices(&force, &heard.line);

@@ -42,6 +42,7 @@ pub(super) fn format_discussion_points(
     motion: Option<MotionId>,
 ) -> Vec<String> {
     let line = |one: &DiscussionPoint| match (&one.text, &one.taken_by) {
+        _ if one.withheld_text.is_some() => w.t("point-withheld"),
         (text, _) if text.is_empty() => w.t("notes-untyped"),
         (text, Some(who)) => w.t2("notes-taken", "text", text, "who", who),
         (text, None) => text.clone(),
@@ -139,13 +140,18 @@ pub(super) async fn build_notes_page(
     let fresh = || FormState::empty(&ctx.app);
     let point_view = |one: &DiscussionPoint| DiscussionPointView {
         id: one.id.to_string(),
-        text: if one.text.is_empty() { w.t("notes-untyped") } else { one.text.clone() },
+        text: match (&one.withheld_text, one.text.as_str()) {
+            (Some(words), _) => format!("{words} {}", w.t("point-withheld")),
+            (None, "") => w.t("notes-untyped"),
+            (None, text) => text.to_owned(),
+        },
         about: of_motion(one.motion).or_else(|| of_matter(one.matter)).unwrap_or_default(),
         voice: one.voice.is_some(),
         photo: one.photo.is_some(),
         form: match &came {
             RejectedNotesForm::Correction(id, f) if *id == one.id => Some(f.clone()),
-            _ => is_editable_without_revision(one, meeting).then(|| fresh().with_value("point", &one.text)),
+            _ => is_editable_without_revision(one, meeting)
+                .then(|| fresh().with_value("point", one.withheld_text.as_ref().unwrap_or(&one.text))),
         },
     };
     let of_kinds = |kinds: &[AnnexKind]| -> Vec<AnnexView> {

@@ -85,7 +85,8 @@ pub(super) async fn create_posting(ctx: RequestContext, Path(id): Path<String>, 
         let path = loaded.place_path();
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let made = uow.get(id)?;
-            if civic::moderation::normalise_letters(&hung.text) != civic::moderation::normalise_letters(&made.text) {
+            // Marks count too: a comma can turn the sense, and a point a sum.
+            if !hung.text.split_whitespace().eq(made.text.split_whitespace()) {
                 return Err(Error::refused(&law::PublicNoticeRefusal::OtherSense));
             }
             let in_force = rules.rules_in_force_at(&path, hung.posted_on);
@@ -190,7 +191,14 @@ pub(super) async fn submit_correction(
 ) -> Result<Response> {
     let (hung, loaded, post) = load_authorised_posting(&ctx, &id).await?;
     let w = ctx.locale();
-    let text = f.parse_multiline_text("text", NOTICE_TEXT_CHARS_MAX, &w);
+    let id = hung.id;
+    let recounted = ctx.read_transaction(move |tx| {
+        load_posting(tx, id).and_then(|(hung, loaded)| is_outdated_by_recount(tx, &hung, &loaded))
+    });
+    // After a recount the program writes the text, so that the correction cannot add what nobody voted on.
+    let text =
+        if recounted.await? { Some(String::new()) } else { f.parse_multiline_text("text", NOTICE_TEXT_CHARS_MAX, &w) };
+    let stored = ctx.app.locale(app::Lang::default());
     let reason = f.parse_single_line_text("reason", CORRECTION_REASON_CHARS_MAX, &w);
     let said = match f.value("substantial") {
         "yes" => Some(true),
@@ -204,10 +212,17 @@ pub(super) async fn submit_correction(
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let (hung, loaded) = load_posting(uow.tx, id)?;
             let recounted = is_outdated_by_recount(uow.tx, &hung, &loaded)?;
-            // After a recount the posting must report the new count, so its words are free.
-            if !recounted && !importers::cues::is_spelling_correction(&loaded.resolution.text, &text) {
+            let voted = &loaded.resolution.text;
+            let stands = loaded.resolution.state != civic::decide::resolution::ResolutionState::Void;
+            let earlier_note = hung.text.strip_prefix(voted.as_str()).unwrap_or_default();
+            let text = if recounted {
+                let key = if stands { "correct-recounted" } else { "correct-recounted-void" };
+                format!("{voted}\n{}", stored.t1(key, "n", i64::from(hung.corrections) + 1))
+            } else if importers::cues::is_spelling_correction(voted, text.strip_suffix(earlier_note).unwrap_or(&text)) {
+                text.clone()
+            } else {
                 return Err(Error::refused(&law::PublicNoticeRefusal::OtherSense));
-            }
+            };
             let substantial = if recounted { Some(true) } else { said };
             // The user did not choose whether the correction is substantial. This error is turned into a field error
             // below.
@@ -216,7 +231,7 @@ pub(super) async fn submit_correction(
             let in_force = rules.rules_in_force_at(&path, uow.today);
             let (next, made) = law::correct_public_notice(
                 &hung,
-                text.clone(),
+                text,
                 reason.clone(),
                 substantial,
                 uow.today,
@@ -227,7 +242,6 @@ pub(super) async fn submit_correction(
             .refuse()?;
             uow.update(&next, AuditVerb::Correct)?;
             uow.insert(&made, AuditVerb::Create)?;
-            let stands = loaded.resolution.state != civic::decide::resolution::ResolutionState::Void;
             if stands && loaded.matter.plan == civic::lifecycle::matter::DecisionStageState::Disclosed && substantial {
                 mark_matter_posted(uow, &next)?;
             } else {

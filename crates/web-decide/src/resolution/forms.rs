@@ -179,6 +179,9 @@ pub(super) async fn create_resolution(
     let text = f.parse_optional_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
     let who_acts = f.parse_single_line_text("who_acts", RESPONSIBLE_NAME_CHARS_MAX, &w);
     let sum = Some(f.value("sum").trim()).filter(|typed| !typed.is_empty()).map(Fen::parse_yuan);
+    if !importers::cues::list_amounts(f.value("who_acts")).is_empty() {
+        f.add_error("who_acts", w.t("resolve-who-no-sum"));
+    }
     if sum == Some(None) {
         f.add_error("sum", w.t("resolve-sum-wrong"));
     }

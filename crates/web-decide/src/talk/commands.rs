@@ -36,7 +36,8 @@ pub fn correct_point(
     if text.is_empty() && before.voice.is_none() {
         return Err(Error::refused(&DiscussionPointRefusal::NothingSaid));
     }
-    let mut after = DiscussionPoint { text, taken_by: None, due_on: None, ..before };
+    let mut after =
+        DiscussionPoint { text, withheld_text: None, withheld_by: None, taken_by: None, due_on: None, ..before };
     if let Some(by) = taken_by {
         after = law::assign_point_to_owner(&after, &meeting, by, due_on).refuse()?;
     }

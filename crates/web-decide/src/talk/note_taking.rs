@@ -34,6 +34,8 @@ pub(super) struct DiscussionPointListItem {
     pub open: bool,
     /// Whether the point is a recording without a transcript.
     pub unwritten: bool,
+    /// Whether a part of the point waits for review.
+    pub withheld: bool,
 }
 
 impl DiscussionPointListItem {
@@ -45,8 +47,9 @@ impl DiscussionPointListItem {
                 &loaded.point_conversion_label(one, w),
                 &format_point_owner_and_due_day(one, w, today).unwrap_or_default(),
             ]),
-            open: one.became.is_none(),
-            unwritten: one.text.is_empty(),
+            open: one.became.is_none() && one.withheld_text.is_none(),
+            unwritten: one.text.is_empty() && one.withheld_text.is_none(),
+            withheld: one.awaits_review(),
         }
     }
 }

@@ -70,6 +70,9 @@ pub(super) fn convert_discussion_point(
     if one.became.is_some() {
         return Err(Error::refused(&DiscussionPointRefusal::PassedOn));
     }
+    if one.withheld_text.is_some() {
+        return Err(Error::refused(&DiscussionPointRefusal::NothingSaid));
+    }
     if uow.get(one.meeting)?.caller == Some(InformalMeetingHostKind::Residents)
         && point::list_by_meeting(uow.tx, one.meeting)?.iter().filter(|other| other.became.is_some()).count()
             >= POINTS_CONVERTED_PER_MEETING_MAX

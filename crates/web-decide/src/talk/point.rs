@@ -33,6 +33,7 @@ struct DiscussionPointPage {
     back: String,
     title: String,
     line: DiscussionPointListItem,
+    withheld: bool,
     voice: bool,
     photo: bool,
     /// The notice that says when the point's files are deleted.
@@ -62,6 +63,7 @@ async fn build_point_page(
         back: format!("{}/{}", loaded.url(), if f.has_value("then", "end") { "end" } else { "note" }),
         title: w.t1("talk-point-n", "n", n),
         line: DiscussionPointListItem::new(loaded, one, &w, today),
+        withheld: one.awaits_review(),
         voice: one.voice.is_some(),
         photo: one.photo.is_some(),
         files: w.t1("point-files-until", "day", w.format_day(&gone, &today)),
@@ -83,8 +85,8 @@ async fn build_point_page(
 
 /// Fills `f` with the point's current values.
 fn prefill_form(f: FormState, one: &DiscussionPoint) -> FormState {
-    f.with_value("point", &one.text)
-        .with_value("taken_by", one.taken_by.clone().unwrap_or_default())
+    f.with_value("point", one.withheld_text.as_ref().unwrap_or(&one.text))
+        .with_value("taken_by", one.taken_by.clone().or_else(|| one.withheld_by.clone()).unwrap_or_default())
         .with_value("due_on", one.due_on.map(|day| day.to_string()).unwrap_or_default())
 }
 

@@ -114,7 +114,7 @@ async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedData> {
             alikes.retain(|one| one.id != living.id && same.as_ref().is_none_or(|same| same.id != one.id));
             Ok(NeedData {
                 answer: answer::find_by_need(tx, need.id)?,
-                names_user: user.map(|user| is_account_named(tx, user, &need)).transpose()?.unwrap_or_default(),
+                names_user: user.map(|user| is_account_named(tx, user, &need, today)).transpose()?.unwrap_or_default(),
                 helper: find_account_name(tx, need.helper)?,
                 owner: find_account_name(tx, need.owner)?,
                 together: list_answer_recipients(tx, &need, &living)?.len(),

@@ -46,6 +46,12 @@ const INTENT_LINK_BY_OWNER: &str = "by-owner";
 /// The flow re-authenticates the user. The ticket's second value is the return URL.
 const INTENT_REAUTHENTICATE: &str = "confirm";
 
+// The `STAGE_*` constants are the last value of the flow's ticket. A link that finds an older session at the provider
+// ends that session, and then asks for a sign-in once more.
+const STAGE_FIRST: &str = "first";
+const STAGE_LOGGING_OUT: &str = "logging-out";
+const STAGE_LOGGED_OUT: &str = "logged-out";
+
 /// Limits concurrent calls to the identity provider. Anybody can trigger one, and an unresponsive provider must not use
 /// up all threads.
 static PROVIDER_CALL_SEMAPHORE: Semaphore = Semaphore::const_new(32);
@@ -146,22 +152,71 @@ pub(super) async fn redirect_to_provider(ctx: RequestContext, asked: FormState) 
             _ => return Ok(redirect_see_other("/factors")),
         },
     };
+    start_authorization(&ctx, &provider, values, STAGE_FIRST).await
+}
+
+/// Creates a flow's ticket from its intent and value.
+fn create_flow_ticket(ctx: &RequestContext, values: Vec<String>, stage: &str) -> SignInTicket {
+    // The callback must arrive in the same session that started the flow.
+    SignInTicket::new(
+        ctx,
+        [values, vec![ctx.csrf_token(), wall_clock_now(ctx).millis().to_string(), stage.to_owned()]].concat(),
+    )
+}
+
+fn redirect_with_flow_cookie(ctx: &RequestContext, address: &str, ticket: &SignInTicket) -> Response {
+    ticket::set_ticket_cookie(ctx, redirect_see_other(address), OIDC_FLOW_COOKIE, &ticket.seal(ctx, OIDC_FLOW_COOKIE))
+}
+
+async fn start_authorization(
+    ctx: &RequestContext,
+    provider: &OidcProvider,
+    values: Vec<String>,
+    stage: &str,
+) -> Result<Response> {
     // Force a new login at the provider, except for a plain sign-in. On a shared computer a colleague may still be
     // signed in there, and their identity must not be linked.
     let anew = values.first().is_none_or(|errand| errand != INTENT_SIGN_IN);
-    // The callback must arrive in the same session that started the flow.
-    let ticket =
-        SignInTicket::new(&ctx, [values, vec![ctx.csrf_token(), wall_clock_now(&ctx).millis().to_string()]].concat());
-    let (own, flow) = (provider.clone(), derive_auth_code_flow(&ctx, &ticket));
-    match call_provider(&ctx, move || own.authorization_url(&flow, anew)).await? {
-        Ok(address) => Ok(ticket::set_ticket_cookie(
-            &ctx,
-            redirect_see_other(&address),
-            OIDC_FLOW_COOKIE,
-            &ticket.seal(&ctx, OIDC_FLOW_COOKIE),
-        )),
-        Err(fault) => render_provider_error(&ctx, &provider, &fault),
+    let ticket = create_flow_ticket(ctx, values, stage);
+    let (own, flow) = (provider.clone(), derive_auth_code_flow(ctx, &ticket));
+    match call_provider(ctx, move || own.authorization_url(&flow, anew)).await? {
+        Ok(address) => Ok(redirect_with_flow_cookie(ctx, &address, &ticket)),
+        Err(fault) => render_provider_error(ctx, provider, &fault),
     }
+}
+
+/// Whether the flow links an account, and the provider has not shown that the person signed in for it. Some providers
+/// ignore `prompt` and `max_age` (OpenID Connect Core 3.1.3.7, step 13), and some never send `auth_time`.
+fn lacks_fresh_sign_in(ticket: &SignInTicket, identity: &ProviderIdentity) -> bool {
+    let [errand, _, _, began, stage] = ticket.values.as_slice() else { return false };
+    let fresh = match identity.authenticated {
+        Some(at) => began.parse::<i64>().is_ok_and(|began| began <= at.plus_seconds(CLOCK_LEEWAY_SECONDS).millis()),
+        None => stage == STAGE_LOGGED_OUT,
+    };
+    !fresh && [INTENT_LINK_BY_TOKEN, INTENT_LINK_BY_OWNER].contains(&errand.as_str())
+}
+
+/// Ends the older session at the provider. Refuses the link if that is impossible or did not help.
+async fn log_out_or_refuse_link(
+    ctx: &RequestContext,
+    provider: &OidcProvider,
+    ticket: &SignInTicket,
+    identity: ProviderIdentity,
+) -> Result<Response> {
+    if let [errand, value, left_in, _, stage] = ticket.values.as_slice()
+        && stage == STAGE_FIRST
+        && (errand == INTENT_LINK_BY_TOKEN || *left_in == ctx.csrf_token())
+    {
+        let next = create_flow_ticket(ctx, vec![errand.clone(), value.clone()], STAGE_LOGGING_OUT);
+        let (own, flow, token) = (provider.clone(), derive_auth_code_flow(ctx, &next), identity.id_token);
+        if let Ok(Some(address)) = call_provider(ctx, move || own.logout_url(&flow, &token)).await? {
+            return Ok(redirect_with_flow_cookie(ctx, &address, &next));
+        }
+    }
+    let (w, key) = (ctx.locale(), if identity.authenticated.is_some() { "provider-stale" } else { "provider-no-time" });
+    let refusal =
+        render_sign_in_error(ctx, StatusCode::FORBIDDEN, w.t1(key, "name", provider_display_name(provider, &w)))?;
+    Ok(ticket::set_ticket_cookie(ctx, refusal, OIDC_FLOW_COOKIE, ""))
 }
 
 pub(super) async fn handle_callback(ctx: RequestContext, answer: FormState) -> Result<Response> {
@@ -178,6 +233,14 @@ pub(super) async fn handle_callback(ctx: RequestContext, answer: FormState) -> R
     if !bool::from(flow.state.as_bytes().ct_eq(answer.value("state").as_bytes())) {
         return render_sign_in_expired(&ctx);
     }
+    if let [errand, value, left_in, _, stage] = ticket.values.as_slice()
+        && stage == STAGE_LOGGING_OUT
+    {
+        if errand == INTENT_LINK_BY_OWNER && *left_in != ctx.csrf_token() {
+            return render_sign_in_expired(&ctx);
+        }
+        return start_authorization(&ctx, &provider, vec![errand.clone(), value.clone()], STAGE_LOGGED_OUT).await;
+    }
     let (own, code, now) = (provider.clone(), answer.value("code").to_owned(), wall_clock_now(&ctx));
     let identity = if answer.all_values("iss").any(|issuer| issuer != provider.issuer) {
         // The callback's `iss` parameter must match our issuer (RFC 9207).
@@ -191,6 +254,9 @@ pub(super) async fn handle_callback(ctx: RequestContext, answer: FormState) -> R
         call_provider(&ctx, move || own.exchange_code(&flow, &code, now)).await?
     };
     let response = match identity {
+        Ok(identity) if lacks_fresh_sign_in(&ticket, &identity) => {
+            return log_out_or_refuse_link(&ctx, &provider, &ticket, identity).await;
+        }
         Ok(identity) => complete_oidc_flow(&ctx, &provider, ticket, identity).await?,
         Err(fault) => render_provider_error(&ctx, &provider, &fault)?,
     };
@@ -205,21 +271,7 @@ async fn complete_oidc_flow(
     ticket: SignInTicket,
     identity: ProviderIdentity,
 ) -> Result<Response> {
-    let [errand, value, left_in, began] = ticket.values.as_slice() else { return render_sign_in_expired(ctx) };
-    // Some providers ignore `prompt` and `max_age`, so only `auth_time` proves a new sign-in (OpenID Connect Core 3.1.3.7, step 13).
-    let anew = identity
-        .authenticated
-        .zip(began.parse::<i64>().ok())
-        .is_some_and(|(at, began)| began <= at.plus_seconds(CLOCK_LEEWAY_SECONDS).millis());
-    if !anew && [INTENT_LINK_BY_TOKEN, INTENT_LINK_BY_OWNER].contains(&errand.as_str()) {
-        let (w, key) =
-            (ctx.locale(), if identity.authenticated.is_some() { "provider-stale" } else { "provider-no-time" });
-        return render_sign_in_error(
-            ctx,
-            StatusCode::FORBIDDEN,
-            w.t1(key, "name", provider_display_name(provider, &w)),
-        );
-    }
+    let [errand, value, left_in, _, _] = ticket.values.as_slice() else { return render_sign_in_expired(ctx) };
     let secret = ctx.app.code_hashing_secret(ctx.county.id);
     let hash = hmac_length_prefixed_parts(
         &secret,
@@ -284,7 +336,9 @@ async fn complete_oidc_flow(
                 return Ok(confirm::redirect_after_reauthentication(ctx, &value));
             }
             let mut f = FormState::default();
-            f.add_error("factors", w.t1("provider-unconfirmed", "name", provider_display_name(provider, &w)));
+            // A logout proves nothing here: whoever sits at an unattended computer could skip it.
+            let key = if identity.authenticated.is_some() { "provider-unconfirmed" } else { "provider-cannot-confirm" };
+            f.add_error("factors", w.t1(key, "name", provider_display_name(provider, &w)));
             factors::build_factors_page(ctx, &staff::load_own_staff_account(ctx).await?, f)
                 .await?
                 .render_unprocessable()

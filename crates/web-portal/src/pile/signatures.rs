@@ -145,6 +145,7 @@ pub(super) async fn confirm_signature_page(
         return render_signature_review(ctx, target, signers, f).await;
     };
     let (about, here, own, sent) = (target.about, target.here.clone(), signers.clone(), f.clone());
+    let sender = ctx.clone();
     let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
         let mut photos = pile::list_pending_photos(uow.tx, about)?;
         photos.retain(|photo| sent.has_value("page", &photo.id.to_string()));
@@ -157,7 +158,8 @@ pub(super) async fn confirm_signature_page(
             if let Some(opinion) = mark_to_opinion(spot.mark).filter(|_| !known.contains_key(household)) {
                 let signature =
                     HouseholdSignature { opinion, how: SignatureSource::Photo, on, asked_by: asked_by.clone() };
-                operations::save_signature(uow, &levy, *household, Some(signature))?;
+                let due = operations::save_signature(uow, &levy, *household, Some(signature))?;
+                web::parts::notification::notify_paper_signature(uow.tx, &sender, &due)?;
                 new += 1;
             }
         }

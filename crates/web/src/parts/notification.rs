@@ -2,6 +2,7 @@
 
 use crate::RequestContext;
 use app::{Lang, Locale, Result};
+use civic::cash::levy::HouseholdLevyDue;
 use civic::id::{AccountId, JobId, ResidentId};
 use civic::people::notification::{ActionOnBehalfKind, Notification};
 use civic::people::place::find_village;
@@ -92,6 +93,16 @@ pub fn notify_once_per_day(
 pub fn notify_card_use(tx: &mut Tx<'_>, ctx: &RequestContext, who: ResidentId) -> Result<()> {
     if account::find_first_day_with_phone(tx, who)?.is_some() {
         notify_once_per_day(tx, &ctx.to_anonymous(), who, ActionOnBehalfKind::CardUsed, &ctx.route)?;
+    }
+    Ok(())
+}
+
+/// Tells the household's members who have a phone that staff entered its signature. The others have the signed sheet.
+pub fn notify_paper_signature(tx: &mut Tx<'_>, ctx: &RequestContext, due: &HouseholdLevyDue) -> Result<()> {
+    for who in due.heads.iter().map(|head| head.resident) {
+        if account::find_first_day_with_phone(tx, who)?.is_some() {
+            notify_once_per_day(tx, ctx, who, ActionOnBehalfKind::LevySignature, &due.id.to_string())?;
+        }
     }
     Ok(())
 }

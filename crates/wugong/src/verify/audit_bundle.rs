@@ -9,9 +9,10 @@ use civic::cash::audit_bundle::{
     check_rows_against_proofs,
 };
 use civic::cash::sample::RandomSampleSpec;
-use civic::record::dossier::{ABOUT_FILE, CHECKSUMS_FILE, DossierProblem as PartFault, SEAL_FILE};
+use civic::record::dossier::{ABOUT_FILE, CHECKSUMS_FILE, SEAL_FILE};
 use civic::record::{EntityKind, SealHash};
 use civic::token::StrEnum;
+use importers::dossier::DossierProblem as PartFault;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;

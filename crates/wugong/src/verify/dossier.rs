@@ -9,11 +9,12 @@ use anyhow::{Context, Result, bail};
 use app::Locale;
 use civic::hex::encode_hex;
 use civic::record::dossier::{
-    ABOUT_FILE, AUDIT_LOG_FILE, CHECKSUMS_FILE, CURRENT_DOSSIER_FORMAT, DossierProblem, DossierTextFiles,
-    DossierVerificationReport, ENTITIES_FILE, RULES_DIR, SEAL_FILE, SUPPORTED_DOSSIER_FORMATS, verify_dossier,
+    ABOUT_FILE, AUDIT_LOG_FILE, CHECKSUMS_FILE, CURRENT_DOSSIER_FORMAT, ENTITIES_FILE, RULES_DIR, SEAL_FILE,
+    SUPPORTED_DOSSIER_FORMATS,
 };
 use civic::record::{EntityKind, ExportedEntry, hash_matter_id};
 use civic::token::StrEnum;
+use importers::dossier::{DossierProblem, DossierTextFiles, DossierVerificationReport, verify_dossier};
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
 use std::borrow::Cow;

@@ -28,7 +28,8 @@ fn questions(who: &Visitor, number: &str) -> Form {
 
 /// Answers the first question and leaves the others as they stand.
 pub fn answer(who: &Visitor, number: &str, affair: &str, reason: &str) -> Page {
-    questions(who, number).set("affair", affair).set("reason", reason).send()
+    let form = questions(who, number).set("affair", affair).set("reason", reason);
+    if form.asks().contains(&"owner") { form.set("owner", "village") } else { form }.send()
 }
 
 /// Enters an authorisation of 竹溪村.
@@ -125,7 +126,8 @@ fn answers_lead_to_the_group_the_assembly_or_the_collective_and_every_correction
         refused(answer(&who, &number, "collective_property", ""), &["请写一句为什么"]);
         refused(questions(&who, &number).forge("affair", "common_parts").set("reason", "试").send(), &["选"]);
         let both = questions(&who, &number).set("affair", "collective_property").set("levy", "1").set("reason", "试");
-        refused(both.send(), &["请分成两件事"]);
+        refused(both.set("owner", "village").send(), &["请分成两件事"]);
+        crate::bodies::people(town, town.hamlet, civic::people::membership::MembershipKind::Collective, 1);
 
         answer(&who, &number, "collective_property", "空地是集体的，要租出去").is(303);
         for mode in [GROUP, ASSEMBLY, REPS] {
@@ -135,6 +137,33 @@ fn answers_lead_to_the_group_the_assembly_or_the_collective_and_every_correction
         let anybody = town.visitor();
         anybody.get(&format!("/m/{number}/body")).ok().says("空地是集体的，要租出去").says("规划和建设");
         anybody.get(&format!("/m/{number}")).ok().says("更正了这是什么事：集体的财产和成员权益");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_hamlet_leases_its_own_pond_and_nobody_is_sent_to_a_body_without_members() {
+    on_both(|town| {
+        let who = town.staff(StaffRole::Committee, town.village);
+        let number = topic(town, &who, town.hamlet, "门口塘出租");
+        let pond = || questions(&who, &number).set("affair", "collective_property").set("reason", "塘要租出去");
+        refused(pond().send(), &["这东西是谁的"]);
+
+        let page = pond().set("owner", "village").send().is(303).follow();
+        let page = page.says("没有哪个会能定").says("没有人能参加成员大会").hides("要由成员大会定");
+        page.click("登记成员").ok();
+        refused(called(&who, &number, GROUP), &["没有别的会能定"]);
+
+        pond()
+            .set("owner", "hamlet")
+            .send()
+            .is(303)
+            .follow()
+            .says("本组自己的财产")
+            .says("第二百六十二条")
+            .hides("成员大会");
+        refused(called(&who, &number, ASSEMBLY), &["要由村民小组会议定"]);
+        called(&who, &number, GROUP).is(303);
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -154,6 +183,7 @@ fn owners_decide_their_common_parts_and_residents_everything_else() {
         );
         called(&who, &number, "residents_assembly.person").is(303);
         answer(&who, &number, "common_parts", "广场在小区里面").is(303);
+        crate::bodies::people(town, at.village, civic::people::membership::MembershipKind::Owner, 1);
         refused(called(&who, &number, "residents_assembly.household"), &["要由业主大会定", "民法典第二百七十八条"]);
         called(&who, &number, OWNERS).is(303);
     });

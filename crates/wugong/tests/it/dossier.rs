@@ -8,7 +8,7 @@ use app::locale::Translations;
 use app::{Lang, Locale};
 use civic::people::standing::StaffRole;
 use civic::record::EntityKind;
-use civic::record::dossier::DossierProblem;
+use importers::dossier::DossierProblem;
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read, Write};
 use std::path::{Path, PathBuf};
@@ -123,7 +123,7 @@ fn a_dossier_verifies_without_a_database_and_holds_nothing_of_persons() {
         let text = |name: &str| String::from_utf8(parts[name].clone()).unwrap();
         assert!(text("about.json").contains("\"left_out\": \"signed\""));
         let index = text("index.html");
-        for shown in ["西巷水泥路", "地名写错了", "160米", "35", "国家规则2026版"] {
+        for shown in ["西巷水泥路", "地名写错了", "西港", "35", "国家规则2026版"] {
             assert!(index.contains(shown), "the page inside does not show {shown}");
         }
         assert!(!index.contains("src=\"/") && !index.contains("href=\"/"), "nothing in it needs the site");

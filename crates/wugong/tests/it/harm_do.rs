@@ -8,8 +8,9 @@ use crate::need::{code_of, filled, row};
 use crate::page::{Page, Visitor};
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
-use civic::id::{LevyId, ResidentId};
+use civic::id::{HouseholdId, LevyId, ResidentId};
 use civic::intake::need::Need;
+use civic::people::membership::MembershipKind;
 use civic::people::standing::StaffRole;
 
 const NAME: &str = "柳建平";
@@ -20,25 +21,33 @@ const COMPLAINT: &str = "沙石料被拉回了她自己家";
 /// A resident with a phone, in a village with a posted levy.
 struct Target {
     id: ResidentId,
+    home: HouseholdId,
     own: Visitor,
     levy: String,
 }
 
 impl Target {
     fn new(town: &Town) -> Self {
-        let id = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), NAME);
+        let home = town.household(town.hamlet, "西巷3号");
+        let id = town.villager(town.hamlet, home, NAME);
         let own = town.session(town.phone(PHONE, &[id]), Some(id));
         confirm_caps(town);
         let levy = drafted(plan(&committee(town), &town.public_matter(town.hamlet, "装路灯"), "15"));
         keep(&committee(town), &levy, "post").send().is(303);
         town.at("2026-04-13 9:00");
-        Self { id, own, levy }
+        Self { id, home, own, levy }
     }
 
     /// Complains under his name, and says no to the levy.
     fn acts(&self, town: &Town) -> Need {
         form_of(self.own.get(&format!("/mine{}", self.levy)), "sign").set("opinion", "disagree").send().is(303);
         row(town, code_of(&filled(&self.own, COMPLAINT, "").set("desk", "township").send().is(303)))
+    }
+
+    fn type_opinion(&self, town: &Town, opinion: &str) -> Page {
+        let (who, path) = (committee(town), format!("{}/households", self.levy));
+        let (key, csrf, field) = (town.id::<()>().to_string(), who.csrf(), format!("opinion-{}", self.home));
+        who.post(&path, &[("form", &key), ("csrf", &csrf), ("day", "2026-04-13"), (&field, opinion)])
     }
 
     fn roll_page(&self, town: &Town) -> Page {
@@ -56,7 +65,9 @@ impl Target {
         let dues = town.read(move |tx| store::cash::levy::due::list_by_levy(tx, id));
         let opinions: Vec<_> = dues.into_iter().filter_map(|due| Some(due.signature?.opinion)).collect();
         assert_eq!(opinions, [civic::cash::levy::HouseholdLevyOpinion::Disagree], "{power}");
-        assert!(town.messages().iter().any(|one| one.to == PHONE), "{power}: he was not told");
+        // The other powers are refused, or act as another person.
+        let acts_as_him = !["paper", "import", "housemate", "merge"].contains(&power);
+        assert!(!acts_as_him || town.messages().iter().any(|one| one.to == PHONE), "{power}: he was not told");
         assert_eq!(town.verify().problems, []);
     }
 }
@@ -98,7 +109,18 @@ fn try_everything(town: &Town, who: &Visitor, target: &Target, complaint: &Need,
 
 #[test]
 fn no_power_over_a_resident_opens_changes_or_erases_what_he_did() {
-    for power in ["card in use", "card kept back", "card afterwards", "new phone", "helper", "erasure"] {
+    for power in [
+        "card in use",
+        "card kept back",
+        "card afterwards",
+        "new phone",
+        "helper",
+        "paper",
+        "import",
+        "housemate",
+        "merge",
+        "erasure",
+    ] {
         on_both(|town| {
             let target = Target::new(town);
             let early = power.starts_with("card").then(|| town.card(target.id));
@@ -122,6 +144,37 @@ fn no_power_over_a_resident_opens_changes_or_erases_what_he_did() {
                     let form = helper.get("/need/help?door=need").ok().form("/need/help");
                     form.set("who", "named").set("what", "路灯不亮").send().is(303);
                     helper
+                }
+                "paper" => {
+                    target.type_opinion(town, "agree").is(422);
+                    town.visitor()
+                }
+                // The import drops him, and then brings a namesake into his house, whose card needs nobody's yes.
+                "import" => {
+                    for name in ["柳冬生", NAME] {
+                        let table = format!("塆,户名,姓名,是否成年\n柳塆,西巷3号,{name},成年\n");
+                        crate::people_roll::import(&committee(town), &table, "whole")
+                            .ok()
+                            .form("/roll/import/take")
+                            .send()
+                            .is(303);
+                        town.wait_minutes(24 * 60);
+                    }
+                    let (village, kind, today) = (town.village, MembershipKind::Villager, town.today());
+                    let all = town.read(move |tx| store::people::membership::list_by_kind(tx, village, kind, 10));
+                    let namesake = all.iter().rfind(|one| {
+                        one.name.as_deref() == Some(NAME) && one.membership.until.is_none_or(|day| day > today)
+                    });
+                    sign_in_by_card(town, &town.card(namesake.unwrap().membership.resident))
+                }
+                "housemate" => sign_in_by_card(town, &town.card(town.villager(town.hamlet, target.home, "柳冬生"))),
+                // A registration under his name, which the committee merges with his entry on the roll.
+                "merge" => {
+                    let holder = crate::people_roll::register(town, NAME, NEW_PHONE);
+                    let form =
+                        committee(town).get("/roll/waiting?village=429990101201").ok().form("/roll/waiting/account");
+                    form.set("resident", &target.id.to_string()).press("do", "yes").is(422);
+                    holder
                 }
                 _ => {
                     target.roll_page(town).form_ending("/erase").tick("wished", "1").send().is(303);
@@ -166,6 +219,14 @@ fn a_card_or_another_phone_needs_the_first_phones_yes() {
         phone.set("approval", &for_phone).send().is(303);
         asked.set("approval", &for_card).send().is(422);
         report_lost(town, NAME).is(422).says("没有这个姓名");
+    });
+}
+
+#[test]
+fn a_household_is_told_of_an_opinion_that_staff_entered_for_it() {
+    on_both(|town| {
+        Target::new(town).type_opinion(town, "agree").is(303);
+        assert!(town.messages().iter().any(|one| one.to == PHONE && one.text.contains("签字表")));
     });
 }
 

@@ -61,6 +61,12 @@ fn an_accusation_stops_once_and_the_accused_never_handles_it() {
         let need = row(town, code_of(&stopped.send().is(422).form("/need").set("desk", "township").send().is(303)));
         page_of(&chair, &need).is(404);
 
+        let stopped = filled(&he, "村主任说的话不算数", "").send().is(422).form("/need");
+        let kept = row(town, code_of(&stopped.set("desk", "village").send().is(303)));
+        assert!(
+            page_of(&chair, &kept).ok().says("写到了您本人").forms().iter().all(|form| !form.action.ends_with("/sort"))
+        );
+
         // Every account of this town is called 柳村官.
         let stopped = filled(&he, "柳村官占了我家的地", "").send().is(422).says("您写到了“柳村官”").form("/need");
         let need = row(town, code_of(&stopped.set("desk", "village").send().is(303)));

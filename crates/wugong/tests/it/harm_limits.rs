@@ -62,9 +62,50 @@ fn forms_name_their_purpose_ask_nothing_known_and_presume_no_consent() {
         let (ways, forms) = everything(town);
         assert_no_form_asks_for_what_the_program_knows(&forms);
         assert_gateway_forms_and_private_downloads_name_their_purpose(town, &ways, &forms);
-        // Last, because it sends the forms.
+        assert_every_preset_choice_is_explained(&forms);
+        // Last, because they send the forms.
+        assert_no_untouched_form_names_or_binds_anybody(town, &forms);
         assert_no_form_presumes_or_demands_a_consent(town, &forms);
     });
+}
+
+fn assert_every_preset_choice_is_explained(forms: &[(&str, Form)]) {
+    let mut found = BTreeSet::new();
+    for (route, form) in forms {
+        let preset =
+            |name: &&str| form.values(name).len() > 1 && form.value(name).is_some_and(|value| !value.is_empty());
+        // A row's field ends in the row's number or id.
+        let stem = |name: &str| name.split(['-', '.']).next().unwrap().trim_end_matches(char::is_numeric).to_owned();
+        found.extend(form.picked().into_iter().filter(preset).map(|name| format!("{route} {}", stem(name))));
+    }
+    explained("preset", &found);
+}
+
+/// Sends each form as somebody in a hurry does: with words where it demands them, and every choice as it came.
+fn assert_no_untouched_form_names_or_binds_anybody(town: &Town, forms: &[(&str, Form)]) {
+    let counts = || {
+        [
+            "SELECT COUNT(*) FROM consent WHERE county_id = $1",
+            "SELECT COUNT(*) FROM need WHERE county_id = $1 AND (resident_id IS NOT NULL OR name IS NOT NULL)",
+            "SELECT COUNT(*) FROM due WHERE county_id = $1 AND opinion IS NOT NULL",
+            "SELECT COUNT(*) FROM motion_count WHERE county_id = $1",
+        ]
+        .map(|sql| town.read(move |tx| tx.fetch_number(sql, &[])))
+    };
+    let (mut found, mut accepted) = (BTreeSet::new(), 0);
+    for (route, form) in forms.iter().filter(|(route, _)| !["/sign-out", "/demo/days"].contains(route)) {
+        let wanted =
+            |name: &&str| form.value(name) == Some("") && (required(form, name) || ["what", "text"].contains(name));
+        let filled =
+            form.typed().into_iter().filter(wanted).fold(form.clone(), |form, name| form.set(name, "沟要清一清"));
+        let before = counts();
+        accepted += usize::from(crate::nonsense::send(town, &filled).status.is_redirection());
+        if counts().iter().zip(before).any(|(after, before)| *after > before) {
+            found.insert((*route).to_owned());
+        }
+    }
+    assert!(accepted > 50, "only {accepted} forms were accepted");
+    explained("binds_untouched", &found);
 }
 
 fn assert_no_form_asks_for_what_the_program_knows(forms: &[(&str, Form)]) {

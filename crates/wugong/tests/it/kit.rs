@@ -311,7 +311,8 @@ fn of_a_meeting_that_was_called_off_only_the_points_stay() {
             settled(&join(&keeper, &meeting).says("通知已经撤回"), &["as_talk"]).send().is(303).location().to_owned();
         phone.says("还有井盖");
         phone.sends();
-        assert_eq!(settled(&join(&keeper, &meeting), &[]).send().is(303).location(), talk);
+        assert_eq!(settled(&join(&keeper, &meeting), &["not_agreed"]).send().is(303).location(), talk);
+        assert!(!stands(town, &talk).0.agreed, "nobody read the late point back");
         let (held, came, counts, _) = stands(town, &meeting);
         assert_eq!((held.state, came, counts.len()), (MeetingState::Cancelled, 0, 0));
         assert_eq!(stands(town, &talk).3, ["沟要先清", "还有井盖"]);
@@ -348,10 +349,15 @@ fn a_blank_talk_comes_by_file_with_its_photo_and_passes_the_check_of_public_text
                 .is_string()
         );
 
-        let form = settled(&join(&keeper, &meeting).says("这句话请看一看"), &["leave_out"]).forge("reason", "录音坏了");
+        let talk = settled(&join(&keeper, &meeting), &["leave_out"])
+            .forge("reason", "录音坏了")
+            .send()
+            .is(303)
+            .location()
+            .to_owned();
+        let form = join(&keeper, &meeting).click("13812345678").ok().form_ending("/correct");
         form.send().is(422);
-        let field = form.typed().into_iter().find(|name| name.starts_with("said-")).unwrap().to_owned();
-        let talk = form.set(&field, "塘边的灯坏了").send().is(303).location().to_owned();
+        form.set("point", "塘边的灯坏了").send().is(303);
         town.visitor().get(&talk).ok().says("村湾夜话").says("塘边的灯坏了").hides("13812345678");
         let id = stands(town, &talk).0.id;
         assert!(town.read(move |tx| point::list_by_meeting(tx, id))[0].photo.is_some());
@@ -381,6 +387,53 @@ fn a_talk_without_a_difference_enters_by_itself() {
         assert_eq!(phone.sends()["entered"], false);
         assert_eq!(phone.ends("close").sends()["entered"], true);
         assert_eq!(stands(town, &talk).3, ["塘要清"]);
+    });
+}
+
+#[test]
+fn only_the_doubtful_point_waits_and_its_volunteer_agrees_in_one_tap() {
+    on_both(|town| {
+        town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "柳建平");
+        let (keeper, meeting) = called_talk(town);
+        let mut phone = Phone::takes(town, &keeper, &meeting, 0);
+        phone.says("不能罚款，罚款不合法");
+        phone.says("柳建平家的水费还没交");
+        phone.notes(json!({ "what": "point", "point": town.id::<()>().to_string(), "text": "塘要清", "by": "柳建平" }));
+        assert_eq!(phone.ends("close").sends()["entered"], true);
+        let talk = meeting.replace("/meetings/", "/talks/");
+        let public = || town.visitor().get(&talk).ok();
+        public().says("罚款不合法").says("塘要清").says("核对后再公开").hides("柳建平");
+        for path in [format!("/api/v1{meeting}"), "/search?q=水费".to_owned()] {
+            town.visitor().get(&path).hides("柳建平");
+        }
+
+        assert!(keeper.get("/work").ok().html().contains(&format!("{meeting}/join")));
+        let waiting = join(&keeper, &meeting).says("水费还没交");
+        let stopped = waiting.click("塘要清").ok().form_ending("/correct").send().is(422);
+        let consent = stopped.forms().into_iter().find(|form| form.buttons().contains(&("named_agreed", "1")));
+        consent.unwrap().press("named_agreed", "1").is(303);
+        public().says("柳建平").hides("水费");
+
+        town.at("2026-07-20 9:00");
+        crate::resolution::sweep(town);
+        assert_eq!(stands(town, &talk).3.len(), 2);
+    });
+}
+
+#[test]
+fn a_late_phones_yes_does_not_overrule_a_no_that_was_entered() {
+    on_both(|town| {
+        let (keeper, talk) = called_talk(town);
+        let (mut one, mut late) = (Phone::takes(town, &keeper, &talk, 0), Phone::takes(town, &keeper, &talk, 0));
+        one.says("路灯要修");
+        one.notes(json!({ "what": "close", "agreed": false })).sends();
+        let page = join(&keeper, &talk);
+        let asked = page.html().matches("id=\"f-d-").count();
+        settled(&page, &vec!["go_on"; asked]).send().is(303);
+        late.says("塘要清");
+        assert_eq!(late.ends("close").sends()["entered"], false);
+        settled(&join(&keeper, &talk).says("大家也说对吗"), &["not_agreed"]).send().is(303);
+        assert!(!stands(town, &talk).0.agreed);
     });
 }
 

@@ -449,7 +449,7 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
             .send()
             .is(303);
         keep(&who, &levy, "post").send().is(303).follow().says("方案改过：降到十元");
-        helper.get(&format!("{levy}/households")).ok().says("6户：同意0，不同意0");
+        helper.get(&format!("{levy}/households")).ok().says("纸上签的：同意0，不同意0，别的意见0。手机上签的：0户");
         send().is(422).says("改方案以前的签字表");
 
         keep(&who, &levy, "end").set("reason", "改由村集体出").send().is(303).follow().says("谁也不用交");

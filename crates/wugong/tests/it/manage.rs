@@ -219,7 +219,7 @@ fn a_convention_that_punishes_is_refused_with_the_words_and_the_law_beside_the_f
         for (field, words, said) in [
             ("what", "扫路，不来的罚款50元", "“罚款”不能写"),
             ("trouble", "三次不来的，名字 曝 光", "“曝 光”不能写"),
-            ("money", "不来的扣发补贴", "“扣发”不能写"),
+            ("money", "不来的扣发补贴", "扣发补贴”不能写"),
             ("parties", "家属不得例外", "“家属不得”不能写"),
         ] {
             let sent = form().set(field, words).send().is(422).says(said).says("村民委员会组织法");

@@ -384,7 +384,7 @@ pub fn forms(town: &Town, ways: &[Way]) -> BTreeMap<&'static str, Vec<Form>> {
 }
 
 /// Sends a form from a fresh page of its own: with a fresh key, and without waiting for the hour to pass after too many.
-fn send(town: &Town, form: &Form) -> Page {
+pub fn send(town: &Town, form: &Form) -> Page {
     town.write(|tx| {
         tx.execute("DELETE FROM rate_limit WHERE county_id = $1", &[])?;
         Ok(tx.commit_unaudited(store::UnauditedWriteReason::Limit, ()))

@@ -141,7 +141,7 @@ fn a_roll_is_read_by_its_own_village_alone() {
 
 const ROLL: &str = "塆,户名,姓名,是否成年\n柳塆,西巷3号,葛长山,成年\n,,李秀英,是\n石埠,东头1号,王伟,2026年9月1日\n";
 
-fn import(visitor: &Visitor, table: &str, extent: &str) -> Page {
+pub fn import(visitor: &Visitor, table: &str, extent: &str) -> Page {
     let form = visitor.get(&format!("/roll/import?village={VILLAGE}")).ok().form("/roll/import");
     form.set("table", table).set("extent", extent).send()
 }
@@ -361,7 +361,7 @@ fn a_phone_is_noted_shared_by_a_family_and_replaced() {
     });
 }
 
-fn register(town: &Town, name: &str, phone: &str) -> Visitor {
+pub fn register(town: &Town, name: &str, phone: &str) -> Visitor {
     let own = town.visitor();
     let page = own.get("/sign-in").form("/sign-in/phone").set("phone", phone).send().ok();
     let page = page.form("/sign-in/code").set("code", &town.code()).send().ok();

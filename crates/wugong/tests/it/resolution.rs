@@ -468,8 +468,8 @@ fn a_recount_that_flips_makes_it_void_and_the_sheet_must_be_corrected() {
         let page = who.get(&format!("{posting}/correct")).ok().says("重新点过票");
         let form = page.form_ending("/correct");
         assert_eq!(form.value("substantial"), None);
-        form.set("text", "重新点票，19户赞成，没有通过。").set("reason", "重新点票").send().is(303);
-        anybody.get(&posting).ok().says("4月13日到5月1日");
+        form.forge("text", "每户交一百元").set("reason", "重新点票").send().is(303);
+        anybody.get(&posting).ok().says("这项决议作废").hides("一百元").says("4月13日到5月1日");
         town.at("2026-05-02 9:00");
         assert_eq!(sweep(town), 0, "a void resolution is never disclosed");
         assert!(town.verify().problems.is_empty());

@@ -274,3 +274,29 @@ fn a_one_time_link_links_an_account_that_needs_no_password() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn a_provider_that_ignores_max_age_links_only_after_its_old_session_has_ended() {
+    on_both(|town| {
+        let site = Site::new(town);
+        site.mock.0.lock().unwrap().configuration["end_session_endpoint"] = json!(format!("{ISSUER}/logout"));
+        let link = one_time_link(town, town.staff_account(StaffRole::Committee, town.village));
+        let colleague: Change = |_, claims| {
+            claims["sub"] = json!("colleague");
+            claims["auth_time"] = json!(claims["iat"].as_i64().unwrap() - 8 * 3600);
+        };
+        let silent: Change = |_, claims| claims["auth_time"] = json!(null);
+        let link_after_logout = |browser: &Visitor, before: Change, after: Change| {
+            let sent = site.by_link(browser, &link, "绑定政务账号", before).is(303);
+            assert!(sent.location().starts_with("https://id.test/logout?id_token_hint="), "{}", sent.location());
+            let again = browser.get(&format!("/sign-in/provider/back?state={}", parameter(sent.location(), "state")));
+            browser.get(&site.authenticate(&again, after))
+        };
+        link_after_logout(&site.browser(), colleague, colleague).is(403).says("早先的登录");
+        let browser = site.browser();
+        assert_eq!(link_after_logout(&browser, colleague, silent).is(303).location(), "/work");
+        site.sign_in(&site.browser(), colleague).is(403).says("还没有绑定");
+        town.wait_minutes(30);
+        site.by_link(&browser, "/factors", "用政务账号确认", silent).is(422).says("发一个链接");
+    });
+}

@@ -60,7 +60,7 @@ fn a_sentence_leaves_the_history_that_masked_its_name() {
 #[test]
 fn the_reason_of_a_point_leaves_its_void_promise() {
     on_both(|town| {
-        let (who, reason) = (committee(town), "东头那家拦着不让量");
+        let (who, reason) = (committee(town), "量地的时候吵了一架");
         let talk = topic::hold_talk(&who, &town.public_matter(town.hamlet, "西巷"));
         let form = who.get(&talk).ok().forms().into_iter().find(|form| form.action.contains("/point/")).unwrap();
         form.set("outcome", "not_adopted").set("reason", reason).send().is(303);
@@ -74,7 +74,7 @@ fn the_reason_of_a_point_leaves_its_void_promise() {
 #[test]
 fn the_reason_of_a_countys_task_leaves_the_void_promise_of_a_village() {
     on_both(|town| {
-        let ((county, programme), reason) = (crate::programme::programme(town), "东头那家拦着不让量");
+        let ((county, programme), reason) = (crate::programme::programme(town), "量地的时候吵了一架");
         let owner =
             crate::organisation::enter(&committee(town), "429990101201", "villagers_committee", "竹溪村村民委员会");
         crate::programme::task_form(&county, &programme, &owner).set("funding", "县财政局").send().is(303);

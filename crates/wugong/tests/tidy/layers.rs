@@ -66,7 +66,7 @@ const LAYERS: &[Layer] = &[
     Layer {
         name: "importers",
         below: &["civic", "table"],
-        crates: Some(&["regex", "sha2", "uuid"]),
+        crates: Some(&["regex", "serde_json", "sha2", "uuid"]),
         never: &[("f64", "money is whole fen"), ("f32", "money is whole fen")],
     },
     Layer {

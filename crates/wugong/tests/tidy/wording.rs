@@ -80,6 +80,7 @@ fn every_text_field_is_declared_public_or_private() {
 /// The columns of free text that a removal does not reach, each list with its reason. A table alone stands for all its columns.
 /// `*on` stands for every column whose name ends in that word.
 const NOT_REMOVED: &[(&str, &str)] = &[
+    ("only the keepers of a meeting read it", "point.withheld_text point.withheld_by"),
     ("the program writes it: a token, a day, a code, a list of ids",
      "*on *day *until *from *since *state *kind *rule *post *code *digest *ids *mode *channel *channels *number *cover *frame
       *stage *pack activity.open_to acceptance.level acceptance.verdict attendance claim.scheme claim.there settlement.scheme settlement.there contribution.sort

@@ -232,10 +232,9 @@ pub fn save_signature(
     one: &Levy,
     household: HouseholdId,
     signature: Option<HouseholdSignature>,
-) -> Result<()> {
+) -> Result<civic::cash::levy::HouseholdLevyDue> {
     let before = due::get_by_household(uow.tx, one.id, household)?;
-    uow.update(&before.set_signature(one, signature, uow.today).refuse()?, AuditVerb::Change)?;
-    Ok(())
+    Ok(uow.update(&before.set_signature(one, signature, uow.today).refuse()?, AuditVerb::Change)?)
 }
 
 /// Links the resolution that adopts the plan, if its body may decide a levy and enough households signed.

@@ -61,6 +61,7 @@ struct OfflineMeetingReplayer<'r> {
     loaded: &'r MeetingOfflineKits,
     merged: &'r MergedOfflineEvents,
     said: &'r MergeDecisions,
+    withheld: BTreeSet<String>,
     rules: RulesInForce<'r>,
     meeting: Meeting,
     /// The date to use for an informal meeting (talk).
@@ -160,6 +161,8 @@ impl OfflineMeetingReplayer<'_> {
             voice,
             photo,
             at: Some(at),
+            withhold_text: self.withheld.contains(&said.text),
+            withhold_by: said.by.as_ref().is_some_and(|by| self.withheld.contains(by)),
         };
         crate::decide::talk::commands::add_discussion_point(uow, &self.meeting, said).map(drop)
     }
@@ -251,7 +254,12 @@ impl OfflineMeetingReplayer<'_> {
             }
             ReplayAction::Close { agreed } => {
                 let kept_by = noted_name_or_current_actor(uow, self.merged.opening.chair.as_ref())?;
-                crate::decide::talk::commands::end_informal_meeting(uow, id, self.day, kept_by, *agreed).map(drop)
+                let ended = crate::decide::talk::commands::end_informal_meeting(uow, id, self.day, kept_by, *agreed)?;
+                // The merge has weighed the answers of all phones, also of those that were entered before.
+                if ended.agreed && !agreed {
+                    uow.update(&Meeting { agreed: false, ..ended }, AuditVerb::Correct)?;
+                }
+                Ok(())
             }
         }
     }
@@ -314,8 +322,9 @@ pub fn apply_offline_events(
         return Err(Error::refused(&OfflineKitRefusal::Changed));
     }
     let mut merged = merge_offline_events(&loaded.phones, &loaded.ground, &said.answers, zone, uow.now);
-    let doubted = texts::moderate_texts(uow.tx, &loaded.line, &mut merged, &said.texts)?;
-    if !merged.is_fully_resolved() || doubted.iter().any(|one| !said.texts.contains_key(&one.field)) {
+    let texts::ModerationOutcome { flagged, withheld } =
+        texts::moderate_texts(uow.tx, &loaded, &mut merged, &said.texts)?;
+    if !merged.is_fully_resolved() || flagged.iter().any(|one| !said.texts.contains_key(&one.field)) {
         return Err(Error::refused(&OfflineKitRefusal::Unsettled));
     }
     let (desk, mut meeting, mut refused) = (uow.actor, loaded.ground.meeting.clone(), Vec::new());
@@ -335,6 +344,7 @@ pub fn apply_offline_events(
             merged: &merged,
             meeting: held,
             said,
+            withheld,
             day,
         };
         refused = replay.replay_all_steps(uow, desk)?;

@@ -1,17 +1,18 @@
-//! Moderates the texts of a meeting recorded offline. Phones cannot run the moderation check, so the merge page shows
-//! each flagged text in a form field, which is then moderated like any other.
+//! Moderates the texts of a meeting recorded offline. Phones cannot run the moderation check, so a flagged discussion
+//! point enters withheld. The merge page shows every other flagged text in a form field, which is moderated like any other.
 
+use super::load::MeetingOfflineKits;
 use crate::Result;
 use civic::decide::annex::OBSERVER_NAME_CHARS_MAX;
 use civic::decide::kit::merge::{MergedOfflineEvents, ReplayAction};
 use civic::decide::meeting::{OFFICER_NAME_CHARS_MAX, VENUE_CHARS_MAX};
 use civic::decide::motion::{DISSENT_TEXT_CHARS_MAX, MOTION_TEXT_CHARS_MAX};
 use civic::decide::point::POINT_TEXT_CHARS_MAX;
-use civic::moderation::{HarmKind, find_harmful_content, mask_harmful_content};
-use civic::people::place::{Place, find_village};
+use civic::moderation::{HarmKind, KnownResidents, ModerationFinding, find_harmful_content, mask_harmful_content};
+use civic::people::place::find_village;
 use civic::text;
 use sha2::{Digest, Sha256};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use store::Tx;
 use store::moderation::known;
 
@@ -30,7 +31,7 @@ pub struct FlaggedText {
     pub max: usize,
 }
 
-fn collect_texts_to_moderate(merged: &mut MergedOfflineEvents) -> Vec<(&mut String, TextModerationRule)> {
+fn collect_texts_to_moderate(merged: &mut MergedOfflineEvents, formal: bool) -> Vec<(&mut String, TextModerationRule)> {
     let opening = &mut merged.opening;
     let mut all: Vec<_> =
         opening.chair.iter_mut().chain(&mut opening.recorder).map(|name| (name, SIGNER_NAME_MODERATION_RULE)).collect();
@@ -53,11 +54,53 @@ fn collect_texts_to_moderate(merged: &mut MergedOfflineEvents) -> Vec<(&mut Stri
                     all.extend(one.dissent.as_mut().map(|text| (text, ("said", DISSENT_TEXT_CHARS_MAX))));
                 }
             }
-            ReplayAction::Point { said, .. } => {
-                all.push((&mut said.text, ("said", POINT_TEXT_CHARS_MAX)));
+            // The minutes of a formal meeting have no form in which a volunteer could be reviewed later.
+            ReplayAction::Point { said, .. } if formal => {
                 all.extend(said.by.as_mut().map(|by| (by, ("host", OFFICER_NAME_CHARS_MAX))));
             }
             _ => {}
+        }
+    }
+    all.retain(|(text, _)| !text.is_empty());
+    all
+}
+
+/// The texts of a meeting that a person must review.
+#[derive(Clone, Debug, Default)]
+pub struct ModerationOutcome {
+    /// These hold back the meeting.
+    pub flagged: Vec<FlaggedText>,
+    /// The texts and volunteers of discussion points, which wait alone.
+    pub withheld: BTreeSet<String>,
+}
+
+/// Normalises `text`. Returns whether it is fit to be published.
+fn normalise_if_harmless(text: &mut String, (reach, max): TextModerationRule, known: &KnownResidents) -> bool {
+    match parse_text(text, max).filter(|good| find_alarms(good, reach, known).is_empty()) {
+        Some(good) => *text = good,
+        None => {
+            text.retain(|c| c == '\n' || !c.is_control());
+            return false;
+        }
+    }
+    true
+}
+
+fn parse_text(text: &str, max: usize) -> Option<String> {
+    if max > VENUE_CHARS_MAX { text::parse_multiline_text(text, max) } else { text::parse_line(text, max) }.ok()
+}
+
+fn find_alarms(text: &str, reach: &str, known: &KnownResidents) -> Vec<ModerationFinding> {
+    let found = if reach == "private" { Vec::new() } else { find_harmful_content(text, known) };
+    found.into_iter().filter(|alarm| reach != "signed" || alarm.harm != HarmKind::Name).collect()
+}
+
+fn collect_point_texts(merged: &mut MergedOfflineEvents, formal: bool) -> Vec<(&mut String, TextModerationRule)> {
+    let mut all = Vec::new();
+    for step in &mut merged.steps {
+        if let ReplayAction::Point { said, .. } = &mut step.act {
+            all.push((&mut said.text, ("said", POINT_TEXT_CHARS_MAX)));
+            all.extend(said.by.as_mut().filter(|_| !formal).map(|by| (by, ("host", OFFICER_NAME_CHARS_MAX))));
         }
     }
     all.retain(|(text, _)| !text.is_empty());
@@ -68,42 +111,43 @@ fn collect_texts_to_moderate(merged: &mut MergedOfflineEvents) -> Vec<(&mut Stri
 /// form field.
 pub fn moderate_texts(
     tx: &mut Tx<'_>,
-    line: &[Place],
+    loaded: &MeetingOfflineKits,
     merged: &mut MergedOfflineEvents,
     mended: &BTreeMap<String, String>,
-) -> Result<Vec<FlaggedText>> {
-    let all = collect_texts_to_moderate(merged);
-    let whole = all.iter().map(|(text, _)| text.replace('\0', "")).collect::<Vec<_>>().join("\n");
-    let at = find_village(line).or(line.first()).filter(|_| !whole.is_empty());
+) -> Result<ModerationOutcome> {
+    let formal =
+        !merged.as_talk && loaded.ground.meeting.as_ref().is_some_and(|one| one.sort.deciding_body().is_some());
+    let mut whole = String::new();
+    for collect in [collect_texts_to_moderate, collect_point_texts] {
+        whole.extend(collect(merged, formal).into_iter().map(|(text, _)| text.replace('\0', "") + "\n"));
+    }
+    let at = find_village(&loaded.line).or(loaded.line.first()).filter(|_| !whole.is_empty());
     let known = at.map(|at| known::load_known_residents(tx, at, &whole)).transpose()?.unwrap_or_default();
-    let mut doubted: Vec<FlaggedText> = Vec::new();
-    for (text, (reach, max)) in all {
-        let alarms = |text: &str| {
-            let found = if reach == "private" { Vec::new() } else { find_harmful_content(text, &known) };
-            found.into_iter().filter(|alarm| reach != "signed" || alarm.harm != HarmKind::Name).collect::<Vec<_>>()
-        };
-        let cleaned = |text: &str| {
-            if max > VENUE_CHARS_MAX { text::parse_multiline_text(text, max) } else { text::parse_line(text, max) }.ok()
-        };
-        if let Some(good) = cleaned(text).filter(|good| alarms(good).is_empty()) {
-            *text = good;
-            continue;
-        }
-        let digest = Sha256::digest(format!("{max} {text}"));
-        let field = format!("{reach}-{}", u64::from_be_bytes(digest.first_chunk().copied().unwrap_or_default()));
-        let readable: String = text.chars().filter(|c| *c == '\n' || !c.is_control()).collect();
-        let listed = doubted.iter().any(|one| one.field == field);
-        if !listed && doubted.len() >= FLAGGED_TEXTS_MAX {
-            let cut: String = mask_harmful_content(&readable, &alarms(&readable)).chars().take(max).collect();
-            *text = cleaned(&cut).unwrap_or_else(|| "…".to_owned());
-            continue;
-        }
-        if let Some(typed) = mended.get(&field) {
-            text.clone_from(typed);
-        }
-        if !listed {
-            doubted.push(FlaggedText { field, text: readable, max });
+    let mut outcome = ModerationOutcome::default();
+    for (text, rule) in collect_point_texts(merged, formal) {
+        if !normalise_if_harmless(text, rule, &known) && !text.is_empty() {
+            outcome.withheld.insert(text.clone());
         }
     }
-    Ok(doubted)
+    for (text, (reach, max)) in collect_texts_to_moderate(merged, formal) {
+        let digest = Sha256::digest(format!("{max} {text}"));
+        if normalise_if_harmless(text, (reach, max), &known) {
+            continue;
+        }
+        let field = format!("{reach}-{}", u64::from_be_bytes(digest.first_chunk().copied().unwrap_or_default()));
+        let listed = outcome.flagged.iter().any(|one| one.field == field);
+        if !listed && outcome.flagged.len() >= FLAGGED_TEXTS_MAX {
+            let cut: String = mask_harmful_content(text, &find_alarms(text, reach, &known)).chars().take(max).collect();
+            *text = parse_text(&cut, max).unwrap_or_else(|| "…".to_owned());
+            continue;
+        }
+        let typed = mended.get(&field).cloned();
+        if !listed {
+            outcome.flagged.push(FlaggedText { field, text: text.clone(), max });
+        }
+        if let Some(typed) = typed {
+            *text = typed;
+        }
+    }
+    Ok(outcome)
 }

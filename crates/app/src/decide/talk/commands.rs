@@ -30,6 +30,10 @@ pub struct DiscussionPointInput {
     pub photo: Option<FileId>,
     /// When the point was made; `None` means now.
     pub at: Option<Timestamp>,
+    /// Whether `text` waits for an organiser's review instead of becoming public.
+    pub withhold_text: bool,
+    /// The same for `taken_by`.
+    pub withhold_by: bool,
 }
 
 /// Adds a discussion point to an informal or formal meeting. An announced informal meeting is opened by the first point
@@ -58,6 +62,12 @@ pub fn add_discussion_point(
     let mut one = DiscussionPoint { motion: said.motion, voice: said.voice, photo: said.photo, ..bare };
     if let Some(by) = said.taken_by {
         one = law::assign_point_to_owner(&one, &meeting, by, said.due_on).refuse()?;
+    }
+    if said.withhold_text {
+        one.withheld_text = Some(std::mem::take(&mut one.text));
+    }
+    if said.withhold_by {
+        one.withheld_by = one.taken_by.take();
     }
     uow.insert(&one, AuditVerb::Create)?;
     Ok(one)

@@ -33,14 +33,13 @@ fn auto_end_informal_meeting(uow: &mut UnitOfWork<'_, '_>, id: MeetingId, lapsed
     }
 }
 
-fn delete_discussion_point_files(uow: &mut UnitOfWork<'_, '_>, id: PointId) -> Result<()> {
+fn delete_private_point_data(uow: &mut UnitOfWork<'_, '_>, id: PointId) -> Result<()> {
     let one = uow.get(id)?;
     for file in one.voice.into_iter().chain(one.photo) {
         files::delete(uow.tx, file)?;
     }
-    Ok(uow
-        .save_with_erased_fields(&DiscussionPoint { voice: None, photo: None, ..one }, &["voice", "photo"])
-        .map(drop)?)
+    let left = DiscussionPoint { voice: None, photo: None, withheld_text: None, withheld_by: None, ..one };
+    Ok(uow.save_with_erased_fields(&left, &["voice", "photo", "withheld_text", "withheld_by"]).map(drop)?)
 }
 
 /// Ends overdue informal meetings and deletes the expired files of up to 100 points per run. Returns how many meetings
@@ -65,8 +64,11 @@ pub fn end_overdue_meetings_and_expire_files(app: &App, county: &County) -> Resu
         }
     }
     let before = now.plus_seconds(-MEDIA_RETENTION_DAYS * 24 * 3600);
-    for one in app.db().read_blocking(county.id, move |tx| point::list_with_media_raised_before(tx, before))? {
-        done += usize::from(app.try_periodic_job_step(county, move |uow| delete_discussion_point_files(uow, one.id))?);
+    let mut expired = app.db().read_blocking(county.id, move |tx| point::list_with_media_raised_before(tx, before))?;
+    let withheld = app.db().read_blocking(county.id, move |tx| point::list_withheld_raised_before(tx, before))?;
+    expired.extend(withheld.into_iter().filter(|one| one.voice.is_none() && one.photo.is_none()));
+    for one in expired {
+        done += usize::from(app.try_periodic_job_step(county, move |uow| delete_private_point_data(uow, one.id))?);
     }
     Ok(done)
 }

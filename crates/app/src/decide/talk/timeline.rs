@@ -6,9 +6,13 @@ use civic::decide::meeting::{Meeting, MeetingKind, MeetingState};
 use civic::decide::point::DiscussionPoint;
 use civic::time::Day;
 
-/// The text of a point, or a placeholder for a recording without a transcript.
+/// The text of a point, or a placeholder for a recording without a transcript or for words that await review.
 pub fn point_text_or_placeholder(point: &DiscussionPoint, w: &Locale) -> String {
-    if point.text.is_empty() { w.t("point-unwritten") } else { point.text.clone() }
+    match point.text.as_str() {
+        "" if point.withheld_text.is_some() => w.t("point-withheld"),
+        "" => w.t("point-unwritten"),
+        text => text.to_owned(),
+    }
 }
 
 /// The table cells of a point: text, owner, and outcome or due day.

@@ -142,3 +142,4 @@ kit-ruling-some_earlier = Only those first ones were there; the others came late
 kit-ruling-came_later = They came after the vote
 kit-ruling-stay_open = Leave the meeting open; I will finish it on the pages
 kit-ruling-close = Close the meeting
+kit-join-withheld = Points that wait for you

@@ -59,7 +59,7 @@ correct-substantial = Does it change what was decided?
 correct-substantial-hint = A correction matters if somebody could have read the old words differently. Figures and sense change only by a new vote.
 correct-substantial-yes = Yes: the posting period starts again today
 correct-substantial-no = No, only a slip of the pen: the period goes on
-correct-forced = The votes were counted again, so the posting period starts again today.
+correct-forced = The votes were counted again. The voted words stay, the outcome is added below them, and the days start again today.
 correct-go = Correct it; both texts stay public
 correct-back = Back to the posting
 take-down-title = Note the day it came down
@@ -115,3 +115,5 @@ refusal-posting-unanswered = { $objections ->
    *[other] { $objections } objections wait for their answers.
 }
 refusal-posting-not-posted = A resolution was never posted.
+correct-recounted = (Correction { $n }: the votes were counted again, and the motion still passes.)
+correct-recounted-void = (Correction { $n }: the motion failed on a recount, so this resolution is void.)

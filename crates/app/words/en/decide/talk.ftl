@@ -191,3 +191,5 @@ demo-talk-go = Go to the talk
 demo-talk-noted = See a talk that two phones held without a network
 operator-purpose-talk = invitations to talks
 operator-instead-talk = Ask the facilitator to knock, or use the loudspeaker.
+point-withheld = (This point appears once the keeper has reviewed it.)
+point-withheld-hint = This may hold a name, a number, a private fact or a penalty, so it is not public yet. The rest of the meeting does not wait for it. It is deleted if nobody reviews it within 90 days.

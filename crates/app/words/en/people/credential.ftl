@@ -127,3 +127,4 @@ refusal-credential-last-way-in = You could not sign in without it. Set a passwor
 refusal-credential-own-reset = Change your own factors under Two-step sign-in.
 refusal-credential-owed = The county requires two-step sign-in for your account. Go to the home page, where you are asked to add an authenticator app or a passkey.
 refusal-factor-rule-own-first = Set up your own before you require it of others.
+provider-cannot-confirm = { $name } does not say when you signed in, so it cannot confirm you. Use your password. If you have none, ask the township or county for a link and set one.

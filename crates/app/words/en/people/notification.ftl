@@ -32,3 +32,4 @@ notification-deed-phone = attached a new phone number that signs in as you
 notification-deed-erased = noted that you asked to have your data erased, and erased it
 work-kind-notification_deliver = Deliver notes
 notification-deed-subscription = started, changed or stopped your household's weekly message
+notification-deed-levy_signature = entered or changed your household's opinion from a levy's signature sheet. If it is not what you signed, tell the supervision committee

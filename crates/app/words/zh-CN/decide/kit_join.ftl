@@ -142,3 +142,4 @@ kit-ruling-some_earlier = 只有最先签的那几个在场，别的是后来的
 kit-ruling-came_later = 他们是表决以后才来的
 kit-ruling-stay_open = 先不散会，我到页面上补
 kit-ruling-close = 散会了
+kit-join-withheld = 等您核对的话

@@ -191,3 +191,5 @@ demo-talk-go = 去这次会
 demo-talk-noted = 看一次没有网时用两部手机开的会
 operator-purpose-talk = 开会的通知
 operator-instead-talk = 请网格员上门说一声，或者用喇叭播。
+point-withheld = （这一条等记录的人核对后再公开）
+point-withheld-hint = 这里可能有人名、号码、私事或者处罚，所以还没有公开。会上别的话不受影响。90天内没人核对，就删掉。

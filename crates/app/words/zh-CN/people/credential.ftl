@@ -127,3 +127,4 @@ refusal-credential-last-way-in = 解除以后您就登录不了了。请先在�
 refusal-credential-own-reset = 自己的两步验证，请在“两步验证”页面里改。
 refusal-credential-owed = 县里规定您的账号要开两步验证。请回到首页，按提示添加验证器或通行密钥。
 refusal-factor-rule-own-first = 要求别人开之前，请您自己先开。
+provider-cannot-confirm = { $name }不说明您是什么时候登录的，不能用它确认。请用密码确认；没有密码的，请乡镇或县里发一个链接，设一个密码。

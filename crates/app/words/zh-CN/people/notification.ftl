@@ -32,3 +32,4 @@ notification-deed-phone = 给您登记了一个新手机号，这个号能用您
 notification-deed-erased = 记下您要求删除个人信息，已经删了
 work-kind-notification_deliver = 送告知条
 notification-deed-subscription = 替您家订了、改了或者停了每周短信
+notification-deed-levy_signature = 记下或改了您家在筹资筹劳签字表上的意见。和签的不一样，请找监委会

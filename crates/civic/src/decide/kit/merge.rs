@@ -196,7 +196,7 @@ pub fn merge_offline_events(
         }
         merged.steps.extend(points::build_discussion_point_steps(all, phones, ground, (formal, &merged.aliases), desk));
         merged.differences.append(&mut desk.asked);
-        let close = build_close_step(&merged, all, ground, formal, desk);
+        let close = build_close_step(&merged, all, phones, ground, formal, desk);
         merged.steps.extend(close);
     }
     merged.differences.append(&mut desk.asked);
@@ -284,8 +284,13 @@ pub(super) fn is_file_uploaded(phones: &[PhoneUpload], sha256: &[u8; 32]) -> boo
     phones.iter().any(|phone| phone.files.contains(sha256))
 }
 
-/// Whether the yard agreed to all points of a talk. If the phones differ on that, a person is asked.
-fn confirm_read_back(all: &[TimedOfflineEvent<'_>], desk: &mut MergeConflictCollector<'_>) -> bool {
+/// Whether the yard agreed to all points of a talk. If the phones differ on that, a person is asked. `earlier` is
+/// the answer for the points that other phones have entered already.
+fn confirm_read_back(
+    all: &[TimedOfflineEvent<'_>],
+    earlier: Option<bool>,
+    desk: &mut MergeConflictCollector<'_>,
+) -> bool {
     let mut by_phone: BTreeMap<KitId, bool> = BTreeMap::new();
     for one in all {
         match one.what {
@@ -294,7 +299,8 @@ fn confirm_read_back(all: &[TimedOfflineEvent<'_>], desk: &mut MergeConflictColl
             _ => {}
         }
     }
-    let (some, every) = (by_phone.values().any(|agreed| *agreed), by_phone.values().all(|agreed| *agreed));
+    let answers = || by_phone.values().copied().chain(earlier);
+    let (some, every) = (answers().any(|agreed| agreed), answers().all(|agreed| agreed));
     let ways = [SimpleConflictResolution::NotAgreed, SimpleConflictResolution::Agreed];
     some && (every
         || desk.register_and_get_resolution("agreed", MergeConflictKind::ReadBack, &ways)
@@ -306,6 +312,7 @@ fn confirm_read_back(all: &[TimedOfflineEvent<'_>], desk: &mut MergeConflictColl
 fn build_close_step(
     merged: &MergedOfflineEvents,
     all: &[TimedOfflineEvent<'_>],
+    phones: &[PhoneUpload],
     ground: &ServerMeetingState,
     formal: bool,
     desk: &mut MergeConflictCollector<'_>,
@@ -315,11 +322,15 @@ fn build_close_step(
         return None;
     }
     if !called.is_none_or(Meeting::is_convened_or_open) {
-        // Record the participants' approval even if a background job has closed the informal meeting meanwhile.
-        let agreed = all.iter().find(|one| !formal && *one.what == OfflineEventPayload::Close { agreed: true });
-        return agreed
-            .filter(|_| confirm_read_back(all, desk))
-            .map(|one| one.build_replay_step(ReplayAction::Close { agreed: true }));
+        // A late phone can bring the approval after a background job has closed the talk, or contradict an earlier phone.
+        let speaks = |one: &&TimedOfflineEvent<'_>| {
+            matches!(one.what, OfflineEventPayload::Close { .. } | OfflineEventPayload::Point(_))
+        };
+        let last = all.iter().rfind(speaks).filter(|_| !formal)?;
+        let stands = called.is_some_and(|talk| talk.agreed);
+        let others = phones.iter().any(|phone| phone.kit.entered > 0 && phone.kit.id != last.kit);
+        let agreed = confirm_read_back(all, (stands || others).then_some(stands), desk);
+        return (agreed != stands).then(|| last.build_replay_step(ReplayAction::Close { agreed }));
     }
     let closing = pick_opening_or_closing_event(
         all.iter().filter(|one| matches!(one.what, OfflineEventPayload::Close { .. })),
@@ -342,6 +353,6 @@ fn build_close_step(
         }
     }
     let says_agreed = |one: &TimedOfflineEvent<'_>| *one.what == OfflineEventPayload::Close { agreed: true };
-    let agreed = if formal { closing.is_some_and(says_agreed) } else { confirm_read_back(all, desk) };
+    let agreed = if formal { closing.is_some_and(says_agreed) } else { confirm_read_back(all, None, desk) };
     Some(closing.or(all.last())?.build_replay_step(ReplayAction::Close { agreed }))
 }

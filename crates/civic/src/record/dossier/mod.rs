@@ -4,8 +4,6 @@
 //! covers every byte, and verifying it needs neither the rest of the log nor the county
 //! (docs/decisions/0100-dossier.md).
 
-mod check;
-
 use super::{AuditFieldWriter, Auditable, EntityKind, SealHash};
 use crate::id::{DossierId, MatterId};
 use crate::lifecycle::matter::Matter;
@@ -14,8 +12,6 @@ use crate::refusals;
 use crate::time::{Day, Timestamp};
 use crate::wait::never_waits;
 use uuid::Uuid;
-
-pub use check::{DossierProblem, DossierTextFiles, DossierVerificationReport, verify_dossier};
 
 /// The dossier format version that is written to `seal.json`.
 pub const CURRENT_DOSSIER_FORMAT: &str = "wugong.dossier.2";

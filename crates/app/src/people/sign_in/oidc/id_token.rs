@@ -17,6 +17,8 @@ pub struct ProviderIdentity {
     pub second_factor: bool,
     /// The `auth_time` claim, if present.
     pub authenticated: Option<Timestamp>,
+    /// The verified token, which the provider wants back for a logout.
+    pub id_token: String,
 }
 
 fn json_string_field<'j>(json: &'j Json, name: &str) -> Option<&'j str> {
@@ -99,5 +101,6 @@ pub(super) fn verify_id_token(
         subject: subject.to_owned(),
         second_factor: among("amr", &provider.amr) || among("acr", &provider.acr),
         authenticated: timestamp_claim(&claims, "auth_time"),
+        id_token: token.to_owned(),
     })
 }

@@ -66,6 +66,7 @@ pub struct DiscoveryDocument {
     authorization_endpoint: String,
     token_endpoint: String,
     jwks_uri: String,
+    end_session_endpoint: Option<String>,
     #[serde(default)]
     token_endpoint_auth_methods_supported: Vec<String>,
 }
@@ -89,6 +90,10 @@ pub fn is_secure_url(url: &str) -> bool {
 
 fn encode_form(pairs: &[(&str, &str)]) -> String {
     form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
+}
+
+fn append_query(endpoint: &str, query: &str) -> String {
+    format!("{endpoint}{}{query}", if endpoint.contains('?') { '&' } else { '?' })
 }
 
 impl OidcProvider {
@@ -127,10 +132,10 @@ impl OidcProvider {
                 found.issuer, self.issuer
             )));
         }
-        // Plain HTTP loopback endpoints are accepted only if the issuer itself uses plain HTTP on this machine.
-        let fits =
-            |url: &str| is_secure_url(url) && (url.starts_with("https://") || self.issuer.starts_with("http://"));
-        if ![&found.authorization_endpoint, &found.token_endpoint, &found.jwks_uri].into_iter().all(|url| fits(url)) {
+        if ![&found.authorization_endpoint, &found.token_endpoint, &found.jwks_uri]
+            .into_iter()
+            .all(|url| self.accepts_endpoint(url))
+        {
             return Err(OidcError::Unavailable("the provider names an endpoint without https".to_owned()));
         }
         Ok(found)
@@ -155,7 +160,25 @@ impl OidcProvider {
             // `max_age` obliges the provider to say when it authenticated.
             pairs.extend([("prompt", "login"), ("max_age", "300")]);
         }
-        Ok(format!("{endpoint}{}{}", if endpoint.contains('?') { '&' } else { '?' }, encode_form(&pairs)))
+        Ok(append_query(&endpoint, &encode_form(&pairs)))
+    }
+
+    /// Builds the URL that ends the browser's session at the provider and leads back (RP-Initiated Logout 1.0). Returns
+    /// `None` if the provider has no such endpoint with TLS. Blocks.
+    pub fn logout_url(&self, flow: &AuthCodeFlow, id_token: &str) -> Result<Option<String>, OidcError> {
+        let query = encode_form(&[
+            ("id_token_hint", id_token),
+            ("client_id", &self.client_id),
+            ("post_logout_redirect_uri", &flow.redirect_uri),
+            ("state", &flow.state),
+        ]);
+        let endpoint = self.fetch_discovery_document()?.end_session_endpoint.filter(|url| self.accepts_endpoint(url));
+        Ok(endpoint.map(|endpoint| append_query(&endpoint, &query)))
+    }
+
+    /// Plain HTTP loopback endpoints are accepted only if the issuer itself uses plain HTTP on this machine.
+    fn accepts_endpoint(&self, url: &str) -> bool {
+        is_secure_url(url) && (url.starts_with("https://") || self.issuer.starts_with("http://"))
     }
 
     /// Exchanges the code for an ID token and verifies it. Blocks.

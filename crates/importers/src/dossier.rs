@@ -3,16 +3,16 @@
 //!
 //! The archive reader separately checks the files' bytes against the checksum list.
 
-use super::{ABOUT_FILE, AUDIT_LOG_FILE, ENTITIES_FILE, FILE_REFERENCE_FIELDS};
-use crate::build::award::{AwardInputs, NonAwardFunding, calculate_award};
-use crate::build::workday::Workdays;
-use crate::decide::motion::{CastVoteTotals, evaluate_vote};
-use crate::decide::roll::VoteWeight;
-use crate::hex::{decode_hex_exact, encode_hex};
-use crate::money::Fen;
-use crate::record::{EntityKind, ExportedEntry, text_digest};
-use crate::rules::{Pack, Rule, RuleContent, RuleRef, ValueWithRuleRef};
-use crate::token::StrEnum;
+use civic::build::award::{AwardInputs, NonAwardFunding, calculate_award};
+use civic::build::workday::Workdays;
+use civic::decide::motion::{CastVoteTotals, evaluate_vote};
+use civic::decide::roll::VoteWeight;
+use civic::hex::{decode_hex_exact, encode_hex};
+use civic::money::Fen;
+use civic::record::dossier::{ABOUT_FILE, AUDIT_LOG_FILE, ENTITIES_FILE, FILE_REFERENCE_FIELDS};
+use civic::record::{EntityKind, ExportedEntry, text_digest};
+use civic::rules::{Pack, Rule, RuleContent, RuleRef, ValueWithRuleRef};
+use civic::token::StrEnum;
 use serde_json::{Map, Value as Json};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
@@ -157,7 +157,7 @@ fn verify_seal(seal: &str, sums: &str, report: &mut DossierVerificationReport) -
     let ours = seal
         .get("format")
         .and_then(Json::as_str)
-        .is_some_and(|format| super::SUPPORTED_DOSSIER_FORMATS.contains(&format));
+        .is_some_and(|format| civic::record::dossier::SUPPORTED_DOSSIER_FORMATS.contains(&format));
     let line = seal.get("entry").and_then(ExportedEntry::from_json).filter(|line| ours && !line.is_withheld());
     let holds = |line: &ExportedEntry| {
         line.before.and_then(|before| line.expected_seal(before)) == line.hash && line.hash.is_some()
@@ -294,7 +294,7 @@ fn compare_entity_with_sealed_fields(
 ) {
     let fields: BTreeSet<&String> = facts.keys().chain(texts.keys()).chain(sealed.keys()).collect();
     // Skip the field that names the acting organisation: only the audit log entry has it, not the entity.
-    for field in fields.into_iter().filter(|field| *field != crate::record::ACTING_ORGANISATION_FIELD) {
+    for field in fields.into_iter().filter(|field| *field != civic::record::ACTING_ORGANISATION_FIELD) {
         let sealed = sealed.get(field);
         if let Some(text) = texts.get(field) {
             let part = |name: &str| text.get(name).and_then(Json::as_str).unwrap_or_default();
