@@ -64,8 +64,8 @@ fn forms_name_their_purpose_ask_nothing_known_and_presume_no_consent() {
         assert_gateway_forms_and_private_downloads_name_their_purpose(town, &ways, &forms);
         assert_every_preset_choice_is_explained(&forms);
         // Last, because they send the forms.
-        assert_no_untouched_form_names_or_binds_anybody(town, &forms);
         assert_no_form_presumes_or_demands_a_consent(town, &forms);
+        assert_no_untouched_form_names_or_binds_anybody(town, &forms);
     });
 }
 

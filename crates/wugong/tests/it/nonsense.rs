@@ -129,6 +129,7 @@ fn after_a_step(town: &Town, ways: &[Way]) -> Vec<Page> {
     own.get("/mine/data").ok().form("/mine/name").set("name", "柳南四").send().is(303);
     pages.push(who("/roll/waiting").get("/roll/waiting?village=429990101201").ok());
     let helper = town.staff(StaffRole::Facilitator, town.village);
+    pages.push(who("/need/help").get("/need/help?at=429990101201-H01&door=need").ok());
     let agreed = helper.get(&format!("/helper/{}", family[1])).ok().form_ending(&family[1].to_string());
     agreed.set("agreed", "spoken").tick("lasting", "1").send().is(303);
     pages.push(helper.get("/need?door=need").follow().ok());
