@@ -41,6 +41,32 @@ static AMOUNT_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     )
 });
 
+/// Words before an amount that make it the cost of the whole matter, unless it is a rate.
+static COST_BEFORE_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern(
+        "(?:最多|至多|不得?能?超过|封顶|上限|预算|花|总共|一共|[共合总]计|[总造]价|费用|at most|up to|costs?|spend)[^,;。0-9]{0,4}$",
+    )
+});
+static RATE_PATTERN: LazyLock<Regex> =
+    LazyLock::new(|| compile_pattern("(?:每|各户|一[户人天月年亩米个盏]|单价|per |each)[^,;。]*$"));
+
+static DUTY_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern(
+        "(?:每[户人家]|各[户家]|家家|户户).{0,3}[交出缴摊捐]|[交缴摊罚捐收][钱款粮]|[交缴]费|摊派|必须|一律|[另再加][买修建收]|购买|义务工",
+    )
+});
+
+/// Staff of a township. The county's office reads what is said about them.
+static TOWNSHIP_POST_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern("副?[镇乡](?:长|党委书记|书记|干部|领导|政府的人|[里上]的?(?:人|干部|领导|书记))")
+});
+
+/// Returns the first of a township's `officers` or posts that `text` names.
+pub fn find_named_township_post(text: &str, officers: &[String]) -> Option<String> {
+    let officer = officers.iter().find(|name| contains_name(text, name)).cloned();
+    officer.or_else(|| TOWNSHIP_POST_PATTERN.find(&normalise_letters(text)).map(|found| found.as_str().to_owned()))
+}
+
 /// Returns the first holder, post or accusation that `text` names. `holders` are the names of the village's staff.
 pub fn find_named_post(text: &str, holders: &[String]) -> Option<String> {
     let holder = holders.iter().find(|name| contains_name(text, name)).cloned();
@@ -84,10 +110,30 @@ pub fn find_danger_words(text: &str) -> Option<String> {
 
 /// Lists the amounts of money that `text` names: `3000元`, `15万`, `五百块`.
 pub fn list_amounts(text: &str) -> Vec<Fen> {
-    let parse = |found: regex::Match<'_>| {
-        Fen::parse_yuan(found.as_str().trim_end_matches("yuan").trim_end_matches(['元', '块', '钱', ' ']))
+    AMOUNT_PATTERN.find_iter(&table::narrow(text)).filter_map(parse_amount).collect()
+}
+
+fn parse_amount(found: regex::Match<'_>) -> Option<Fen> {
+    Fen::parse_yuan(found.as_str().trim_end_matches("yuan").trim_end_matches(['元', '块', '钱', ' ']))
+}
+
+/// Lists the amounts that `text` names as a total cost: `最多花三千元`, `15万以内`, but not `每户花50元`.
+pub fn list_total_costs(text: &str) -> Vec<Fen> {
+    let text = table::narrow(text);
+    let is_total = |found: &regex::Match<'_>| {
+        let (before, after) =
+            (text.get(..found.start()).unwrap_or_default(), text.get(found.end()..).unwrap_or_default());
+        let is_capped = ["以内", "以下", "封顶", "为限"].iter().any(|word| after.starts_with(word));
+        (is_capped || COST_BEFORE_PATTERN.is_match(before))
+            && !RATE_PATTERN.is_match(before)
+            && !after.starts_with(['/', '每', '一'])
     };
-    AMOUNT_PATTERN.find_iter(&table::narrow(text)).filter_map(parse).collect()
+    AMOUNT_PATTERN.find_iter(&text).filter(is_total).filter_map(parse_amount).collect()
+}
+
+/// Whether `text` names a sum, a purchase or a duty. Only a motion may, not a field for a body or a place.
+pub fn names_sum_or_duty(text: &str) -> bool {
+    !list_amounts(text).is_empty() || DUTY_PATTERN.is_match(&normalise_letters(text))
 }
 
 /// Whether `text` can be a correction of the spelling of `voted`: all numbers, units and negations stay, and at most
@@ -151,6 +197,14 @@ mod tests {
                 && !keeps("不买两个带盖的厨余筒")
                 && !keeps("买两个带盖的厨余筒，各户自己掏钱")
         );
+    }
+
+    #[test]
+    fn a_total_cost_is_told_from_a_rate_and_an_income() {
+        let yuan = |text| list_total_costs(text).iter().map(|sum| sum.as_i64() / 100).collect::<Vec<_>>();
+        assert_eq!(yuan("换大管，最多花三千元，每户花50元"), [3000]);
+        assert_eq!(yuan("控制在15万以内"), [150_000]);
+        assert_eq!(yuan("塘租出去，租金3000元。灯花200元一盏"), [0; 0]);
     }
 
     #[test]

@@ -125,8 +125,7 @@ async fn show_consent_form(ctx: RequestContext, Path(id): Path<String>) -> Resul
     let id = ResidentId::parse(&id).ok_or(Error::NotFound)?;
     let person = load_resident_to_help(&ctx, id).await?;
     ctx.authorise(&person.home, Visibility::Draft)?;
-    build_consent_page(&ctx, person, FormState::empty(&ctx.app).with_value("errand", DelegatedTask::Speak.as_str()))
-        .render_ok()
+    build_consent_page(&ctx, person, FormState::empty(&ctx.app)).render_ok()
 }
 
 /// Ends the helper's current task and switches the session to another resident, or to none.
@@ -150,8 +149,12 @@ async fn start_helping(ctx: RequestContext, Path(id): Path<String>, mut fields: 
     let person = load_resident_to_help(&ctx, id).await?;
     let post = ctx.authorise(&person.home, Visibility::Draft)?;
     let w = ctx.locale();
-    let errand =
-        if fields.value("errand").is_empty() { Some(DelegatedTask::Speak) } else { fields.parse_enum("errand", &w) };
+    // A form of an earlier release does not ask for the task.
+    let errand = if fields.value("errand").is_empty() && !fields.has_value("asks", "errand") {
+        Some(DelegatedTask::Speak)
+    } else {
+        fields.parse_enum("errand", &w)
+    };
     if person.standing.iter().any(|(named, _)| Some(*named) == errand) {
         switch_without_new_consent(&ctx, Some(id)).await?;
         return Ok(redirect_see_other("/"));

@@ -13,7 +13,7 @@ function missing(desk: Desk): string[] {
   const untaken = Array.from(room.points.values()).filter((said) => !said.struck && !said.by).length;
   const uncounted = Array.from(room.motions.values()).filter((motion) => !motion.withdrawn && motion.piles.size === 0);
   return [
-    room.opened ? "" : say("kit-say-lacks-open"),
+    room.opened || !(formal || room.pack.meeting.blank) ? "" : say("kit-say-lacks-open"),
     formal && room.short(own.door).some((n) => n > 0) ? say("kit-say-lacks-quorum") : "",
     ...uncounted.map(({ text }) => say("kit-say-lacks-count", { text })),
     !formal && untaken > 0 ? say("kit-say-lacks-taker", { n: untaken }) : "",
@@ -54,8 +54,8 @@ export function end(desk: Desk, shut: () => boolean): Draw {
   const ends = (id: string, saying: Saying): void => {
     const press = byId<HTMLButtonElement>(id);
     press.onclick = async () => {
-      // A blank talk exists only through its opening, and nothing closes before it has opened.
-      if (!room.opened && (meeting.blank || saying.what === "close")) {
+      // A blank talk exists only through its opening, and a formal meeting needs its chair. A called talk closes on any phone.
+      if (!room.opened && (meeting.blank || (saying.what === "close" && meeting.sort === "formal"))) {
         byId<HTMLDetailsElement>("opening").open = true;
         return byId("o-chair").focus();
       }

@@ -19,13 +19,29 @@ pub fn refusals_to_error(faults: &[NeedRefusal]) -> Error {
     }
 }
 
-pub use importers::cues::{find_danger_words, find_named_post};
+pub use importers::cues::{find_danger_words, find_named_post, find_named_township_post};
+
+/// Replaces what sounds like one of the `names` by that name, because a pinyin keyboard offers 秦贵花 for 秦桂花.
+pub fn respell_names(text: &str, names: &[String]) -> String {
+    let sound = |word: &str| store::people::sound::pinyin_search_key(word).split(' ').next().map(str::to_owned);
+    // Two syllables sound like too many everyday words.
+    names.iter().filter(|name| name.chars().count() > 2).fold(text.to_owned(), |respelled, name| {
+        let starts = name.chars().take(1).flat_map(|surname| text.match_indices(surname));
+        let words =
+            starts.map(|(at, _)| text.get(at..).unwrap_or_default().chars().take(name.chars().count()).collect());
+        words.filter(|word: &String| sound(word) == sound(name)).fold(respelled, |all, word| all.replace(&word, name))
+    })
+}
 
 /// Whether the resident's words name the holder of `account`. The program does not know who bears a title such as 村主任,
 /// so a title without a holder's name counts for everybody with that post.
 pub fn is_account_named(tx: &mut Tx<'_>, account: AccountId, need: &Need, today: Day) -> Result<bool> {
     let Some(what) = &need.what else { return Ok(false) };
-    if tx.get(account)?.name.is_some_and(|name| cues::contains_name(what, &name)) {
+    if tx
+        .get(account)?
+        .name
+        .is_some_and(|name| cues::contains_name(&respell_names(what, std::slice::from_ref(&name)), &name))
+    {
         return Ok(true);
     }
     if find_named_post(what, &[]).is_none() {

@@ -1,6 +1,6 @@
 //! Splits a pasted chat list into entries, and separates the header and example lines.
 
-use super::ChatListRefusal;
+use super::{ChatListRefusal, said};
 use crate::compile_pattern;
 use regex::Regex;
 use sha2::{Digest, Sha256};
@@ -28,6 +28,8 @@ static NUMBER_THEN_NAME_PATTERN: LazyLock<Regex> =
 static EXAMPLE_LINE_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern("^(?:(?:例如|示例|举例|比如|接龙格式|格式|例子|例|如|[Ee]xample)[ :,]|[Ee][.]g[.]|例如)")
 });
+static HEADING_PATTERN: LazyLock<Regex> =
+    LazyLock::new(|| compile_pattern("^(?:以下|下面|下列|[【(])|(?:[:的]|名单)$"));
 static PHONE_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
         "(?:电话|手机)?:? ?(?:[0-9]{12,}[Xx]?|(?:[+]86 ?)?1[3-9][0-9][ -]?[0-9*]{4}[ -]?[0-9]{4}|0[0-9]{2,3}-?[0-9]{7,8})",
@@ -45,6 +47,8 @@ pub struct ChatListEntry {
     pub text: String,
     /// Whether the entry may be only a remark: it lacks a number while others have one, or the numbers begin again after it.
     pub loose: bool,
+    /// Whether a heading above the entry, such as 反对的 or 请假的, may reverse what it says.
+    pub under_doubtful_heading: bool,
 }
 
 /// A parsed chat list.
@@ -130,7 +134,12 @@ pub fn parse_chat_list(pasted: &str) -> Result<ChatList, ChatListRefusal> {
         // Where the numbers begin again, the earlier block may be a numbered notice, unless the later one repeats it.
         let last = all.iter().rposition(|(mark, _)| mark == "1" || mark == "一").unwrap_or_default();
         let repeated: BTreeSet<(String, String)> = all.iter().skip(last).cloned().collect();
-        for (at, (mark, text)) in all.into_iter().enumerate() {
+        let mut under_doubtful_heading = false;
+        let restarts = |at: usize| {
+            let next = all.iter().skip(at + 1).find(|(_, text)| !text.is_empty());
+            next.is_some_and(|(mark, _)| mark == "1" || mark == "一")
+        };
+        for (at, (mark, text)) in all.iter().cloned().enumerate() {
             let in_notice = at < last && !repeated.contains(&(mark.clone(), text.clone()));
             let text = clean_entry_text(&text);
             let [a, b, c, d, ..]: [u8; 32] = Sha256::digest(format!("{mark} {text}")).into();
@@ -138,6 +147,14 @@ pub fn parse_chat_list(pasted: &str) -> Result<ChatList, ChatListRefusal> {
                 continue;
             }
             let is_head = first.is_some_and(|first| at < first) || EXAMPLE_LINE_PATTERN.is_match(&text);
+            if is_head {
+                under_doubtful_heading |= said::is_negative_heading(&text);
+            } else if mark.is_empty()
+                && !seen.contains(&(true, String::new(), text.clone()))
+                && (restarts(at) || HEADING_PATTERN.is_match(&text) || said::is_negative_heading(&text))
+            {
+                under_doubtful_heading = !said::is_harmless_heading(&text);
+            }
             if !seen.insert((is_head, mark.clone(), text.clone())) {
                 continue;
             }
@@ -145,7 +162,13 @@ pub fn parse_chat_list(pasted: &str) -> Result<ChatList, ChatListRefusal> {
                 list.skipped.push(format!("{mark} {text}").trim().to_owned());
             } else {
                 let loose = in_notice || (first.is_some() && mark.is_empty());
-                list.lines.push(ChatListEntry { key: u32::from_be_bytes([a, b, c, d]), mark, text, loose });
+                list.lines.push(ChatListEntry {
+                    key: u32::from_be_bytes([a, b, c, d]),
+                    mark,
+                    text,
+                    loose,
+                    under_doubtful_heading,
+                });
             }
         }
     }

@@ -295,6 +295,9 @@ impl<'a> ChatListContext<'a> {
         // A single word in which no name was found is a nickname. The organiser says whose.
         let nickname = found.after.trim() == line.text && !line.text.contains([' ', ',', '、']);
         let read = read.or_else(|| self.parse_statements("", "", self.bare).filter(|_| nickname));
+        let is_known =
+            |said: &EntryStatement| !matches!(said, EntryStatement::Gives(gift) if !gift.is_usual(&self.task));
+        let read = read.filter(|all| !line.under_doubtful_heading && all.iter().all(is_known));
         let (asks_who, asks_what) = (!found.sure || line.loose, read.is_none());
         let first =
             |found: &names::NameMatch| found.people.first().and_then(|at| people.get(*at)).filter(|_| found.sure);

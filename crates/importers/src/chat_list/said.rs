@@ -29,6 +29,15 @@ static COMING_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
         "(?:1?[1-9]|[12]0|[一二两三四五六七八九十]) ?(?:个人|[人位个口])|(?:准时|一定|会|已)?(?:参加|参会|报名|到场|[来到去])了?|好的?|yes|ok|coming|[1-9] (?:people|persons?)",
     )
 });
+static HEADING_FILLER_PATTERN: LazyLock<Regex> =
+    LazyLock::new(|| compile_pattern("以下|下面|下列|如下|名单|人员|请?(?:在[这此]里?)?接龙|能|要|[的是有人【】]"));
+/// Matches the goods and the work that neighbours usually pledge. Any other word may be a wish or an excuse: 缺水泥, 请假.
+static USUAL_GIFT_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern(
+        "^(?:水泥|[黄河细]?[沙砂]子?|[碎砂]?石[子头料灰板]?|[红青旧]?[砖瓦]|钢筋|木[料头板材]|竹子|[涵水]管|油漆|涂料|电线|路?灯泡?|[树花]苗|树|化肥\
+         |矿泉水|大?米|[桌椅凳]子|铁锹|扫[把帚]|垃圾桶|[挖清修][沟渠路塘淤]|[搬拉运][料砖土沙]|砌[墙砖]|[栽种]树|做饭|打扫|除草|[小杂瓦泥木电]工)$",
+    )
+});
 static EMPHASIS_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("坚决|完全|非常|双手|举手|很|都"));
 static KINDNESS_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("(?:一点|小小)?心意|略表|聊表"));
 /// Matches words in a task or an item that make it something other than a gift.
@@ -97,6 +106,11 @@ impl ParsedPledge {
         Some(Self { much, what: what.to_owned(), value })
     }
 
+    /// Whether the program knows the item or the task. `task` is the project's default task.
+    pub(super) fn is_usual(&self, task: &str) -> bool {
+        self.what.is_empty() || self.what == task || USUAL_GIFT_PATTERN.is_match(&self.what)
+    }
+
     /// The pledge as form input, as if an organiser had typed it.
     pub fn to_form(&self) -> ContributionForm<'_> {
         build_contribution_form(self.value.kind(), &self.much, &self.what)
@@ -109,7 +123,24 @@ fn contains_any_word(text: &str, words: &[&str]) -> bool {
 
 /// Whether nothing but an address and neutral words is left of an entry. Any other word may reverse its meaning.
 fn is_fully_explained(rest: &str) -> bool {
-    NEUTRAL_WORDS_PATTERN.replace_all(&ADDRESS_PATTERN.replace_all(rest, " "), "").is_empty()
+    // A row of dots is a remark: the writer would rather not say.
+    !rest.contains("..")
+        && !rest.contains("。。")
+        && NEUTRAL_WORDS_PATTERN.replace_all(&ADDRESS_PATTERN.replace_all(rest, " "), "").is_empty()
+}
+
+/// Whether a line is only a heading for people who do not come or do not agree.
+pub(super) fn is_negative_heading(line: &str) -> bool {
+    [&ABSENCE_PATTERN, &AGAINST_PATTERN, &ABSTAIN_PATTERN].iter().any(|words| {
+        words.is_match(line)
+            && is_fully_explained(&HEADING_FILLER_PATTERN.replace_all(&words.replace_all(line, ""), ""))
+    })
+}
+
+/// Whether a heading names only a villagers' group, or people who come or agree.
+pub(super) fn is_harmless_heading(line: &str) -> bool {
+    let rest = HEADING_FILLER_PATTERN.replace_all(line, "");
+    parse_attendance(&rest) == Some(true) || parse_vote(&rest, false) == Some(ChatVote::Yes)
 }
 
 /// Whether the entry says that the person will attend; a name alone means yes. `None` if ambiguous.

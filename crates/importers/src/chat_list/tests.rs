@@ -245,9 +245,12 @@ fn a_household_counts_once_and_a_contradiction_not_at_all() {
 #[test]
 fn an_entry_with_a_word_that_nothing_explains_is_asked_about() {
     let cases = [
-        (ChatListPurpose::Coming, "在广东打工 已退出 下次 0人 請假 ❎"),
+        (ChatListPurpose::Coming, "在广东打工 已退出 下次 0人 請假 ❎ …… 。。。"),
         (ChatListPurpose::Sounding(None), "反對 太贵 同意，前提是先修水沟 可以等明年 X"),
-        (ChatListPurpose::Giving, "垫付300元 200元，已退回 100元/人 水泥2吨半 先记200元"),
+        (
+            ChatListPurpose::Giving,
+            "垫付300元 200元，已退回 100元/人 水泥2吨半 先记200元 请假2天 缺水泥10包 要水泥10包 住院3天",
+        ),
     ];
     for (purpose, entries) in cases {
         for entry in entries.split(' ') {
@@ -258,6 +261,27 @@ fn an_entry_with_a_word_that_nothing_explains_is_asked_about() {
         }
     }
     assert_eq!(said::parse_vote("太贵", true), None);
+}
+
+#[test]
+fn names_under_a_heading_that_may_reverse_them_are_asked_about() {
+    let counted = |list: &str| {
+        with_plan(ChatListPurpose::Coming, list, EntryClarification::default(), |plan| {
+            plan.counted_statements().map(|(who, _)| who.person.name.clone()).collect::<Vec<_>>().join(" ")
+        })
+    };
+    for (list, expected) in [
+        ("来的\n1. 张三\n请假的\n2. 李四", "张三"),
+        ("来的：\n张三\n不能来：\n李四", "张三"),
+        ("1. 张三\n以下几位在外地\n2. 李四", "张三"),
+        ("请假的：\n1. 李四\n来的：\n2. 张三", "张三"),
+        ("同意的\n1. 张三\n在广东打工\n1. 李四", ""),
+        ("#接龙\n不能来的请接龙\n1. 李四", ""),
+        ("#接龙\n来不了的请私下说一声\n1. 张三\n二组：\n2. 李四", "张三 李四"),
+        ("周六开会\n1. 张三\n周六开会\n1. 张三\n2. 李四", "张三 李四"),
+    ] {
+        assert_eq!(counted(list), expected, "{list}");
+    }
 }
 
 #[test]

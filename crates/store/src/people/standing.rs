@@ -134,3 +134,16 @@ pub fn list_village_staff_names(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> 
     )?;
     Ok(rows.into_iter().map(|(name,)| name).collect())
 }
+
+/// Lists the names of all who hold a post at `place` itself on `day`.
+pub fn list_staff_names_at(tx: &mut Tx<'_>, place: PlaceId, day: Day) -> Result<Vec<String>> {
+    let rows: Vec<(String,)> = tx.fetch_all(
+        sql!(
+            "SELECT a.name FROM standing s JOIN account a ON a.county_id = s.county_id AND a.id = s.account_id
+             WHERE s.county_id = $1 AND s.place_id = $2
+                 AND s.from_day <= $3 AND COALESCE(s.until_day, $3) >= $3 AND a.name IS NOT NULL LIMIT 500"
+        ),
+        args![place, day],
+    )?;
+    Ok(rows.into_iter().map(|(name,)| name).collect())
+}

@@ -216,7 +216,9 @@ async fn build_household_page(
             .map(|till| (till.id.to_string(), app::cash::names::account_display_name(&w, till)))
             .collect(),
         labour: collects && open.days.to_quarter_days() > 0,
-        meetings: meetings.into_iter().map(meeting).collect(),
+        meetings: std::iter::once((String::new(), w.t("field-choose")))
+            .chain(meetings.into_iter().map(meeting))
+            .collect(),
         forms: MultiFormState::new(ctx, f),
         codes,
         v,

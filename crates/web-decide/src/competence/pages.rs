@@ -165,10 +165,13 @@ async fn build_deciding_body_page(
     }))
 }
 
-/// Shows the page, with the form prefilled from the current answers.
+/// Shows the page, with the form prefilled only from answers that a person gave.
 pub(super) async fn show_deciding_body_page(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
     let (case, path) = load_deciding_body_context(&ctx, &number).await?;
     ctx.authorise(&path, Visibility::Public)?;
+    if case.rounds.is_empty() {
+        return build_deciding_body_page(&ctx, &case, &path, FormState::empty(&ctx.app)).await?.render_ok();
+    }
     let answers = case.current_answers();
     let (affair, owner) = match answers.affair {
         DecisionSubject::HamletProperty => (DecisionSubject::CollectiveProperty, HAMLET_SCOPE_FORM_VALUE),

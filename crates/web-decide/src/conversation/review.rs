@@ -29,7 +29,7 @@ fn build_review_page(
     f: FormState,
 ) -> Page<StatementReviewPage> {
     let w = ctx.locale();
-    let mut finds = vec![("show".to_owned(), w.t("conversation-show"))];
+    let mut finds = vec![(String::new(), w.t("field-choose")), ("show".to_owned(), w.t("conversation-show"))];
     finds.extend(StatementDeclineReason::ALL.iter().map(|fault| (fault.as_str().to_owned(), w.enum_label(*fault))));
     let waiting = loaded.statements.iter().filter(|one| one.state == StatementState::Waiting);
     Page(StatementReviewPage {

@@ -18,16 +18,17 @@ struct RecordedOfflineNoticePartial {
 }
 
 /// Renders a note that the meeting was recorded offline on phones, with a link to the merge page for organisers. Empty
-/// if there are no kits.
+/// if there are no kits. `withheld` says whether an entered point waits for review.
 pub(crate) fn render_recorded_offline_notice(
     ctx: &RequestContext,
     kits: &[OfflineKit],
+    withheld: bool,
     path: &[PlaceId],
 ) -> Result<String> {
     let Some(first) = kits.first() else { return Ok(String::new()) };
     let join = ctx
         .is_allowed(Action::KeepMeeting, path)
-        .then(|| (first.meeting, kits.iter().any(OfflineKit::has_pending_offline_events)));
+        .then(|| (first.meeting, withheld || kits.iter().any(OfflineKit::has_pending_offline_events)));
     Ok(RecordedOfflineNoticePartial {
         v: PageLayout::new(ctx),
         phones: kits.iter().filter(|kit| kit.entered > 0).count(),

@@ -3,7 +3,7 @@
 
 use super::build_json_response;
 use crate::talk::media::DiscussionPointMedia;
-use app::decide::kit::load::load_meeting_offline_kits;
+
 use app::decide::kit::replay::{self, MergeDecisions, ReplayOutcome};
 use app::decide::talk::commands::DiscussionPointInput;
 use app::{Error, Result};
@@ -93,10 +93,9 @@ async fn enter_undisputed_talk(ctx: &RequestContext, own: OfflineKit) -> Result<
     let anonymous = ctx.to_anonymous();
     let entered = anonymous.write_transaction(None, UnauditedWriteReason::Jottings, move |uow| {
         let formal = uow.tx.find(meeting)?.is_some_and(|one| one.sort.deciding_body().is_some());
-        // A phone that has sent nothing yet may hold other points, or another answer to the reading back.
-        let silent = |one: &OfflineKit| one.arrived == 0 && !one.over && one.lost_after.is_none();
+        // A silent phone holds nothing back, because every phone that shows the talk's page takes a kit. If it sends
+        // another answer to the reading back later, a person is asked.
         if formal
-            || load_meeting_offline_kits(uow.tx, meeting, &rules)?.phones.iter().any(|phone| silent(&phone.kit))
             || matches!(
                 replay::apply_offline_events(uow, &rules, &zone, meeting, &MergeDecisions::default())?,
                 ReplayOutcome::Refused(_)

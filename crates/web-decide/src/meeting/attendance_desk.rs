@@ -1,7 +1,7 @@
 //! The attendance page: checking in the households or residents on the roll, and opening and closing the meeting. Only
 //! organisers see the names.
 
-use super::load::{MeetingData, append_legal_clause, find_head_of_household, load_authorised_meeting};
+use super::load::{MeetingData, append_legal_clause, load_authorised_meeting};
 use app::decide::meeting::membership_required_to_vote;
 use app::decide::meeting::writes::{self, AttendanceInput};
 use app::list_limits::clamp_for_chart;
@@ -69,7 +69,7 @@ struct AttendanceRowView {
     name: String,
     /// For a voter who came: a status text, the URL for changing the attendance, and whether they have left.
     came: Option<(String, String, bool)>,
-    /// The possible attendees as (value, name). The first is preselected.
+    /// The possible attendees as (value, name). The first is preselected, so for a household it names nobody.
     adults: Vec<(String, String)>,
     form: String,
 }
@@ -232,8 +232,6 @@ async fn render_attendance_page(
                     own.and_then(|a| a.household).and_then(|h| households.get(&h)).cloned().unwrap_or_default();
                 own.into_iter().chain(others.into_iter().filter(|a| a.resident.uuid() != n.unit)).collect()
             };
-            let head = find_head_of_household(n.name.as_deref().unwrap_or_default(), &candidates, day)
-                .map(|id| id.to_string());
             let mut adults: Vec<(String, String)> = candidates
                 .into_iter()
                 .map(|a| {
@@ -243,9 +241,7 @@ async fn render_attendance_page(
                 })
                 .collect();
             if mode == VoteCountingMode::Household {
-                adults.push((UNNAMED_ADULT_FORM_VALUE.to_owned(), w.t("room-somebody")));
-                let preset = head.as_deref().unwrap_or(UNNAMED_ADULT_FORM_VALUE);
-                adults.sort_by_key(|(value, _)| value != preset);
+                adults.insert(0, (UNNAMED_ADULT_FORM_VALUE.to_owned(), w.t("room-somebody")));
             }
             AttendanceRowView {
                 unit: n.unit,

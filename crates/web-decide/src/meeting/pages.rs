@@ -192,7 +192,7 @@ pub(super) async fn show_meeting(ctx: RequestContext, Path(id): Path<String>) ->
     let chat =
         crate::meeting::chat_sums::render_meeting_straw_polls(&ctx, &loaded.meeting, &loaded.place_path()).await?;
     let Page(page) = build_meeting_page(&ctx, &loaded, (&points, revised), &rules)?;
-    let kit = kit::render_recorded_offline_notice(&ctx, &kits, &loaded.place_path())? + &page.kit;
+    let kit = kit::render_recorded_offline_notice(&ctx, &kits, false, &loaded.place_path())? + &page.kit;
     Page(MeetingPage { chat, kit, ..page }).render_ok()
 }
 

@@ -78,8 +78,11 @@ pub(super) async fn create_posting(ctx: RequestContext, Path(id): Path<String>, 
     let w = ctx.locale();
     let text = f.parse_multiline_text("text", NOTICE_TEXT_CHARS_MAX, &w);
     let hangs_at = f.parse_single_line_text("hangs_at", DISPLAY_LOCATIONS_CHARS_MAX, &w);
+    if importers::cues::names_sum_or_duty(f.value("hangs_at")) {
+        f.add_error("hangs_at", w.t("post-hangs-at-only"));
+    }
     let posted_on = f.parse_day("posted_on", &w);
-    if let (Some(text), Some(hangs_at), Some(posted_on)) = (text, hangs_at, posted_on) {
+    if let (Some(text), Some(hangs_at), Some(posted_on), true) = (text, hangs_at, posted_on, f.is_valid()) {
         let hung = PublicNoticeInput { text, hangs_at, posted_on };
         let rules = ctx.app.rules(ctx.county.id).await?;
         let path = loaded.place_path();

@@ -30,6 +30,12 @@ pub(crate) fn load_posting(tx: &mut Tx<'_>, id: PostingId) -> Result<(PublicNoti
     Ok((hung, loaded))
 }
 
+/// Quotes the voted words and the last reason, if a correction has changed those words.
+pub(super) fn quote_voted_words(voted: &str, corrections: &[PublicNoticeCorrection], w: &Locale) -> Option<String> {
+    let last = corrections.iter().max_by_key(|one| one.turn).filter(|last| !last.after.starts_with(voted))?;
+    Some(w.t2("posting-voted-words", "text", voted, "reason", &last.reason))
+}
+
 struct CorrectionView {
     turn: u32,
     when: String,
@@ -48,6 +54,7 @@ struct PostingPage {
     number: String,
     matter_title: String,
     text: String,
+    voted: Option<String>,
     void: bool,
     recorded: Option<String>,
     span: String,
@@ -108,6 +115,7 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         matter_href: format!("/m/{number}"),
         matter_title: loaded.matter.title.clone().unwrap_or_default(),
         text: posting.text.clone(),
+        voted: quote_voted_words(&loaded.resolution.text, &corrections, &w),
         void,
         recorded: (state == ResolutionState::Recorded).then(|| w.t("resolution-note-recorded")),
         span: w.t2(

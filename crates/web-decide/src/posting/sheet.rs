@@ -1,6 +1,6 @@
 //! The printable posting, on one A4 page.
 
-use super::pages::{load_posting, parse_posting_id};
+use super::pages::{load_posting, parse_posting_id, quote_voted_words};
 use app::decide::resolution::explanation::CountExplanationView;
 use app::{Error, Lang, Locale, Result};
 use askama::Template;
@@ -24,6 +24,7 @@ struct PostingPrintPage {
     back: String,
     organ: String,
     text: String,
+    voted: Option<String>,
     much: bool,
     void: bool,
     recorded: bool,
@@ -45,6 +46,7 @@ impl PostingPrintPage {
     fn to_pdf_sheet(&self) -> PrintableDocument {
         let (v, t) = (&self.v, |key: &str| self.v.t(key));
         let mut parts = Vec::new();
+        parts.extend(self.voted.clone().map(DocumentPart::bold_paragraph));
         if self.void {
             parts.push(DocumentPart::bold_paragraph(t("resolution-note-void")));
         }
@@ -92,11 +94,11 @@ fn format_rule_source(w: &Locale, rules: &civic::rules::Rules, rule: &RuleRef) -
 /// Prints the posting with the same content as the web page, for residents without a phone.
 pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let id = parse_posting_id(&id)?;
-    let (posting, loaded, last) = ctx
+    let (posting, loaded, last, corrections) = ctx
         .read_transaction(move |tx| {
             let (posting, loaded) = load_posting(tx, id)?;
             let last = entry::find_last_entry(tx, EntityKind::Posting, id.uuid())?;
-            Ok((posting, loaded, last))
+            Ok((posting, loaded, last, store::decide::correction::list_by_posting(tx, id)?))
         })
         .await?;
     ctx.authorise(&loaded.place_path(), loaded.visibility())?;
@@ -119,7 +121,9 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
         sources.push(posting_source);
     }
     let sources: Vec<&str> = sources.iter().map(String::as_str).collect();
+    let voted = quote_voted_words(&loaded.resolution.text, &corrections, &w);
     let said = posting.text.chars().count()
+        + voted.as_deref().map_or(0, |text| text.chars().count())
         + loaded.count.counting.dissent.as_deref().map_or(0, |text| text.chars().count())
         + loaded.resolution.who_acts.chars().count()
         + why.lines.iter().map(|line| line.chars().count()).sum::<usize>()
@@ -128,6 +132,7 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
         back: format!("/postings/{id}"),
         organ: format_letterhead(&loaded.line),
         text: posting.text.clone(),
+        voted,
         much: said > if w.lang == Lang::Zh { SMALL_FONT_THRESHOLD_CHARS } else { 2 * SMALL_FONT_THRESHOLD_CHARS },
         void: loaded.resolution.state == civic::decide::resolution::ResolutionState::Void,
         recorded: loaded.resolution.state == civic::decide::resolution::ResolutionState::Recorded,

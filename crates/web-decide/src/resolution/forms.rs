@@ -24,6 +24,7 @@ use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
 use civic::rules::Rules;
 use civic::time::Day;
+use importers::cues;
 use store::Tx;
 use store::decide::{motion, resolution};
 use store::files::FileKind;
@@ -155,14 +156,21 @@ pub(super) async fn show_new_resolution_form(
     Page(build_new_resolution_page(&ctx, &passed, f)).render_ok()
 }
 
-/// Refuses words or a sum that nobody voted on. A motion names its sum in its own words.
-fn check_matches_vote(voted: &str, text: Option<&str>, sum: Option<Fen>) -> std::result::Result<(), ResolutionRefusal> {
+/// Returns the resolution's sum, and refuses words or a sum that nobody voted on. A motion names its sum in its own
+/// words, so leaving the field empty does not lift it.
+fn match_sum_to_vote(
+    voted: &str,
+    text: Option<&str>,
+    sum: Option<Fen>,
+) -> std::result::Result<Option<Fen>, ResolutionRefusal> {
     if text.is_some_and(|text| normalise_letters(text) != normalise_letters(voted)) {
-        Err(ResolutionRefusal::OtherWords)
-    } else if sum.is_some_and(|sum| !importers::cues::list_amounts(voted).contains(&sum)) {
-        Err(ResolutionRefusal::OtherSum)
-    } else {
-        Ok(())
+        return Err(ResolutionRefusal::OtherWords);
+    }
+    match (sum, cues::list_total_costs(voted).as_slice()) {
+        (Some(sum), _) if !cues::list_amounts(voted).contains(&sum) => Err(ResolutionRefusal::OtherSum),
+        (Some(_), _) | (None, []) => Ok(sum),
+        // Of several totals, such as one for each phase, the lowest binds until somebody types another.
+        (None, totals) => Ok(totals.iter().copied().min()),
     }
 }
 
@@ -179,7 +187,7 @@ pub(super) async fn create_resolution(
     let text = f.parse_optional_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
     let who_acts = f.parse_single_line_text("who_acts", RESPONSIBLE_NAME_CHARS_MAX, &w);
     let sum = Some(f.value("sum").trim()).filter(|typed| !typed.is_empty()).map(Fen::parse_yuan);
-    if !importers::cues::list_amounts(f.value("who_acts")).is_empty() {
+    if cues::names_sum_or_duty(f.value("who_acts")) {
         f.add_error("who_acts", w.t("resolve-who-no-sum"));
     }
     if sum == Some(None) {
@@ -209,9 +217,8 @@ pub(super) async fn create_resolution(
             app::decide::competence::check_body_may_decide_matter(uow.tx, &force, &held, living)?;
             let gaps = list_missing_prior_steps(uow.tx, &rules, &matter, &held, last.counted_on)?;
             let voted = put.current_wording().to_owned();
-            check_matches_vote(&voted, text.as_deref(), sum.flatten()).refuse()?;
-            let resolved =
-                ResolutionInput { text: voted, who_acts: who_acts.clone(), sum: sum.flatten(), deadline, effective_on };
+            let sum = match_sum_to_vote(&voted, text.as_deref(), sum.flatten()).refuse()?;
+            let resolved = ResolutionInput { text: voted, who_acts: who_acts.clone(), sum, deadline, effective_on };
             let id = uow.new_id();
             let made = law::create_resolution_from_motion(&held, &put, &last, &gaps, resolved, id, uow.now).refuse()?;
             competence::record_authorisations_as_steps(uow, held.sort.deciding_body(), living, last.counted_on)?;

@@ -97,9 +97,9 @@ pub(super) async fn show_informal_meeting(
     Path(id): Path<String>,
     asked: FormState,
 ) -> Result<Response> {
-    let loaded = load::load_public_informal_meeting(&ctx, &id).await?;
-    let (w, today, talk, here) = (ctx.locale(), ctx.today, &loaded.meeting, loaded.url());
-    let (id, keeps, to_come) = (talk.id, loaded.can_current_user_manage(&ctx), loaded.is_upcoming(today));
+    let mut loaded = load::load_public_informal_meeting(&ctx, &id).await?;
+    let (w, today, here) = (ctx.locale(), ctx.today, loaded.url());
+    let (id, keeps, to_come) = (loaded.meeting.id, loaded.can_current_user_manage(&ctx), loaded.is_upcoming(today));
     let (revised, kits) = ctx
         .read_transaction(move |tx| {
             Ok((
@@ -108,6 +108,9 @@ pub(super) async fn show_informal_meeting(
             ))
         })
         .await?;
+    // What a late phone sent may contradict "all agreed", so the page stops saying it until a person has looked.
+    loaded.meeting.agreed &= !kits.iter().any(civic::decide::kit::OfflineKit::has_pending_offline_events);
+    let (talk, withheld) = (&loaded.meeting, loaded.points.iter().any(|one| one.awaits_review()));
     let done = [("1", "talk-saved"), ("called", "talk-called-done"), ("ended", "talk-ended")];
     let steps = list_organiser_steps(&loaded)
         .into_iter()
@@ -148,7 +151,7 @@ pub(super) async fn show_informal_meeting(
         held: talk.state == MeetingState::Closed,
         calendar: format!("/meetings/{id}/calendar.ics"),
         kit: [
-            kit::render_recorded_offline_notice(&ctx, &kits, &loaded.path)?,
+            kit::render_recorded_offline_notice(&ctx, &kits, withheld, &loaded.path)?,
             kit_shell::render_kit_download_offer(&ctx, talk, &loaded.path)?,
         ]
         .concat(),

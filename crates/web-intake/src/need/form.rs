@@ -99,6 +99,8 @@ pub(super) struct NeedFormPage {
     helper: bool,
     /// Whether the form asks for the resident's consent, because no ongoing consent exists.
     agree: bool,
+    /// Whether the page only asks who shall read a text that names a post. The other fields are folded away.
+    asks_reader: bool,
     /// Whether the name and reply fields are expanded.
     unfolded: bool,
     who_title: String,
@@ -161,6 +163,9 @@ pub(super) fn build_form_page(
         raiser: raiser.resident_id_field_value(),
         helper,
         agree: matches!(raiser, NeedReporter::Anybody(_)),
+        asks_reader: f.has_value("asked", "staff")
+            && f.error_for("desk").is_some()
+            && f.errors().len() == ["desk", "who", "danger"].iter().filter(|name| f.error_for(name).is_some()).count(),
         unfolded: helper || kind.opinion || kind.staff || !f.errors().is_empty() || !f.value("name").is_empty(),
         who_title: w.t(if helper { "need-who-helped" } else { "need-who" }),
         // A helper's browser would autofill the helper's number instead of the resident's.

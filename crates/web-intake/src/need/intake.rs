@@ -4,6 +4,7 @@ use super::context::{NeedPlaceContext, load_need_context};
 use super::form::build_form_page;
 use super::look_alikes::{SimilarMatterSearch, SimilarMatterView, find_matter_following_merge};
 use super::opinion::NeedFormVariant;
+use super::prompts::StaffNames;
 use super::raiser::NeedReporter;
 use app::{Error, Locale, OrRefuse, Result};
 use axum::response::Response;
@@ -19,8 +20,8 @@ use civic::intake::referral::TicketId;
 use civic::lifecycle::code::{PublicNumber, ReceiptCode};
 use civic::lifecycle::matter::{self as matter_law, Category, Matter};
 use civic::people::consent::{Consent, ConsentInput, ConsentKind, ConsentMethod, give_consent, require_helper_consent};
-use civic::people::place::PlaceCode;
 use civic::people::place::find_village;
+use civic::people::place::{PlaceCode, PlaceLevel};
 use civic::people::resident::extract_surname;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::point::GeoPoint;
@@ -235,8 +236,7 @@ struct NeedSubmissionData {
     /// The public numbers of possible duplicates. Filled only if the resident did not mark a matter as the same
     /// problem.
     alikes: Vec<String>,
-    /// The names of the village's staff.
-    staff: Vec<String>,
+    staff: StaffNames,
 }
 
 async fn load_need_submission_data(
@@ -262,8 +262,14 @@ async fn load_need_submission_data(
         };
         let alikes = if same.is_some() { Vec::new() } else { reported.find_matches(tx, &line)? };
         let alikes = alikes.iter().filter_map(|m| m.number.as_ref()).map(ToString::to_string).collect();
-        let staff = find_village(&line).map(|village| standing::list_village_staff_names(tx, village.id, today));
-        Ok(NeedSubmissionData { standing, same, alikes, staff: staff.transpose()?.unwrap_or_default() })
+        let mut staff = StaffNames::default();
+        if let Some(village) = find_village(&line) {
+            staff.village = standing::list_village_staff_names(tx, village.id, today)?;
+        }
+        if let Some(township) = line.iter().find(|place| place.kind.level() == PlaceLevel::Township) {
+            staff.township = standing::list_staff_names_at(tx, township.id, today)?;
+        }
+        Ok(NeedSubmissionData { standing, same, alikes, staff })
     })
     .await
 }
@@ -419,8 +425,8 @@ async fn save_need(
                 civic::record::AuditVerb::Change,
             )?;
         }
-        let to = format!("/s/{}?sent=1&alike={}", one.code.to_digit_string(), before.alikes.join(","));
-        Ok(to)
+        let alikes = if one.is_complaint() { String::new() } else { before.alikes.join(",") };
+        Ok(format!("/s/{}?sent=1&alike={alikes}", one.code.to_digit_string()))
     })
     .await
 }

@@ -1,37 +1,66 @@
 //! Questions that a need's own words raise: whether it is about the village's staff, and whether it is a danger. Each
 //! stops the form once. A sender who cannot be asked, such as the outbox or an older client, gets the safest answer.
 
-use app::intake::need::{find_danger_words, find_named_post};
+use app::intake::need::{find_danger_words, find_named_post, find_named_township_post, respell_names};
 use civic::intake::answer::ReplyChannel;
 use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::NameDisclosure;
 use civic::token::StrEnum;
 use web::{FormState, RequestContext};
 
-/// Adds the open questions to the form as errors, or fills in the safest answers. `staff` are the names of the
-/// village's staff.
-pub(super) fn ask_about_staff_and_danger(ctx: &RequestContext, mut f: FormState, staff: &[String]) -> FormState {
+/// The names of those who work for the need's village and for its township.
+#[derive(Default)]
+pub(super) struct StaffNames {
+    pub(super) village: Vec<String>,
+    pub(super) township: Vec<String>,
+}
+
+impl StaffNames {
+    /// Returns the post or holder that `text` names, and the lowest office that they cannot read at.
+    fn find_named_post(&self, text: &str) -> Option<(String, GovernmentLevel)> {
+        // The length is refused later. Until then it must not make the search slow.
+        let text: String = text.chars().take(civic::intake::need::NEED_TEXT_MAX).collect();
+        let text = respell_names(&respell_names(&text, &self.village), &self.township);
+        let village = find_named_post(&text, &self.village);
+        // 老秦 is the village's own Qin if it has one.
+        let is_villager = village.as_ref().is_some_and(|post| self.village.contains(post));
+        let township = find_named_township_post(&text, if is_villager { &[] } else { &self.township });
+        township.map(|post| (post, GovernmentLevel::County)).or(village.map(|post| (post, GovernmentLevel::Township)))
+    }
+}
+
+/// Adds the open questions to the form as errors, or fills in the safest answers.
+pub(super) fn ask_about_staff_and_danger(ctx: &RequestContext, mut f: FormState, staff: &StaffNames) -> FormState {
     let (w, text) = (ctx.locale(), format!("{}\n{}", f.value("what"), f.value("where")));
     let can_ask = f.has_value("asks", "prompts") && !ctx.is_sent_by_outbox();
     if ctx.is_sent_by_outbox() && f.value("who").is_empty() {
         f = f.with_replaced_value("who", NameDisclosure::Anonymous.as_str());
     }
-    if GovernmentLevel::parse(f.value("desk")).is_some_and(|desk| desk != GovernmentLevel::Village) {
-        return f;
-    }
-    if let Some(post) = find_named_post(f.value("what"), staff).filter(|_| !f.has_value("asked", "staff")) {
+    let desk = GovernmentLevel::parse(f.value("desk")).unwrap_or(GovernmentLevel::Village);
+    let is_too_low = |safe: GovernmentLevel| desk != safe && desk != GovernmentLevel::County;
+    let named = staff.find_named_post(f.value("what")).filter(|(_, safe)| is_too_low(*safe));
+    if let Some((post, safe)) = named.filter(|_| !f.has_value("asked", "staff")) {
         if !can_ask {
             return f
-                .with_replaced_value("desk", GovernmentLevel::Township.as_str())
+                .with_replaced_value("desk", safe.as_str())
                 .with_replaced_value("who", NameDisclosure::Anonymous.as_str())
                 .with_replaced_value("name", "")
                 .with_replaced_value("reply", ReplyChannel::Slip.as_str());
         }
         f = f.with_replaced_value("desk", "");
         f.push_value("asked", "staff");
-        f.add_error("desk", w.t1("need-names-post", "post", post));
+        f.add_error(
+            "desk",
+            w.t1(
+                if safe == GovernmentLevel::County { "need-names-township-post" } else { "need-names-post" },
+                "post",
+                post,
+            ),
+        );
     }
-    if let Some(words) = find_danger_words(&text).filter(|_| can_ask && f.value("danger").is_empty()) {
+    if let Some(words) =
+        find_danger_words(&text).filter(|_| can_ask && desk == GovernmentLevel::Village && f.value("danger").is_empty())
+    {
         if !f.has_value("asked", "danger") {
             f.push_value("asked", "danger");
         }

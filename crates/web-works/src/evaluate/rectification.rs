@@ -180,7 +180,7 @@ fn build_detail_page(ctx: &RequestContext, loaded: &RectificationData, f: FormSt
 
 async fn show_rectification(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_rectification(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("right", "yes");
+    let f = FormState::empty(&ctx.app);
     build_detail_page(&ctx, &loaded, f).render_ok()
 }
 

@@ -26,10 +26,12 @@ use uuid::Uuid;
 /// The button with which a talk's keeper notes that the named host or volunteer agreed on the spot.
 pub(super) const SPOKEN_CONSENT_BUTTON_NAME: &str = "named_agreed";
 
-/// Whether a field names the host of a talk, or the volunteer who takes on one of its points.
+/// Whether a field names the host of a meeting, or the volunteer who takes on a point of a talk.
 pub(super) fn is_host_or_volunteer_field(route: &str, field: Option<&str>) -> bool {
     let field = field.unwrap_or_default().trim_end_matches(|c: char| c.is_ascii_digit());
-    (route.starts_with("/talks/") && matches!(field, "venue" | "yard" | "taken_by" | "taken_by_")) || field == "host-"
+    (route.starts_with("/talks/") && matches!(field, "venue" | "yard" | "taken_by" | "taken_by_"))
+        || (route.starts_with("/meetings/") && field == "venue")
+        || field == "host-"
 }
 
 /// The moderation check for one submitted form.

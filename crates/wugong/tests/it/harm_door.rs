@@ -176,3 +176,19 @@ fn an_unnamed_complaint_moves_no_public_number() {
         assert_ne!(seen()[1], before[1]);
     });
 }
+
+#[test]
+fn a_name_as_it_sounds_and_the_townships_staff_stop_the_form_too() {
+    on_both(|town| {
+        committee(town);
+        let send = |what| filled(&town.visitor(), what, "").send().is(422).says("先问一句").hides("要看一看");
+        send("柳村关占了我家的地").says("交给乡镇，村里看不到");
+        let asked = send("镇长收了钱").says("交给县里，村里和乡镇都看不到").form("/need");
+        assert_eq!(row(town, code_of(&asked.set("desk", "county").send().is(303))).desk, GovernmentLevel::County);
+        filled(&town.visitor(), "镇里的干部收了钱", "").set("desk", "township").send().is(422).says("您写到了");
+        assert_eq!(
+            send_old_form(town, &town.visitor(), "镇长收了钱", &[("reply", "slip")]).desk,
+            GovernmentLevel::County
+        );
+    });
+}

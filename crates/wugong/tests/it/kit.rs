@@ -382,6 +382,7 @@ fn called_talk(town: &Town) -> (Visitor, String) {
 fn a_talk_without_a_difference_enters_by_itself() {
     on_both(|town| {
         let (keeper, talk) = called_talk(town);
+        Phone::takes(town, &keeper, &talk, 0);
         let mut phone = Phone::takes(town, &keeper, &talk, 0);
         phone.says("塘要清");
         assert_eq!(phone.sends()["entered"], false);
@@ -426,10 +427,7 @@ fn a_late_phones_yes_does_not_overrule_a_no_that_was_entered() {
         let (keeper, talk) = called_talk(town);
         let (mut one, mut late) = (Phone::takes(town, &keeper, &talk, 0), Phone::takes(town, &keeper, &talk, 0));
         one.says("路灯要修");
-        one.notes(json!({ "what": "close", "agreed": false })).sends();
-        let page = join(&keeper, &talk);
-        let asked = page.html().matches("id=\"f-d-").count();
-        settled(&page, &vec!["go_on"; asked]).send().is(303);
+        assert_eq!(one.notes(json!({ "what": "close", "agreed": false })).sends()["entered"], true);
         late.says("塘要清");
         assert_eq!(late.ends("close").sends()["entered"], false);
         settled(&join(&keeper, &talk).says("大家也说对吗"), &["not_agreed"]).send().is(303);
@@ -442,15 +440,18 @@ fn one_phones_yes_does_not_overrule_the_other_phones_no() {
     on_both(|town| {
         let (keeper, talk) = called_talk(town);
         let (mut one, mut other) = (Phone::takes(town, &keeper, &talk, 0), Phone::takes(town, &keeper, &talk, 0));
-        other.says("路灯要修");
-        other.notes(json!({ "what": "close", "agreed": false })).sends();
-        town.wait_minutes(1);
         one.says("塘要清");
-        assert_eq!(one.ends("close").sends()["entered"], false);
+        assert_eq!(one.ends("close").sends()["entered"], true);
+        let agreed = town.app.locale(app::Lang::Zh).t("talk-is-agreed");
+        let public = || town.visitor().get(&talk.replace("/meetings/", "/talks/")).ok();
+        public().says(&agreed);
+        other.says("路灯要修");
+        assert_eq!(other.notes(json!({ "what": "close", "agreed": false })).sends()["entered"], false);
+        public().hides(&agreed);
         let page = join(&keeper, &talk).says("大家也说对吗");
         page.form_ending("/join").send().is(422);
         settled(&page, &["not_agreed"]).send().is(303);
-        assert_eq!(stands(town, &talk).3.len(), 2);
+        assert_eq!((stands(town, &talk).3.len(), stands(town, &talk).0.agreed), (2, false));
     });
 }
 
@@ -461,8 +462,9 @@ fn two_wordings_of_one_motion_are_asked_about_with_their_counts_and_no_preset() 
         let (mut one, mut other) = (Phone::takes(town, &keeper, &meeting, 0), Phone::takes(town, &keeper, &meeting, 0));
         one.notes(json!({ "what": "open", "chair": "熊家" })).marks(0..9).counts(8, 1).ends("close").sends();
         let (key, matter) = (town.id::<()>().to_string(), other.pack["matters"][0]["id"].clone());
-        other.notes(json!({ "what": "motion", "motion": key, "text": "换根大管", "matter": matter, "item": "general", "mode": "hands" }));
+        other.notes(json!({ "what": "motion", "motion": key, "text": "排水那事，照老陈讲的办", "matter": matter, "item": "general", "mode": "hands" }));
         other.counts(7, 1).ends("done").sends();
         join(&keeper, &meeting).says("赞成8").says("赞成7").form_ending("/join").send().is(422).says("请选一个");
+        settled(&join(&keeper, &meeting), &["same_later"]).send().is(422).says("照老陈讲的办");
     });
 }

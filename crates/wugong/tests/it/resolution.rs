@@ -739,3 +739,30 @@ fn a_resolution_has_the_words_and_the_sum_that_were_voted() {
         form.forge("text", MOTION).set("sum", "200万").send().is(303).follow().ok().says(MOTION);
     });
 }
+
+#[test]
+fn no_other_field_and_no_correction_adds_to_what_was_voted() {
+    on_both(|town| {
+        town.at("2026-04-12 21:00");
+        let (passed, chair) = (town.passed(DecisionBody::GroupMeeting, DAY, 35), committee(town));
+        let form = chair.get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
+        let extras = ["每户交一百元", "另买二十副", "各户必须出工"];
+        for extra in extras {
+            form.clone().set("who_acts", &format!("村委会，{extra}")).send().is(422).says("只写谁来办");
+        }
+        let made = form.set("who_acts", "村委会").send().is(303);
+        made.follow().ok().says("2,000,000");
+        let form = chair.get(&format!("{}/post", made.location().split('?').next().unwrap())).ok().form_ending("/post");
+        for extra in extras {
+            form.clone().set("hangs_at", &format!("祠堂，{extra}")).send().is(422).says("只写贴在什么地方");
+        }
+        let form = form.set("hangs_at", "祠堂");
+        form.clone().set("text", &MOTION.replace("200", "20.0")).send().is(422).says("原话");
+        let posting = form.send().is(303).location().to_owned();
+        let form = chair.get(&format!("{posting}/correct")).ok().form_ending("/correct");
+        form.set("text", &MOTION.replace('西', "东")).set("reason", "写错了").set("substantial", "no").send().is(303);
+        for page in [posting.clone(), format!("{posting}/print")] {
+            town.visitor().get(&page).ok().says(&format!("原话：{MOTION}")).says("写错了");
+        }
+    });
+}

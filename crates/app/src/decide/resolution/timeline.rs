@@ -85,7 +85,13 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
             day: one.posted_on,
             when: w.format_day(&one.posted_on, &today),
             figure: EventHighlightNumber { n: days.to_string(), unit: w.t("posting-unit-days") },
-            say: if left > 0 { w.t1("posting-say-open", "n", left) } else { w.t("posting-say-over") },
+            say: if after.resolutions.iter().any(|of| of.id == one.resolution && of.state == ResolutionState::Void) {
+                w.t("posting-say-void")
+            } else if left > 0 {
+                w.t1("posting-say-open", "n", left)
+            } else {
+                w.t("posting-say-over")
+            },
             turn: "",
             opt: false,
             details,

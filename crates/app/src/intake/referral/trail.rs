@@ -68,11 +68,15 @@ impl ReferralHistory {
             trail.open311.add_originating_ticket(tx, need)?;
             return Ok(trail);
         }
-        let expected =
-            match need.category.filter(|_| need.state == NeedState::Raised && need.door != NeedEntryPoint::Idea) {
-                Some(category) => remit::find_responsible_office(tx, category, need.place)?,
-                None => None,
-            };
+        // An accusation about the road's money is nothing for the road station.
+        let accuses = need.what.as_ref().is_some_and(|what| importers::cues::find_named_post(what, &[]).is_some());
+        let expected = match need
+            .category
+            .filter(|_| need.state == NeedState::Raised && need.door != NeedEntryPoint::Idea && !accuses)
+        {
+            Some(category) => remit::find_responsible_office(tx, category, need.place)?,
+            None => None,
+        };
         let trail =
             Self { expected, typed: need.referred_to.clone(), ..Self::load(tx, living.id.uuid(), need.is_open())? };
         // If the need was merged into another matter, hide the unpublished referral reasons: they may quote the

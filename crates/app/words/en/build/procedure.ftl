@@ -30,7 +30,7 @@ thresholds-say-together = Phases of one matter within { $n } days count together
 ## The sum of a resolution
 
 resolve-sum = The most that this matter may cost in all, in yuan
-resolve-sum-hint = As the meeting decided, earlier phases included. Leave it empty if it named no sum: the chosen option's cost or the first published budget then counts, plus a tenth.
+resolve-sum-hint = As voted, earlier phases included. If you leave it empty, the lowest total in the voted words counts. Without one, the chosen option's cost or the first published budget counts, plus a tenth.
 resolve-sum-wrong = Please give an amount such as 150000, or leave it empty.
 resolution-sum = The most it may cost
 resolution-sum-is = This matter may cost { $money } at most.

@@ -117,3 +117,6 @@ refusal-posting-unanswered = { $objections ->
 refusal-posting-not-posted = A resolution was never posted.
 correct-recounted = (Correction { $n }: the votes were counted again, and the motion still passes.)
 correct-recounted-void = (Correction { $n }: the motion failed on a recount, so this resolution is void.)
+post-hangs-at-only = Name only the places. A sum or a duty belongs in the words that are voted on.
+posting-voted-words = The words that were voted on: { $text } (Corrected because: { $reason })
+posting-say-void = The resolution on this posting is void.

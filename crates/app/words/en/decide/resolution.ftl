@@ -106,4 +106,4 @@ refusal-resolution-step-missing = { $missing ->
 refusal-resolution-deadline = It cannot be done before { $day }, the day of the meeting.
 refusal-resolution-effective = It cannot take effect before { $day }, the day of the meeting.
 refusal-resolution-void = This resolution is void.
-resolve-who-no-sum = Name only who acts. A sum must stand in the voted words.
+resolve-who-no-sum = Name only who acts. A sum, a purchase or a duty belongs in the words that are voted on.

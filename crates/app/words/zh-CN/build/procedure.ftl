@@ -30,7 +30,7 @@ thresholds-say-together = 同一件事{ $n }天以内的几期，合起来算
 ## The sum of a resolution
 
 resolve-sum = 这件事一共最多花多少元
-resolve-sum-hint = 照会上定的写，以前各期也算在里面。会上没定钱数就不填，那就照选定办法的花费或第一次公布的预算，最多再加一成。
+resolve-sum-hint = 照表决的话写，以前各期也算在里面。不填，就照话里的总数；有几个，照最小的。话里没有总数，照选定办法的花费或第一次公布的预算，最多再加一成。
 resolve-sum-wrong = 请写钱数，比如150000或15万。会上没定就不填。
 resolution-sum = 一共最多花
 resolution-sum-is = 这件事一共最多花{ $money }。

@@ -99,3 +99,6 @@ refusal-posting-unanswered = 还有{ $objections }条异议没有答复。
 refusal-posting-not-posted = 还有决议没有张贴。
 correct-recounted = （第{ $n }次改正：重新点过票，仍然通过。）
 correct-recounted-void = （第{ $n }次改正：重新点票以后没有通过，这项决议作废。）
+post-hangs-at-only = 这里只写贴在什么地方。钱数和要做的事，得写在表决的话里。
+posting-voted-words = 大家表决的原话：{ $text }（改正的原因：{ $reason }）
+posting-say-void = 这张公示上的决议已经作废。

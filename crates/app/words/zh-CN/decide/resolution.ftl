@@ -100,4 +100,4 @@ refusal-resolution-step-missing = 还缺{ $missing }步，先是{ $body }。都�
 refusal-resolution-deadline = 办完的日子不能早于{ $day }，那天才开的会。
 refusal-resolution-effective = 起算的日子不能早于{ $day }，那天才开的会。
 refusal-resolution-void = 这条决议已经作废。
-resolve-who-no-sum = 这里只写谁来办。钱数要写在表决的话里。
+resolve-who-no-sum = 这里只写谁来办。钱数、要买什么、各户要做什么，得写在表决的话里。

@@ -34,6 +34,8 @@ str_enum! {
         Left = "left",
         /// The two texts are duplicates; keep the first.
         Same = "same",
+        /// The two motions are one; keep the second wording.
+        SameLater = "same_later",
         Both = "both",
         Withdrawn = "withdrawn",
         /// The voters checked in after the vote were in fact already present for it.

@@ -51,8 +51,16 @@ fn collect_motions(
             others.map(|(_, known)| known).filter(|known| known.matter == own.matter && known.amends == own.amends)
         };
         let same = near().find(|known| (&known.text, known.item, known.mode) == (&own.text, own.item, own.mode));
+        let mut rewords = false;
         let twin = on_pages.map(|motion| motion.id.uuid()).or(same.map(|known| known.key)).or_else(|| {
-            let known = near().find(|known| is_similar_text(&known.text, &own.text))?;
+            // Any motion that only the other phone holds may be this one, however it is worded.
+            let is_shared = |known: &OfflineMotion| {
+                let mut noted = moved().filter(|(other, _)| other.kit == one.kit);
+                noted.any(|(_, other)| other.text == known.text || aliases.get(&other.key) == Some(&known.key))
+            };
+            let known = near()
+                .find(|known| is_similar_text(&known.text, &own.text))
+                .or_else(|| near().find(|known| !is_shared(known)))?;
             let with_count = |moved: &OfflineMotion| {
                 let in_favour = all.iter().rev().find_map(|one| match one.what {
                     OfflineEventPayload::Count { motion, counting, pile: None } if *motion == moved.key => {
@@ -66,10 +74,15 @@ fn collect_motions(
             let ruling = desk.register_and_get_resolution(
                 &format!("alike-{}", own.key),
                 about,
-                &[SimpleConflictResolution::Both, SimpleConflictResolution::Same],
+                &[SimpleConflictResolution::Both, SimpleConflictResolution::Same, SimpleConflictResolution::SameLater],
             );
-            (ruling == SimpleConflictResolution::Same).then_some(known.key)
+            rewords = ruling == SimpleConflictResolution::SameLater;
+            (ruling != SimpleConflictResolution::Both).then_some(known.key)
         });
+        if let Some((step, known)) = kept.iter_mut().find(|(_, known)| rewords && Some(known.key) == twin) {
+            known.text.clone_from(&own.text);
+            step.act = ReplayAction::Put(known.clone());
+        }
         match twin {
             Some(twin) => drop(aliases.insert(own.key, twin)),
             None => kept.push((one.build_replay_step(ReplayAction::Put(own.clone())), own)),

@@ -67,7 +67,7 @@ fn build_report_page(ctx: &RequestContext, loaded: &FacilityData, f: FormState) 
 /// Shows the report form. It needs neither a sign-in nor a name.
 pub(super) async fn show_report_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
-    let f = FormState::empty(&ctx.app).with_value("finding", InspectionFinding::Defect.as_str());
+    let f = FormState::empty(&ctx.app);
     build_report_page(&ctx, &loaded, web::map::picker::open_picker_near(f, loaded.facility.sheet.at)).render_ok()
 }
 
