@@ -140,6 +140,7 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
     await button(helper, "helper-find").click();
     await helper.locator('main a[href^="/helper/"]').first().click();
     await look(helper);
+    await pick(helper, t("errand-speak"));
     await pick(helper, t("helper-agreed-spoken"));
     await button(helper, "helper-go").click();
     await helper.locator(".strip.acting", { hasText: "柳建平" }).waitFor();

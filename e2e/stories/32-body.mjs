@@ -1,6 +1,6 @@
 // A committee learns which body may decide a matter, is refused another one, and enters the assembly's authorisation once.
 import assert from "node:assert/strict";
-import { walk } from "../walk.mjs";
+import { answerUsually, walk } from "../walk.mjs";
 
 export const name = "which body may decide, and an authorisation given once";
 export const modes = ["elder-en"];
@@ -25,6 +25,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     matter = new URL(p.url()).pathname.replace(/\/body$/, "");
     await seen(p, "questions");
     await choose("affair", "assistance");
+    await answerUsually(p);
     await button(p, "competence-save").click();
     await says(p, t("competence-rounds"));
     await representatives("#others .t").waitFor();

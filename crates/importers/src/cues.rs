@@ -30,7 +30,7 @@ static DANGER_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
         "危险|危房|火花|[漏触]电|[着起失]火|冒烟|[煤燃]气.{0,4}[漏味]|(?:电线|电缆|高压线|电杆|线杆).{0,8}(?:断|掉|倒|垂|露|歪)\
          |[要快](?:倒|塌|垮)|倒塌|塌[方了陷]|垮了|滑坡|落石|决[口堤]|管涌|井盖.{0,4}(?:没|丢|破|不见)|[没无]有?(?:井盖|护栏)|井.{0,4}(?:没有?盖|敞)\
-         |溺水|淹死|掉下去|中毒|疯狗|马蜂|danger|sparks|sparking|livewire|gasleak|collaps|landslide|onfire",
+         |石头.{0,4}[滚掉落]|[墙坝堤桥].{0,4}(?:裂|开了?缝)|[喊叫]不[应醒]|[狗蛇猪].{0,2}[咬伤]|晕倒|昏倒|受伤|溺水|淹死|掉下去|中毒|疯狗|马蜂|danger|sparks|sparking|livewire|gasleak|collaps|landslide|onfire",
     )
 });
 
@@ -178,8 +178,15 @@ mod tests {
 
     #[test]
     fn dangers_are_told_from_everyday_faults() {
-        for text in ["电线断了掉在路上，冒火花", "村口的井没盖，娃儿多", "后山滑坡了", "厨房有煤气味"]
-        {
+        for text in [
+            "电线断了掉在路上，冒火花",
+            "村口的井没盖，娃儿多",
+            "后山滑坡了",
+            "厨房有煤气味",
+            "后山有石头往下滚",
+            "张爹两天没开门，喊不应",
+            "野狗咬了两个娃",
+        ] {
             assert!(find_danger_words(text).is_some(), "{text}");
         }
         for text in ["路灯不亮", "一下雨巷子就淹", "有人把垃圾倒在塘边"] {

@@ -95,7 +95,7 @@ impl KnownResidents {
 
     fn is_given_name_used(&self, sentence: &str) -> bool {
         let follows = |rest: &str| {
-            rest.chars().next().is_none_or(|c| "家户屋两哥姐叔婶伯嫂爹娘没不还至一到就,和跟去前把".contains(c))
+            rest.chars().next().is_none_or(|c| "家户屋两哥姐叔婶伯嫂爹娘婆爷奶没不还至一到就,和跟去前把".contains(c))
         };
         self.given_names.iter().any(|name| sentence.split(name.as_str()).skip(1).any(follows))
     }
@@ -200,15 +200,10 @@ pub fn find_harmful_content(text: &str, known: &KnownResidents) -> Vec<Moderatio
     alarms
 }
 
-/// Finds the sentences that speak of signing or paying.
-pub fn find_collection_sentences(text: &str) -> Vec<ModerationFinding> {
-    let find = |sentence: Range<usize>| {
-        let bare = NormalisedText::from_text(text.get(sentence.clone())?, true);
-        let words = bare.original_range(PATTERNS.as_ref()?.collection.find(&bare.text)?.range());
-        let words = sentence.start + words.start..sentence.start + words.end;
-        Some(ModerationFinding { harm: HarmKind::Collection, resident: None, sentence, words })
-    };
-    sentence_spans(text).into_iter().filter_map(find).collect()
+/// Whether a text speaks of signing, paying or taking sides, or calls a resident by their given name.
+pub fn may_concern_collection(text: &str, known: &KnownResidents) -> bool {
+    let bare = NormalisedText::from_text(text, true).text;
+    known.is_given_name_used(&bare) || PATTERNS.as_ref().is_some_and(|patterns| patterns.collection.is_match(&bare))
 }
 
 fn find_resident_names(typed: &str, bare: &NormalisedText, known: &KnownResidents) -> Vec<(ResidentId, Range<usize>)> {
@@ -295,17 +290,10 @@ pub fn mask_harmful_content(text: &str, alarms: &[ModerationFinding]) -> String 
         let harms = find_harmful_content(&mended, &KnownResidents::default())
             .iter()
             .any(|left| own.iter().any(|one| one.harm == left.harm));
-        // The check cannot judge these again without the roll and the levy.
+        // The check cannot judge these again without the roll.
         let blames = own.iter().all(|one| one.harm != HarmKind::Name)
             && own.iter().any(|one| matches!(one.harm, HarmKind::Debt | HarmKind::Shame));
-        parts.push((
-            span,
-            if harms || blames || own.iter().any(|one| one.harm == HarmKind::Collection) {
-                String::new()
-            } else {
-                mended
-            },
-        ));
+        parts.push((span, if harms || blames { String::new() } else { mended }));
     }
     replace_ranges(text, parts).trim().to_owned()
 }

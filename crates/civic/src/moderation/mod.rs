@@ -12,6 +12,6 @@ mod tests;
 
 pub use bare::{normalise_letters, split_sentences};
 pub use check::{
-    HarmKind, KnownResidents, ModerationFinding, find_collection_sentences, find_harmful_content, mask_harmful_content,
+    HarmKind, KnownResidents, ModerationFinding, find_harmful_content, mask_harmful_content, may_concern_collection,
 };
 pub use numbers::find_mobile_numbers;

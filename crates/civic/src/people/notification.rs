@@ -52,9 +52,11 @@ str_enum! {
         Card = "card",
         /// Somebody signed in or acted with the card of a resident who has a phone.
         CardUsed = "card_used",
-/// Staff entered or removed the household's paper signature on a levy.
-LevySignature = "levy_signature",
-/// The keeper of a talk noted that the resident agreed to be named as host or volunteer.
+        /// Staff entered or removed the household's paper signature on a levy.
+        LevySignature = "levy_signature",
+        /// Another member's sign-in signed a levy for the household.
+        LevySignedOnline = "levy_signed_online",
+        /// The keeper of a meeting noted that the resident agreed to be named as host or volunteer.
         Named = "named",
         /// The township detached a phone that was reported lost.
         PhoneLost = "phone_lost",

@@ -14,14 +14,13 @@ use civic::cash::levy::{
     HouseholdLevyOpinion, HouseholdSignature, Levy, LevyRefusal, LevyReliefKind, LevyState, SignatureSource,
 };
 use civic::id::{HouseholdId, LevyId, ResidentId};
-use civic::people::account::AccountKind;
+
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use store::RowWithExtraColumn;
 use store::cash::levy::due;
-use web::parts::caster::compute_login_fingerprint;
-use web::parts::sign_in_age::SignInMethodLinkedSince;
+use web::parts::levy_signer::{compute_signer, may_open_signature};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Loads the current user's resident id and the levies that include them. A helper acting for a resident gets no
@@ -76,35 +75,6 @@ struct OwnLevyPage {
     /// The opinions to choose from; empty unless the user can currently sign.
     opinions: Vec<(String, String)>,
     grown: bool,
-}
-
-/// The start of a card's fingerprint in `HouseholdLevyDue::signer`.
-const CARD_SIGNER_PREFIX: &str = "card-";
-
-fn compute_signer(ctx: &RequestContext, levy: LevyId) -> Result<String> {
-    let by_card = ctx.signed.as_ref().is_some_and(|signed| signed.account_kind == AccountKind::Card);
-    let digest = civic::hex::encode_hex(&compute_login_fingerprint(ctx, levy.uuid())?);
-    Ok(format!("{}{digest}", if by_card { CARD_SIGNER_PREFIX } else { "" }))
-}
-
-/// Whether this sign-in may see and change the household's signature. The sign-in that gave it may. So may a phone that is
-/// older than a card's signature, because the committee prints the cards.
-fn may_open_signature(
-    tx: &mut store::Tx<'_>,
-    ctx: &RequestContext,
-    due: &HouseholdLevyDue,
-    who: ResidentId,
-) -> Result<bool> {
-    let Some(given) = due.signature.as_ref().filter(|one| one.how == SignatureSource::Own) else { return Ok(true) };
-    let signed = ctx.signed.as_deref().ok_or(Error::SignIn)?;
-    Ok(match &due.signer {
-        Some(signer) if *signer == compute_signer(ctx, due.levy)? => true,
-        Some(signer) if !signer.starts_with(CARD_SIGNER_PREFIX) => false,
-        _ => {
-            signed.account_kind == AccountKind::Phone
-                && SignInMethodLinkedSince::load(tx, signed, who)?.may_have_written_row(due.id.uuid(), given.on)
-        }
-    })
 }
 
 async fn build_own_page(
@@ -202,7 +172,9 @@ pub(super) async fn sign_or_request_relief(
             let on = before.map_or(uow.today, |before| before.on);
             let signature = HouseholdSignature { opinion, how: SignatureSource::Own, on, asked_by: None };
             let signed = papers.due.set_signature(&one, Some(signature), uow.today).refuse()?;
-            uow.update(&HouseholdLevyDue { signer: Some(compute_signer(&own, id)?), ..signed }, AuditVerb::Change)?;
+            let signed =
+                uow.update(&HouseholdLevyDue { signer: Some(compute_signer(&own, id)?), ..signed }, AuditVerb::Change)?;
+            web::parts::notification::notify_online_signature(uow.tx, &own, &signed, who)?;
         } else if let Some(kind) = kind {
             create_relief_request(uow, &rules, (id, household), (kind, typed.value("amount")), (true, None))?;
         } else {

@@ -24,8 +24,12 @@ pub(super) async fn list_signatures(ctx: RequestContext, Path(id): Path<String>)
     let voted = loaded.levy.adopted.is_some();
     let dues = if voted { load_dues_with_household_names(&ctx, loaded.levy.id).await? } else { Vec::new() };
     ctx.set_access_log_subjects(dues.iter().map(|(due, _)| due.household.uuid()));
-    let rows =
-        dues.into_iter().map(|(due, name)| (name, describe_signature(&w, due.signature.as_ref(), ctx.today))).collect();
+    let describe = |due: &civic::cash::levy::HouseholdLevyDue| {
+        let card =
+            if web::parts::levy_signer::is_signed_by_card(due) { w.t("levy-signed-by-card") } else { String::new() };
+        w.join_list(&[&describe_signature(&w, due.signature.as_ref(), ctx.today), &card])
+    };
+    let rows = dues.into_iter().map(|(due, name)| (name, describe(&due))).collect();
     let (v, frame) = build_levy_header(&loaded, &ctx);
     Page(SignatureCheckPage { v, frame, voted, rows }).render_ok()
 }

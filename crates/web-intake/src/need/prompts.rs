@@ -4,7 +4,7 @@
 use app::intake::need::{find_danger_words, find_named_post, find_named_township_post, respell_names};
 use civic::intake::answer::ReplyChannel;
 use civic::intake::complaint::GovernmentLevel;
-use civic::intake::need::NameDisclosure;
+use civic::intake::need::{NameDisclosure, SubmissionChannel};
 use civic::token::StrEnum;
 use web::{FormState, RequestContext};
 
@@ -58,9 +58,14 @@ pub(super) fn ask_about_staff_and_danger(ctx: &RequestContext, mut f: FormState,
             ),
         );
     }
-    if let Some(words) =
-        find_danger_words(&text).filter(|_| can_ask && desk == GovernmentLevel::Village && f.value("danger").is_empty())
-    {
+    if can_ask && f.has_value("via", SubmissionChannel::Paper.as_str()) && f.value("raised").trim().is_empty() {
+        f.add_error("raised", w.t("need-raised-paper"));
+    }
+    let danger = find_danger_words(&text).filter(|_| desk == GovernmentLevel::Village && f.value("danger").is_empty());
+    if danger.is_some() && ctx.is_sent_by_outbox() {
+        return f.with_replaced_value("danger", "yes");
+    }
+    if let Some(words) = danger.filter(|_| can_ask) {
         if !f.has_value("asked", "danger") {
             f.push_value("asked", "danger");
         }

@@ -216,6 +216,7 @@ struct NeedReceiptPage {
     sent: bool,
     /// Whether a photo was sent. The page does not show the photo, because a stranger may find the receipt.
     pictured: bool,
+    recorded: bool,
     /// A sentence saying whether the photo and the map point are public, and whether the resident can undo that.
     media: Option<(String, bool)>,
     words: Option<String>,
@@ -347,6 +348,7 @@ async fn render_need_receipt_page(
     let status = if back.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let page = NeedReceiptPage {
         pictured: need.photo.is_some() && !need.is_private(),
+        recorded: need.audio.is_some() && !need.is_private(),
         media: ((need.photo.is_some() || need.point.is_some()) && !need.is_private())
             .then(|| (w.t(media), media_public || media_allowed)),
         danger: if need.is_private() { String::new() } else { danger.render_html(ctx)? },

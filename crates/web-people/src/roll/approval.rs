@@ -1,4 +1,4 @@
-//! A card or another phone for a resident who has a phone needs that phone's yes: a code that the resident passes on
+//! A card, another phone or the erasure of a resident who has a phone needs that phone's yes: a code that the resident passes on
 //! to the committee. The code is derived, not stored, and serves only this purpose.
 
 use app::{Error, Lang, Result};
@@ -15,24 +15,32 @@ const DAY_MS: i64 = 86_400_000;
 const GUESSES_PER_DAY_MAX: i64 = 5;
 const MESSAGES_PER_DAY_MAX: i64 = 3;
 
-/// Checks the field `approval`, or sends the code if the field is empty. `phone` is the number to attach, or `None` for a
-/// card. Unless the step may go on, an error is added to the field.
+/// What the committee wants to do.
+#[derive(Debug)]
+pub(super) enum ApprovedStep {
+    IssueCard,
+    AttachPhone(String),
+    Erase,
+}
+
+/// Checks the field `approval`, or sends the code if the field is empty. Unless the step may go on, an error is added to
+/// the field.
 pub(super) async fn require_phone_approval(
     ctx: &RequestContext,
     f: &mut FormState,
     (who, name): (ResidentId, String),
-    phone: Option<String>,
+    step: ApprovedStep,
 ) -> Result<()> {
     let (own, typed) = (ctx.clone(), civic::text::to_half_width(f.value("approval").trim()));
     let refusal = ctx.write_transaction(None, UnauditedWriteReason::Limit, move |uow| {
         let phones: Vec<String> =
             account::list_by_resident(uow.tx, who, uow.today)?.into_iter().filter_map(|one| one.phone).collect();
-        if phones.is_empty() || phone.as_ref().is_some_and(|phone| phones.contains(phone)) {
+        if phones.is_empty() || matches!(&step, ApprovedStep::AttachPhone(phone) if phones.contains(phone)) {
             return Ok(None);
         }
         // Each card changes the count and each new number the list, so a code works once.
         let cards = card::list_by_resident(uow.tx, who)?.len();
-        let subject = format!("{who} {} {phone:?} {cards} {phones:?}", uow.today);
+        let subject = format!("{who} {} {step:?} {cards} {phones:?}", uow.today);
         let secret = own.app.code_hashing_secret(own.county.id);
         let digest = hmac_length_prefixed_parts(&secret, "wugong.approval.1", &[subject.as_bytes()]);
         let code = format!("{:06}", u64::from_be_bytes(digest.first_chunk().copied().unwrap_or_default()) % 1_000_000);
@@ -54,9 +62,12 @@ pub(super) async fn require_phone_approval(
             return Ok((!bool::from(typed.as_bytes().ct_eq(code.as_bytes()))).then_some("roll-approval-wrong"));
         }
         let w = own.app.locale(Lang::default());
-        let said = match &phone {
-            Some(phone) => w.t2("roll-approval-for-phone", "phone", crate::sign_in::mask_phone(phone), "code", code),
-            None => w.t1("roll-approval-for-card", "code", code),
+        let said = match &step {
+            ApprovedStep::AttachPhone(phone) => {
+                w.t2("roll-approval-for-phone", "phone", crate::sign_in::mask_phone(phone), "code", code)
+            }
+            ApprovedStep::IssueCard => w.t1("roll-approval-for-card", "code", code),
+            ApprovedStep::Erase => w.t1("roll-approval-for-erasure", "code", code),
         };
         send_to_resident_phones(uow.tx, &own, (who, &name), &said)?;
         Ok::<_, Error>(Some("roll-approval-sent"))

@@ -35,7 +35,7 @@ pub(super) async fn issue_card(ctx: RequestContext, Path(id): Path<String>, mut 
         &ctx,
         &mut fields,
         (person.resident.id, person.resident.name.clone()),
-        None,
+        super::approval::ApprovedStep::IssueCard,
     )
     .await?;
     if !fields.is_valid() {

@@ -1,6 +1,7 @@
 //! The page of a person in the household register (roll), with forms for correcting their data, recording a departure,
 //! moving household, setting a sign-in phone, and erasing on request.
 
+use super::approval::{ApprovedStep, require_phone_approval};
 use super::parse_coming_of_age_day;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
@@ -377,7 +378,7 @@ pub(super) async fn set_sign_in_phone(
     let (person, post) = load_authorised_person(&ctx, &id).await?;
     if let Some(phone) = civic::text::parse_phone(fields.value("phone")) {
         let who = (person.resident.id, person.resident.name.clone());
-        super::approval::require_phone_approval(&ctx, &mut fields, who, Some(phone)).await?;
+        require_phone_approval(&ctx, &mut fields, who, ApprovedStep::AttachPhone(phone)).await?;
         if !fields.is_valid() {
             return render_person_page_with_errors(&ctx, &person, fields);
         }
@@ -430,6 +431,16 @@ pub(super) async fn erase_person(
     let (person, post) = load_authorised_person(&ctx, &id).await?;
     if !fields.has_value("wished", "1") {
         fields.add_error("wished", ctx.locale().t("roll-erase-wish-missing"));
+    } else {
+        require_phone_approval(
+            &ctx,
+            &mut fields,
+            (person.resident.id, person.resident.name.clone()),
+            ApprovedStep::Erase,
+        )
+        .await?;
+    }
+    if !fields.is_valid() {
         return Page(build_person_page(&ctx, &person, fields, None)).render_unprocessable();
     }
     let code = find_village(&person.line).map(|p| p.code.to_string());

@@ -101,10 +101,14 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
             }
             let things = lists::load_personal_page_lists(tx, &reader, &own)?;
             let (told, asking) = match &own.resident {
-                Some(resident) => (
-                    notification::list_by_resident(tx, resident.id, LISTED_NOTIFICATIONS_MAX)?,
-                    poll_paper::list_polls_open_to_objection(tx, resident.id, today)?,
-                ),
+                Some(resident) => {
+                    let mut told = notification::list_by_resident(tx, resident.id, LISTED_NOTIFICATIONS_MAX)?;
+                    if !told.is_empty() {
+                        let age = web::parts::sign_in_age::SignInMethodLinkedSince::load(tx, &own, resident.id)?;
+                        web::parts::own_data::hide_notices_of_hidden_complaints(tx, &age, resident.id, &mut told)?;
+                    }
+                    (told, poll_paper::list_polls_open_to_objection(tx, resident.id, today)?)
+                }
                 None => (Vec::new(), Vec::new()),
             };
             Ok((account, serves, home, posts, things, told, asking))

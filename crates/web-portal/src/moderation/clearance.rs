@@ -62,7 +62,10 @@ fn build_moderation_review_page(
         outcomes: one
             .allowed_outcomes()
             .iter()
-            .map(|state| (state.as_str().to_owned(), w.enum_label(*state)))
+            .map(|state| {
+                let approves = one.harm == civic::moderation::HarmKind::Collection && state.allows_publishing();
+                (state.as_str().to_owned(), if approves { w.t("clearance-read-fine") } else { w.enum_label(*state) })
+            })
             .collect(),
         closed: one.check_may_be_reviewed_by(&held, by).err().map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         text: held.text,

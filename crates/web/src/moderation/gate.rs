@@ -12,7 +12,7 @@ use civic::id::{AccountId, MeetingId, NeedId, PlaceId, PointId};
 use civic::moderation::clearance::{
     ClearanceState, FINDINGS_PER_TEXT_MAX, TextAwaitingClearance, initial_clearance_state, is_finding_already_cleared,
 };
-use civic::moderation::{HarmKind, KnownResidents, find_collection_sentences, find_harmful_content};
+use civic::moderation::{HarmKind, KnownResidents, ModerationFinding, find_harmful_content, may_concern_collection};
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::place::find_village;
 use civic::record::{AuditVerb, Auditable, DossierTextVisibility, EntityKind};
@@ -25,6 +25,9 @@ use uuid::Uuid;
 
 /// The button with which a talk's keeper notes that the named host or volunteer agreed on the spot.
 pub(super) const SPOKEN_CONSENT_BUTTON_NAME: &str = "named_agreed";
+
+/// How much of an announcement names its review.
+const REVIEW_TITLE_CHARS_MAX: usize = 60;
 
 /// Whether a field names the host of a meeting, or the volunteer who takes on a point of a talk.
 pub(super) fn is_host_or_volunteer_field(route: &str, field: Option<&str>) -> bool {
@@ -82,12 +85,18 @@ impl FormModerationCheck {
             Some(village) => store::cash::levy::is_collection_running(tx, village)?,
             None => false,
         };
+        let needs_second_reader = collecting && may_concern_collection(&text, &known);
         let agreed = self.officer.is_some() && self.fields.has_value(SPOKEN_CONSENT_BUTTON_NAME, "1");
         for part in &mut parts {
             let mut alarms = find_harmful_content(&part.text, &known);
-            if collecting {
-                alarms.extend(find_collection_sentences(&part.text));
-                alarms.sort_by_key(|alarm| alarm.sentence.start);
+            if needs_second_reader {
+                let whole = 0..part.text.len();
+                alarms.push(ModerationFinding {
+                    harm: HarmKind::Collection,
+                    resident: None,
+                    sentence: whole.clone(),
+                    words: whole,
+                });
             }
             for alarm in alarms {
                 if let Some(who) = alarm
@@ -100,10 +109,15 @@ impl FormModerationCheck {
                 if part.reach == FieldVisibility::Signed && alarm.harm == HarmKind::Name {
                     continue;
                 }
-                let sentence = part.text.get(alarm.sentence.clone()).unwrap_or_default().to_owned();
+                // The second reader reads the whole announcement once, so all its fields share one review.
+                let sentence = match alarm.harm {
+                    HarmKind::Collection => text.chars().take(REVIEW_TITLE_CHARS_MAX).collect(),
+                    _ => part.text.get(alarm.sentence.clone()).unwrap_or_default().to_owned(),
+                };
                 let subject = (sentence, alarm.harm, alarm.resident);
                 if !subjects.contains_key(&subject) && subjects.len() <= FINDINGS_PER_TEXT_MAX {
-                    let earlier = list_earlier_review_outcomes(tx, place, &subject)?;
+                    let mut earlier = list_earlier_review_outcomes(tx, place, &subject)?;
+                    earlier.retain(|(_, read)| alarm.harm != HarmKind::Collection || *read == text);
                     subjects.insert(
                         subject.clone(),
                         (!is_finding_already_cleared(&earlier, &text)).then(|| initial_clearance_state(&earlier)),

@@ -46,7 +46,7 @@ impl FormResubmissionData {
 struct BlockedFormPage {
     v: PageLayout,
     f: FormState,
-    /// Each flagged sentence, with the reasons why it was flagged.
+    /// Each flagged sentence, with the reasons why it was flagged. Empty if the text only needs a second reader.
     sentences: Vec<(String, Vec<String>)>,
     typed: FormResubmissionData,
     /// The form with the masked texts, and those texts for display.
@@ -121,13 +121,17 @@ fn render_blocked_form_page(
     let (mut sentences, mut mended, mut texts) = (Vec::new(), typed.clone(), Vec::new());
     for part in &stopped.parts {
         let cut = |span: &std::ops::Range<usize>| part.text.get(span.clone()).unwrap_or_default().to_owned();
-        for own in part.alarms.chunk_by(|a, b| a.sentence == b.sentence).take(FINDINGS_PER_TEXT_MAX) {
+        let harmful: Vec<_> = part.alarms.iter().filter(|one| one.harm != HarmKind::Collection).cloned().collect();
+        if harmful.is_empty() {
+            continue;
+        }
+        for own in harmful.chunk_by(|a, b| a.sentence == b.sentence).take(FINDINGS_PER_TEXT_MAX) {
             let mut said: Vec<String> = own
                 .iter()
                 .take(FINDINGS_PER_TEXT_MAX)
                 .map(|one| {
                     w.t3(
-                        if one.harm == HarmKind::Collection { "wording-second-reader" } else { "wording-alarm" },
+                        "wording-alarm",
                         "words",
                         cut(&one.words),
                         "why",
@@ -142,7 +146,7 @@ fn render_blocked_form_page(
         }
         let Some(field) = &part.field else { continue };
         f.add_error(field, w.t("wording-rewrite-here"));
-        let text = mask_harmful_content(&part.text, &part.alarms);
+        let text = mask_harmful_content(&part.text, &harmful);
         if let Some((_, value)) = mended.pairs.iter_mut().find(|(name, _)| name == field && !text.is_empty()) {
             value.clone_from(&text);
             texts.push(text);
@@ -153,7 +157,9 @@ fn render_blocked_form_page(
             && part.alarms.iter().all(|one| one.harm == HarmKind::Name)
     };
     let may_note_consent = stopped.place.is_some() && stopped.parts.iter().all(names_helper);
-    let mended = (texts.len() == stopped.parts.len()).then_some((mended, texts));
+    let harmful =
+        stopped.parts.iter().filter(|part| part.alarms.iter().any(|one| one.harm != HarmKind::Collection)).count();
+    let mended = (texts.len() == harmful).then_some((mended, texts));
     Page(BlockedFormPage {
         v: PageLayout::new(ctx),
         f,

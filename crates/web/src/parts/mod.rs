@@ -14,6 +14,7 @@ pub mod final_account;
 pub mod follow_up;
 pub mod import_upload;
 pub mod levy;
+pub mod levy_signer;
 pub mod matrix_permissions;
 pub mod matter;
 pub mod meeting;

@@ -107,6 +107,27 @@ pub fn notify_paper_signature(tx: &mut Tx<'_>, ctx: &RequestContext, due: &House
     Ok(())
 }
 
+/// Tells the household's other members who have a phone that `signer` signed for it online, but not how.
+pub fn notify_online_signature(
+    tx: &mut Tx<'_>,
+    ctx: &RequestContext,
+    due: &HouseholdLevyDue,
+    signer: ResidentId,
+) -> Result<()> {
+    for who in due.heads.iter().map(|head| head.resident).filter(|who| *who != signer) {
+        if account::find_first_day_with_phone(tx, who)?.is_some() {
+            notify_once_per_day(
+                tx,
+                &ctx.to_anonymous(),
+                who,
+                ActionOnBehalfKind::LevySignedOnline,
+                &due.id.to_string(),
+            )?;
+        }
+    }
+    Ok(())
+}
+
 /// Sends a sentence to a resident's phones without storing it, because it holds a code.
 pub fn send_to_resident_phones(
     tx: &mut Tx<'_>,

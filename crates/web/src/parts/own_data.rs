@@ -2,12 +2,18 @@
 
 use crate::RequestContext;
 use crate::parts::caster;
+use crate::parts::levy_signer::may_open_signature;
 use crate::parts::sign_in_age::SignInMethodLinkedSince;
 use app::{Error, Result};
-use civic::id::{AccountId, ResidentId};
+use civic::id::{AccountId, DueId, ResidentId};
+use civic::people::notification::ActionOnBehalfKind;
 use civic::persons::{MyDataPageVisibility, PersonalDataColumns, PersonalDataKind};
 use store::Tx;
+use store::people::notification::NotificationRow;
 use store::persons::{PersonalDataRows, distinct_data_kinds};
+
+/// How many of a resident's newest needs are searched for complaints.
+const NEEDS_CHECKED_MAX: u32 = 1000;
 
 /// Lists the ids of the user's rows of one kind that this sign-in may see.
 pub fn list_own_visible_row_ids(
@@ -37,6 +43,13 @@ pub fn load_own_visible_rows(
     rows.consents.retain(|given| given.consent.need.is_none_or(|need| !hidden.contains(&need)));
 
     rows.found.retain(|(_, row)| !hidden.iter().any(|need| need.uuid() == row.id));
+    hide_notices_of_hidden_complaints(tx, &age, who, &mut rows.told)?;
+    let mut foreign = Vec::new();
+    for (_, row) in rows.found.iter().filter(|(kind, _)| kind.holding == PersonalDataKind::HouseholdLevy) {
+        let due = tx.get(DueId::from(row.id))?;
+        foreign.extend((!may_open_signature(tx, ctx, &due, who)?).then_some(row.id));
+    }
+    rows.found.retain(|(kind, row)| kind.holding != PersonalDataKind::HouseholdLevy || !foreign.contains(&row.id));
     let mut cast_here = Vec::new();
     for (subject, mark) in &rows.cast {
         if caster::compute_login_fingerprint(ctx, *subject)?.as_slice() == mark.as_slice() {
@@ -56,4 +69,21 @@ pub fn load_own_visible_rows(
 pub fn current_account_and_resident(ctx: &RequestContext) -> Result<(AccountId, Option<ResidentId>)> {
     let who = ctx.signed_in_resident_id()?;
     Ok((ctx.signed.as_ref().ok_or(Error::SignIn)?.account, who))
+}
+
+/// Drops the notices that a helper spoke for the resident on the day of a complaint that this sign-in may not open. A
+/// notice without its need would betray the complaint.
+pub fn hide_notices_of_hidden_complaints(
+    tx: &mut Tx<'_>,
+    age: &SignInMethodLinkedSince,
+    who: ResidentId,
+    told: &mut Vec<NotificationRow>,
+) -> Result<()> {
+    if told.iter().any(|one| one.deed == ActionOnBehalfKind::Speak) {
+        let needs = store::intake::need::list_by_resident(tx, who, None, NEEDS_CHECKED_MAX)?;
+        let days: Vec<_> =
+            needs.iter().filter(|one| one.is_complaint() && !age.may_open_need(one)).map(|one| one.raised).collect();
+        told.retain(|one| one.deed != ActionOnBehalfKind::Speak || !days.contains(&one.done_on));
+    }
+    Ok(())
 }

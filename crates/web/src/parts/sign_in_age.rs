@@ -57,10 +57,10 @@ impl SignInMethodLinkedSince {
         older && !self.is_card_beside_phone(day)
     }
 
-    /// Whether this sign-in sees one of its resident's needs. An ordinary need, which the village reads anyway, stays with
-    /// a resident who changes their phone or card.
+    /// Whether this sign-in sees one of its resident's needs. A need that the village has made public, or that a helper
+    /// typed, stays with a resident who changes their phone or card. The sign-in can no longer withdraw a public one.
     pub fn may_open_need(&self, need: &Need) -> bool {
-        if need.is_complaint() {
+        if need.is_complaint() || (need.helper.is_none() && !need.is_public()) {
             self.may_have_written_row(need.id.uuid(), need.raised)
         } else {
             !self.is_card_beside_phone(need.raised)

@@ -116,7 +116,14 @@ fn a_helper_brings_the_same_words_for_two_neighbours_as_two_needs() {
         for (n, name) in [(1, "葛长山"), (2, "李秀英")] {
             let home = town.household(town.hamlet, name);
             let action = format!("/helper/{}", town.villager(town.hamlet, home, name));
-            helper.get(&action).form(&action).set("agreed", "spoken").tick("lasting", "1").send().is(303);
+            helper
+                .get(&action)
+                .form(&action)
+                .set("errand", "speak")
+                .set("agreed", "spoken")
+                .tick("lasting", "1")
+                .send()
+                .is(303);
             sent_twice(|| {
                 let form = helper
                     .get("/need/help?at=429990101201-H01&door=need")

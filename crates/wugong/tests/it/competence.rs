@@ -22,8 +22,12 @@ const COLLECTIVE: &str = "collective_assembly.person";
 const OWNERS: &str = "owners_assembly.area";
 const LOCAL_STEPS: [&str; 3] = ["branch", "two_committees", "members_meeting"];
 
+/// The form, with the usual answer to each question that nobody has answered.
 fn questions(who: &Visitor, number: &str) -> Form {
-    who.get(&format!("/m/{number}/body")).ok().form_ending("/body")
+    let form = who.get(&format!("/m/{number}/body")).ok().form_ending("/body");
+    [("affair", "construction"), ("reach", "hamlet"), ("levy", "0")].into_iter().fold(form, |form, (name, usual)| {
+        if form.asks().contains(&name) && form.value(name).is_none() { form.set(name, usual) } else { form }
+    })
 }
 
 /// Answers the first question and leaves the others as they stand.

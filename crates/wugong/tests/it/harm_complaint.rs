@@ -192,7 +192,7 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
         // In a resident's name: she follows it under her own sign-in, and the helper does not.
         let elder = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "葛长山");
         let (own, ask) = (town.resident(elder), format!("/helper/{elder}"));
-        helper.get(&ask).ok().form(&ask).set("agreed", "spoken").send().is(303);
+        helper.get(&ask).ok().form(&ask).set("errand", "speak").set("agreed", "spoken").send().is(303);
         let supervision = town.staff(StaffRole::Supervision, town.village);
         let form = helper.get("/need/help?at=429990101201-H01&door=need").ok().form("/need/help");
         let need =

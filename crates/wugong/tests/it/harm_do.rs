@@ -18,6 +18,8 @@ const PHONE: &str = "13977001234";
 const NEW_PHONE: &str = "13977005678";
 const COMPLAINT: &str = "沙石料被拉回了她自己家";
 
+const PLAIN_NEED: &str = "屋后的沟堵了";
+
 /// A resident with a phone, in a village with a posted levy.
 struct Target {
     id: ResidentId,
@@ -38,9 +40,10 @@ impl Target {
         Self { id, home, own, levy }
     }
 
-    /// Complains under his name, and says no to the levy.
+    /// Says no to the levy, raises a need and complains under his name.
     fn acts(&self, town: &Town) -> Need {
         form_of(self.own.get(&format!("/mine{}", self.levy)), "sign").set("opinion", "disagree").send().is(303);
+        filled(&self.own, PLAIN_NEED, "").send().is(303);
         row(town, code_of(&filled(&self.own, COMPLAINT, "").set("desk", "township").send().is(303)))
     }
 
@@ -91,6 +94,9 @@ fn try_everything(town: &Town, who: &Visitor, target: &Target, complaint: &Need,
             page.path
         );
     }
+    for page in seen.iter().filter(|page| page.path.starts_with("/mine")) {
+        assert!(!page.body.contains("，不同意") && !page.body.contains(PLAIN_NEED), "{power}: {}", page.path);
+    }
     let levy = format!("/mine{}", target.levy);
     assert!(!who.get(&levy).text().contains("不同意，"), "{power}");
     let (key, csrf) = (town.id::<()>().to_string(), who.csrf());
@@ -140,7 +146,7 @@ fn no_power_over_a_resident_opens_changes_or_erases_what_he_did() {
                 }
                 "helper" => {
                     let (helper, ask) = (committee(town), format!("/helper/{}", target.id));
-                    helper.get(&ask).ok().form(&ask).set("agreed", "spoken").send().is(303);
+                    helper.get(&ask).ok().form(&ask).set("errand", "speak").set("agreed", "spoken").send().is(303);
                     let form = helper.get("/need/help?door=need").ok().form("/need/help");
                     form.set("who", "named").set("what", "路灯不亮").send().is(303);
                     helper
@@ -177,7 +183,8 @@ fn no_power_over_a_resident_opens_changes_or_erases_what_he_did() {
                     holder
                 }
                 _ => {
-                    target.roll_page(town).form_ending("/erase").tick("wished", "1").send().is(303);
+                    let asked = target.roll_page(town).form_ending("/erase").tick("wished", "1").send();
+                    approve(town, asked.says("要本人同意"), "/erase").is(303);
                     town.visitor()
                 }
             };
@@ -223,6 +230,20 @@ fn a_card_or_another_phone_needs_the_first_phones_yes() {
 }
 
 #[test]
+fn a_housemates_card_cannot_lock_the_households_phone_out() {
+    on_both(|town| {
+        let home = town.household(town.hamlet, "西巷5号");
+        let [mother, son] = ["喻红霞", "喻宇航"].map(|name| town.villager(town.hamlet, home, name));
+        let levy = format!("/mine{}", Target::new(town).levy);
+        let phone = town.session(town.phone(NEW_PHONE, &[mother]), Some(mother));
+        town.wait_minutes(5);
+        form_of(sign_in_by_card(town, &town.card(son)).get(&levy), "sign").set("opinion", "agree").send().is(303);
+        assert!(town.messages().iter().any(|one| one.to == NEW_PHONE && one.text.contains("替全家")));
+        form_of(phone.get(&levy), "sign").set("opinion", "disagree").send().is(303);
+    });
+}
+
+#[test]
 fn a_household_is_told_of_an_opinion_that_staff_entered_for_it() {
     on_both(|town| {
         Target::new(town).type_opinion(town, "agree").is(303);
@@ -237,7 +258,7 @@ fn staff_see_that_a_household_signed_on_its_phone_and_not_how() {
         let list = || committee(town).get(&format!("{}/households", target.levy)).ok().text();
         target.acts(town);
         let after_no = list();
-        assert!(after_no.contains("本户在手机上签的"));
+        assert!(after_no.contains("本户在网上签的"));
         form_of(target.own.get(&format!("/mine{}", target.levy)).says("不同意，"), "sign")
             .set("opinion", "agree")
             .send()
@@ -257,7 +278,14 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
             form.set("title", "通知").set("plain", text).send()
         };
         announce("周六早上清沟。").is(303);
-        let stopped = announce("路灯的钱，有的人心里要有数，早点交。").is(422).says("监委会或乡镇先看一遍");
+        announce("不能罚款，罚款不合法。").is(303);
+        for text in
+            ["每人10元，周五前送到村部。", "路灯的事，柳塆除了建平屋里，都很热心。", "还在观望的，请邻居多上门劝劝。"]
+        {
+            announce(text).is(422);
+        }
+        let stopped =
+            announce("请各户到村部签字。钱的事以后再说。").is(422).says("监委会或乡镇先看一遍").hides("不能这样公开");
         stopped
             .forms()
             .into_iter()
@@ -265,6 +293,17 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
             .unwrap()
             .press("clearance", "ask")
             .is(303);
-        town.staff(StaffRole::Supervision, town.village).get("/work").ok().says("公开文字");
+        let work = town.staff(StaffRole::Supervision, town.village).get("/work").ok();
+        assert_eq!(work.html().matches("href=\"/clearances/").count(), 1);
+        let review = work
+            .click("公开文字")
+            .ok()
+            .says("看过了，可以发")
+            .forms()
+            .into_iter()
+            .find(|form| form.action.starts_with("/clearances/"));
+        review.unwrap().set("outcome", "false_alarm").set("reason", "没有点谁").send().is(303);
+        announce("请各户到村部签字。钱的事以后再说。那几位心里有数。").is(422);
+        announce("请各户到村部签字。钱的事以后再说。").is(303);
     });
 }

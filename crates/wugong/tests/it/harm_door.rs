@@ -103,6 +103,14 @@ fn a_sender_who_cannot_be_asked_gets_the_safest_answer() {
         let sent = town.visitor().ask(request, Body::from(body));
         let sql = "SELECT COUNT(*) FROM need WHERE county_id = $1 AND desk = 'township'";
         assert_eq!(town.read(move |tx| tx.fetch_number(sql, &[])), 2, "{}", sent.text());
+
+        let body =
+            format!("form={}&at={HAMLET}&asks=prompts&desk=village&reply=slip&what=a+live+wire", town.id::<()>());
+        let request =
+            Request::post("/need").header("content-type", "application/x-www-form-urlencoded").header("x-outbox", "1;");
+        town.visitor().ask(request, Body::from(body));
+        let sql = "SELECT COUNT(*) FROM need WHERE county_id = $1 AND door = 'danger'";
+        assert_eq!(town.read(move |tx| tx.fetch_number(sql, &[])), 1);
         assert_eq!(town.verify().problems, []);
     });
 }

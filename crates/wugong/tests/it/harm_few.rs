@@ -187,7 +187,7 @@ fn four_of_five_content_is_neither_published_nor_kept() {
         let repair = noted(&who, &other);
         who.get(&repair).ok().form_ending("/done").set("evidence", "换了盖板").send().is(303);
         let look = supervision.get(&repair).ok().says("少于10人不公开").form_ending("/recheck");
-        look.set("finding", "踩上去不动").set("asked", "5").set("content", "4").send().is(303);
+        look.set("finding", "踩上去不动").set("right", "yes").set("asked", "5").set("content", "4").send().is(303);
         town.visitor().get(&repair).ok().says("答的不到10人").hides("4人满意");
 
         opened(town, &who, &other, "share", &["acceptance", "account"]);

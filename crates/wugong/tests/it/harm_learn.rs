@@ -116,7 +116,8 @@ impl World<'_> {
         self.send(&self.form(who, "/m/{number}/we-too", "/we-too"));
         self.send(&self.form(who, "/talks/call", "/talks/call").set("venue", "晒谷场"));
         let doors = crate::room::doors(&crate::resolution::committee(self.town), &self.scene.room);
-        doors.iter().find(|door| door.content().contains(&person.home.to_string())).unwrap().send().is(303);
+        let door = doors.into_iter().find(|door| door.content().contains(&person.home.to_string()));
+        door.unwrap().set("resident", &person.id.to_string()).send().is(303);
     }
 
     /// Fails when residents get a function that the story does not use.

@@ -190,9 +190,9 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let (first, second, mine) = (town.resident(folk[0].1), town.resident(folk[3].1), format!("/mine{levy}"));
         first.get(&mine).ok().says("填几个工").hides("填几元");
         second.get(&mine).ok().says("填几元").hides("填几个工");
-        form_of(first.get(&mine), "sign").set("opinion", "agree").send().is(303).follow().says("本户在手机上签的");
+        form_of(first.get(&mine), "sign").set("opinion", "agree").send().is(303).follow().says("本户在网上签的");
         typed(&who, &levy, &homes[1..6], "2026-04-11").is(422).says("不能早于");
-        typed(&who, &levy, &homes[1..6], "2026-04-12").is(303).follow().says("同意5").says("手机上签的：1户");
+        typed(&who, &levy, &homes[1..6], "2026-04-12").is(303).follow().says("同意5").says("网上签的：1户");
         anybody.get(&format!("{levy}/object")).ok().form_ending("/object").set("text", "十五块太多").send().is(303);
         form_of(first.get(&mine), "relief")
             .set("kind", "instead")
@@ -224,12 +224,9 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         adopt().is(303).follow().says("12户里7户签字同意");
         for n in [0, 3] {
             let forms = who.get(&home(n)).ok().forms();
-            forms
-                .into_iter()
-                .find(|form| form.buttons().contains(&("verdict", "granted")))
-                .unwrap()
-                .press("verdict", "granted")
-                .is(303);
+            let form = forms.into_iter().find(|form| form.buttons().contains(&("verdict", "granted"))).unwrap();
+            let meeting = form.values("meeting")[1].to_owned();
+            form.set("meeting", &meeting).press("verdict", "granted").is(303);
         }
 
         // Township, the county's seven working days, and the start.
@@ -435,7 +432,7 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
         confirm.clone().set("day", "2026-04-13").send().is(422).says("不能晚于");
         confirm.send().is(303).follow().ok().says("记上了4个");
         confirm.send().is(303);
-        helper.get(&format!("{levy}/households")).ok().says("同意2，不同意1，别的意见1。手机上签的：1户");
+        helper.get(&format!("{levy}/households")).ok().says("同意2，不同意1，别的意见1。网上签的：1户");
 
         keep(&who, &levy, "amend")
             .set("reason", "降到十元")
@@ -449,7 +446,7 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
             .send()
             .is(303);
         keep(&who, &levy, "post").send().is(303).follow().says("方案改过：降到十元");
-        helper.get(&format!("{levy}/households")).ok().says("纸上签的：同意0，不同意0，别的意见0。手机上签的：0户");
+        helper.get(&format!("{levy}/households")).ok().says("纸上签的：同意0，不同意0，别的意见0。网上签的：0户");
         send().is(422).says("改方案以前的签字表");
 
         keep(&who, &levy, "end").set("reason", "改由村集体出").send().is(303).follow().says("谁也不用交");

@@ -525,7 +525,7 @@ fn a_helper_reports_for_a_neighbour_and_too_many_reports_wait() {
         let (resident, _) = villager(town, "陈秀英");
         let helper = town.staff(StaffRole::Facilitator, town.hamlet);
         let ask = helper.get(&format!("/helper/{resident}")).ok().form_ending(&resident.to_string());
-        ask.set("agreed", "spoken").send().is(303);
+        ask.set("errand", "speak").set("agreed", "spoken").send().is(303);
         helper.get(&format!("{facility}/report")).ok().says("替陈秀英说");
         report(&helper, &facility, "栏杆松了");
         let who = committee(town);

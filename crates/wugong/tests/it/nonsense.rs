@@ -131,7 +131,7 @@ fn after_a_step(town: &Town, ways: &[Way]) -> Vec<Page> {
     let helper = town.staff(StaffRole::Facilitator, town.village);
     pages.push(who("/need/help").get("/need/help?at=429990101201-H01&door=need").ok());
     let agreed = helper.get(&format!("/helper/{}", family[1])).ok().form_ending(&family[1].to_string());
-    agreed.set("agreed", "spoken").tick("lasting", "1").send().is(303);
+    agreed.set("errand", "speak").set("agreed", "spoken").tick("lasting", "1").send().is(303);
     pages.push(helper.get("/need?door=need").follow().ok());
     pages.extend([&town.visitor(), &own].map(|who| who.get("/need?at=429990101201-H01&door=need").ok()));
     let import = who("/roll/import").get("/roll/import?village=429990101201").ok().form("/roll/import");

@@ -51,6 +51,10 @@ pub const MOTION: &str = "修西巷水泥路180米，两边做排水沟，这期
 impl Town {
     /// A matter of 柳塆 about which `body` voted on that day: 48 households on the roll, 39 came, so many were in favour, two abstained.
     pub fn passed(&self, body: DecisionBody, held_on: &str, in_favour: i64) -> Passed {
+        self.passed_in_words(body, held_on, in_favour, MOTION)
+    }
+
+    pub fn passed_in_words(&self, body: DecisionBody, held_on: &str, in_favour: i64, words: &str) -> Passed {
         let place = self.hamlet;
         let (now, today, held_on) = (self.now(), self.today(), Day::parse(held_on).unwrap());
         let raised = matter::create_matter_for_need(self.id(), place, today);
@@ -100,6 +104,7 @@ impl Town {
         let (open, spine) = drafted.publish(&spine, today).unwrap();
 
         let (meeting, frozen, motion, count) = self.voted(body, place, spine.id, Some(&open), held_on, in_favour);
+        let motion = Motion { text: words.into(), ..motion };
         let made = Passed { number: shown, code: code.to_digit_string(), matter: spine.id, meeting, motion, count };
         let written = made.clone();
         self.deed(move |deed| {

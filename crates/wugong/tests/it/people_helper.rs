@@ -24,7 +24,7 @@ fn a_helper_finds_an_elder_asks_once_and_acts_under_a_strip() {
         let ask = found.click("葛长山").ok().says("行不行").says("不用经过您");
         let action = format!("/helper/{elder}");
         ask.form(&action).send().is(422).says("没有本人同意，不能替他办");
-        let form = ask.form(&action).set("agreed", "spoken").tick("lasting", "1");
+        let form = ask.form(&action).set("errand", "speak").set("agreed", "spoken").tick("lasting", "1");
         let begun = form.send().is(303);
         assert_eq!(begun.location(), "/");
         helper.get("/").ok().says("您正在替葛长山办事");
@@ -54,7 +54,7 @@ fn the_elder_sees_who_helped_and_takes_it_back_with_the_next_page() {
     on_both(|town| {
         let (helper, elder) = helper_and_elder(town);
         let action = format!("/helper/{elder}");
-        helper.get(&action).form(&action).set("agreed", "signed").send().is(303);
+        helper.get(&action).form(&action).set("errand", "speak").set("agreed", "signed").send().is(303);
         let own = town.visitor();
         let card = town.card(elder);
         own.get("/sign-in?by=card").form("/sign-in/card").set("card", &card).send().is(303);
@@ -75,7 +75,7 @@ fn the_elder_sees_who_helped_and_takes_it_back_with_the_next_page() {
         let other = town.visitor();
         let code = town.card(stranger);
         other.get("/sign-in?by=card").form("/sign-in/card").set("card", &code).send().is(303);
-        helper.get(&action).form(&action).set("agreed", "spoken").send().is(303);
+        helper.get(&action).form(&action).set("errand", "speak").set("agreed", "spoken").send().is(303);
         let mine = own.get("/mine/data").form("/mine/consent").values("consent")[0].to_owned();
         let csrf = other.get("/mine").form("/sign-out").value("csrf").unwrap().to_owned();
         let key = town.id::<()>().to_string();
@@ -140,7 +140,15 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         let account = town.staff_account(StaffRole::Facilitator, town.village);
         let helper = town.signed_in(account);
         let ask = format!("/helper/{elder}");
-        helper.get(&ask).ok().form(&ask).set("agreed", "spoken").tick("lasting", "1").send().is(303);
+        helper
+            .get(&ask)
+            .ok()
+            .form(&ask)
+            .set("errand", "speak")
+            .set("agreed", "spoken")
+            .tick("lasting", "1")
+            .send()
+            .is(303);
 
         // Acting for somebody, the form asks for no second consent, and what is raised is the person's.
         let form = helper.get("/need?at=429990101201-H01&door=need").is(303).follow().ok().form("/need/help");

@@ -92,8 +92,11 @@ fn resolve(who: &Visitor, passed: &Passed, sum: &str) -> Page {
 fn a_phase_two_of_nine_million_needs_a_new_decision_that_hangs_on_the_board() {
     on_both(|town| {
         town.at("2026-04-12 21:00");
-        let (passed, who, anybody) =
-            (town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35), committee(town), town.visitor());
+        let (passed, who, anybody) = (
+            town.passed_in_words(DecisionBody::GroupMeeting, "2026-04-12", 35, "修充电棚"),
+            committee(town),
+            town.visitor(),
+        );
         resolve(&who, &passed, "很多").is(422).says("请写钱数");
         let first = resolve(&who, &passed, "").is(303);
         post(&who, first.location().split('?').next().unwrap(), "2026-04-12");

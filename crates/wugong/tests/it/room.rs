@@ -77,7 +77,7 @@ fn nobody_but_an_adult_of_the_household_stands_in_for_it() {
     on_both(|town| {
         let (keeper, meeting, _) = opened(town, 5);
         let doors = doors(&keeper, &meeting);
-        let neighbour = doors[1].values("resident")[0].to_owned();
+        let neighbour = doors[1].values("resident")[1].to_owned();
         let refused = doors[0].clone().forge("resident", &neighbour).send().is(422);
         refused.says("不是这一户的人");
         doors[0].send().is(303);

@@ -354,7 +354,14 @@ fn people_say_how_it_was_done_and_a_lid_is_put_right(here: &Village<'_>, number:
     let lid = survey::noted(&here.committee, number);
     here.committee.get(&lid).ok().form_ending("/done").set("evidence", "换了两块盖板").send().is(303);
     here.town.at("2026-07-24 9:00");
-    here.supervision.get(&lid).ok().form_ending("/recheck").set("finding", "踩上去不动").send().is(303);
+    here.supervision
+        .get(&lid)
+        .ok()
+        .form_ending("/recheck")
+        .set("finding", "踩上去不动")
+        .set("right", "yes")
+        .send()
+        .is(303);
     here.anybody.get(&lid).ok().says("看过了，改好了");
     here.anybody.get(&format!("/m/{number}/stages/evaluate")).ok().says("做完了");
 }

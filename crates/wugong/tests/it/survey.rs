@@ -263,11 +263,18 @@ fn what_is_wrong_is_put_right_and_looked_at_by_somebody_else() {
         who.post(&format!("{one}/recheck"), &hand).is(422).says("自己不能复查");
         let other = town.staff(StaffRole::Supervision, town.village);
         let look = || other.get(&one).ok().form_ending("/recheck");
-        look().set("finding", "好").set("asked", "2").set("content", "3").send().is(422).says("说好的比问的还多");
+        look()
+            .set("finding", "好")
+            .set("right", "yes")
+            .set("asked", "2")
+            .set("content", "3")
+            .send()
+            .is(422)
+            .says("说好的比问的还多");
         look().set("finding", "还有一块翘").set("right", "no").send().is(303);
         town.visitor().get(&one).ok().says("还没改好").says("退回过");
         who.get(&one).ok().form_ending("/done").set("evidence", "又换了一块").send().is(303);
-        look().set("finding", "踩上去不动").set("asked", "3").set("content", "3").send().is(303);
+        look().set("finding", "踩上去不动").set("right", "yes").set("asked", "3").set("content", "3").send().is(303);
         town.visitor().get(&one).ok().says("看过了，改好了").says("答的不到10人");
         town.visitor().get(&stage).ok().says("做完了");
         // One that nobody does turns amber after its day; noting it opens the stage again.

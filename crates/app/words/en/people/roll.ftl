@@ -262,3 +262,4 @@ members-kept-what = who is on the list, from which day until which, the househol
 members-kept-why = to know who counts at a meeting
 members-kept-until = 30 days after the person left the roll, or until the person asks for erasure
 members-kept-who = the committee and the supervision committee; names are seen by who keeps a meeting
+roll-approval-for-erasure = The village wants to erase all your personal data for good. Give it the approval code { $code } only if you asked for that.

@@ -259,3 +259,4 @@ members-kept-what = 谁在名单里，从哪天到哪天，代表哪几户或者
 members-kept-why = 开会时算谁该到、算不算过半
 members-kept-until = 这个人不在册满30天，或者自己要求删掉
 members-kept-who = 村（居）委会和监委会；开会点到的人看得到名字
+roll-approval-for-erasure = 村里想删除您的全部个人信息，删了找不回来。是您要的，才把同意码{ $code }告诉村里。

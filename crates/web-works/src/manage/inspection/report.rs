@@ -78,14 +78,16 @@ pub(super) async fn submit_report(
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
     let (hazard, zone) = (HazardKind::parse(f.value("hazard")), ctx.zone.clone());
-    let finding = if hazard.is_some() {
+    let photos = save_photos(&ctx, &mut f, "photo", (0, 1)).await?;
+    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
+    let point = web::map::picker::read_picked_point(&ctx, &mut f).await?;
+    // Whoever speaks, writes or sends a photo without a choice reports a fault. Staff then look at it.
+    let describes = !photos.is_empty() || spoken.is_some() || !f.value("words").trim().is_empty();
+    let finding = if hazard.is_some() || (describes && f.value("finding").is_empty()) {
         Some(InspectionFinding::Defect)
     } else {
         f.parse_enum::<InspectionFinding>("finding", &ctx.locale())
     };
-    let photos = save_photos(&ctx, &mut f, "photo", (0, 1)).await?;
-    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
-    let point = web::map::picker::read_picked_point(&ctx, &mut f).await?;
     let Some(finding) = finding.filter(|_| f.is_valid()) else {
         return build_report_page(&ctx, &loaded, f).render_unprocessable();
     };
