@@ -45,6 +45,10 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await field(page, "need-what").fill("村主任把修路的钱拿走了");
     await button(page, "need-send").click();
     await page.locator("#f-desk .err").waitFor();
+    await page.goto("/outbox");
+    await page.waitForLoadState("networkidle");
+    assert.ok(!(await page.locator("body").innerText()).includes("先问一句"), "no copy of the accusation stays on the phone");
+    assert.equal(await page.locator("main details").count(), 0);
     await page.close();
   });
   await step("a form that is asked for anew is another one", async () => {

@@ -23,14 +23,18 @@ static POST_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
 
 /// Accusations, and offices above the village.
 static ACCUSATION_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
-    compile_pattern("举报|检举|贪污|贪了|受贿|收礼|回扣|挪用|私吞|私分|克扣|乱收费|优亲厚友|当官的|[镇乡县]长")
+    compile_pattern(
+        "举报|检举|贪污|贪了|受贿|收礼|回扣|挪用|私吞|私分|克扣|乱收费|优亲厚友|当官的|[镇乡县]长\
+         |吃拿卡要|多吃多占|[要收拿]了?(?:好处|红包)|自己的?(?:荷包|腰包|口袋)|管[账钱]的|低保给了|村主人",
+    )
 });
 
 static DANGER_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
         "危险|危房|火花|[漏触]电|[着起失]火|冒烟|[煤燃]气.{0,4}[漏味]|(?:电线|电缆|高压线|电杆|线杆).{0,8}(?:断|掉|倒|垂|露|歪)\
          |[要快](?:倒|塌|垮)|倒塌|塌[方了陷]|垮了|滑坡|落石|决[口堤]|管涌|井盖.{0,4}(?:没|丢|破|不见)|[没无]有?(?:井盖|护栏)|井.{0,4}(?:没有?盖|敞)\
-         |石头.{0,4}[滚掉落]|[墙坝堤桥].{0,4}(?:裂|开了?缝)|[喊叫]不[应醒]|[狗蛇猪].{0,2}[咬伤]|晕倒|昏倒|受伤|溺水|淹死|掉下去|中毒|疯狗|马蜂|danger|sparks|sparking|livewire|gasleak|collaps|landslide|onfire",
+         |石头.{0,4}[滚掉落]|[墙坝堤桥].{0,4}(?:裂|开了?缝)|[喊叫]不[应醒]|[狗蛇猪].{0,2}[咬伤]|晕倒|昏倒|受伤\
+         |溺水|淹死|掉下去|中毒|疯狗|马蜂|danger|sparks|sparking|livewire|gasleak|collaps|landslide|onfire",
     )
 });
 
@@ -58,7 +62,7 @@ static DUTY_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
 
 /// Staff of a township. The county's office reads what is said about them.
 static TOWNSHIP_POST_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
-    compile_pattern("副?[镇乡](?:长|党委书记|书记|干部|领导|政府的人|[里上]的?(?:人|干部|领导|书记))")
+    compile_pattern("副?[镇乡](?:长|党委书记|书记|干部|领导|政府的人|[里上]的?(?:人|干部|领导|书记|下?来的))")
 });
 
 /// Returns the first of a township's `officers` or posts that `text` names.
@@ -69,7 +73,8 @@ pub fn find_named_township_post(text: &str, officers: &[String]) -> Option<Strin
 
 /// Returns the first holder, post or accusation that `text` names. `holders` are the names of the village's staff.
 pub fn find_named_post(text: &str, holders: &[String]) -> Option<String> {
-    let holder = holders.iter().find(|name| contains_name(text, name)).cloned();
+    let mut named = holders.iter().filter(|name| contains_name(text, name));
+    let holder = named.clone().find(|name| text.contains(name.as_str())).or_else(|| named.next()).cloned();
     let accusation = || ACCUSATION_PATTERN.find(&normalise_letters(text)).map(|found| found.as_str().to_owned());
     holder.or_else(|| list_titles(text).into_iter().next()).or_else(accusation)
 }

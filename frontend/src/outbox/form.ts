@@ -2,8 +2,8 @@ import { keyOf } from "../drafts";
 import { release } from "../once";
 import { sayAfter } from "../words";
 import { type Content, freshKey, type Letter, same } from "./letter";
-import { type Round, watched } from "./send";
-import { keep } from "./store";
+import { ASKS_READER, type Round, watched } from "./send";
+import { drop, keep } from "./store";
 import { element, link, words, writer } from "./view";
 
 /** After this long the form says that it is kept, while the sending goes on. */
@@ -127,6 +127,7 @@ async function post(form: HTMLFormElement, button: HTMLButtonElement | null, key
     return true;
   }
   if (letter.state === "refused" && untouched && session?.writer === writer) {
+    if (letter.result === ASKS_READER) await drop(letter).catch(() => null);
     set(form, "csrf", session.csrf);
     plainly(form, button);
     return true;

@@ -52,6 +52,9 @@ function reason(html: string): string {
   return (said.join(" ") || page.querySelector("main .lead, main h1")?.textContent || "").trim().slice(0, 500);
 }
 
+/** The result of a letter that names staff. The server asks who shall read it, and no copy may stay on the phone. */
+export const ASKS_READER = "?";
+
 /** The letters whose writers still wait at the form, and can answer a question of the server. */
 export const watched = new Set<string>();
 
@@ -69,7 +72,8 @@ async function send(letter: Letter, content: Content, session: Session): Promise
     const state = verdict(answer.status, answer.headers.get("X-Outbox") === mark);
     if (state === "arrived") return { ...letter, state, result: answer.headers.get("Location") ?? "/" };
     if (state === "waiting") return letter;
-    const result = reason(await answer.text());
+    const html = await answer.text();
+    const result = watched.has(letter.id) && html.includes('name="asked" value="staff"') ? ASKS_READER : reason(html);
     // If the session changed under the request, the refusal is not about the letter.
     const now = await ask();
     return now?.csrf === session.csrf && now.writer === session.writer ? { ...letter, state, result } : letter;

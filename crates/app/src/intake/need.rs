@@ -23,13 +23,20 @@ pub use importers::cues::{find_danger_words, find_named_post, find_named_townshi
 
 /// Replaces what sounds like one of the `names` by that name, because a pinyin keyboard offers 秦贵花 for 秦桂花.
 pub fn respell_names(text: &str, names: &[String]) -> String {
-    let sound = |word: &str| store::people::sound::pinyin_search_key(word).split(' ').next().map(str::to_owned);
+    // The search key also holds the initials, which are shorter than any reading.
+    let sounds = |word: &str| -> Vec<String> {
+        let key = store::people::sound::pinyin_search_key(word);
+        key.split(' ').filter(|way| way.len() > word.chars().count()).map(str::to_owned).collect()
+    };
     // Two syllables sound like too many everyday words.
-    names.iter().filter(|name| name.chars().count() > 2).fold(text.to_owned(), |respelled, name| {
-        let starts = name.chars().take(1).flat_map(|surname| text.match_indices(surname));
-        let words =
-            starts.map(|(at, _)| text.get(at..).unwrap_or_default().chars().take(name.chars().count()).collect());
-        words.filter(|word: &String| sound(word) == sound(name)).fold(respelled, |all, word| all.replace(&word, name))
+    let long: Vec<_> = names.iter().filter(|name| name.chars().count() == 3).map(|name| (name, sounds(name))).collect();
+    let chars: Vec<char> = text.chars().collect();
+    chars.windows(3).map(String::from_iter).filter(|word| !names.contains(word)).fold(text.to_owned(), |all, word| {
+        let heard = sounds(&word);
+        match long.iter().find(|(_, ways)| ways.iter().any(|way| heard.contains(way))) {
+            Some((name, _)) => all.replace(&word, name),
+            None => all,
+        }
     })
 }
 

@@ -5,6 +5,7 @@ use super::{hand_over, is_officer_of_handling_level};
 use crate::need::{AnswerView, DeadlineView, build_answer_view, build_deadline_view, save_manual_answer_delivery};
 use app::intake::complaint::format_office_name;
 use app::intake::need::refusals_to_error;
+use app::intake::need::{check_handler_is_not_named, is_account_named};
 use app::message::{COLLECT_COMPLAINT_ANSWER_AT_OFFICE, COMPLAINT_ANSWER_LINK};
 use app::{Error, Lang, OrRefuse, Result};
 use askama::Template;
@@ -46,6 +47,8 @@ struct ComplaintData {
     answer: Option<AnswerDelivery>,
     /// Whether browsers can play the voice note; `None` if there is none.
     plays: Option<bool>,
+    /// Whether the complaint names the reader, who may then only pass it up.
+    names_reader: bool,
     /// The small map, as HTML.
     map: String,
 }
@@ -57,6 +60,7 @@ async fn load_complaint(ctx: &RequestContext, id: &str) -> Result<ComplaintData>
         let need = find_accessible_complaint(tx, &own, id)?.ok_or(Error::NotFound)?;
         let file = need.audio.map(|audio| files::get(tx, audio)).transpose()?;
         Ok::<_, Error>(ComplaintData {
+            names_reader: is_account_named(tx, own.account()?, &need, own.today)?,
             line: place::ancestors(tx, need.place)?,
             answer: answer::find_by_need(tx, id)?,
             plays: file.map(|file| voice_note::is_playable_in_browser(&file.media_type)),
@@ -86,6 +90,7 @@ struct ComplaintPage {
     answer: Option<AnswerView>,
     phone: Option<String>,
     waits: bool,
+    names_reader: bool,
     withdrawn: bool,
     handed: Option<String>,
     prints: bool,
@@ -124,6 +129,7 @@ fn build_complaint_page(
         answer: build_answer_view(need, loaded.answer.as_ref(), &w, today),
         phone: loaded.answer.as_ref().and_then(|one| one.number_to_call(need)).map(str::to_owned),
         waits: need.is_open(),
+        names_reader: loaded.names_reader,
         withdrawn: need.state == NeedState::Withdrawn,
         handed: hand_over::describe_hand_over(need, &w, today),
         prints: need.handed.is_some(),
@@ -192,6 +198,7 @@ pub(super) async fn hand_over_complaint(
     fields: FormState,
 ) -> Result<Response> {
     handle_complaint_form(&ctx, &id, fields, |uow, ctx, need, typed| {
+        check_handler_is_not_named(uow, need)?;
         hand_over::save_hand_over(uow, ctx, need, typed)?;
         Ok(format!("/complaints/{}?done=handed", need.id))
     })
@@ -227,6 +234,7 @@ fn build_answer_sms(ctx: &RequestContext, need: &Need, phone: &str, line: &[Plac
 
 pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
     handle_complaint_form(&ctx, &id, fields, |uow, ctx, old, typed| {
+        check_handler_is_not_named(uow, old)?;
         let before = uow.get(old.matter)?;
         let (new, after) = answered(old, &before, typed.value("reply"), ctx.account()?, uow.today)
             .map_err(|faults| refusals_to_error(&faults))?;

@@ -20,11 +20,17 @@ impl StaffNames {
     fn find_named_post(&self, text: &str) -> Option<(String, GovernmentLevel)> {
         // The length is refused later. Until then it must not make the search slow.
         let text: String = text.chars().take(civic::intake::need::NEED_TEXT_MAX).collect();
-        let text = respell_names(&respell_names(&text, &self.village), &self.township);
+        let text = respell_names(&text, &[self.village.as_slice(), &self.township].concat());
+        // A full name wins over a surname or a given name, which a colleague may share.
+        let in_full = self
+            .township
+            .iter()
+            .find(|name| name.chars().count() > 1 && text.contains(name.as_str()) && !self.village.contains(name));
         let village = find_named_post(&text, &self.village);
-        // 老秦 is the village's own Qin if it has one.
         let is_villager = village.as_ref().is_some_and(|post| self.village.contains(post));
-        let township = find_named_township_post(&text, if is_villager { &[] } else { &self.township });
+        let township = in_full
+            .cloned()
+            .or_else(|| find_named_township_post(&text, if is_villager { &[] } else { &self.township }));
         township.map(|post| (post, GovernmentLevel::County)).or(village.map(|post| (post, GovernmentLevel::Township)))
     }
 }

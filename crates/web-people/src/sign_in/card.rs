@@ -62,6 +62,8 @@ pub(super) async fn sign_in_with_card(ctx: RequestContext, mut fields: FormState
                 account::upsert_resident_link(uow.tx, &link)?;
             }
             uow.update(&used, AuditVerb::Activate)?;
+            // All of a resident's cards open one account, and the committee may hold a session of an earlier card.
+            store::people::session::delete_by_account(uow.tx, id, None)?;
             web::parts::notification::notify_card_use(uow.tx, &own, found.resident)?;
             let signed = complete_first_step(uow.tx, &own, id, lasting, &back, uow.chance)?;
             Ok(CardSignInOutcome::In(signed))

@@ -22,7 +22,6 @@ use store::programme::evidence::{self, ResolvedEvidence};
 use store::{RowWithExtraColumn, Tx};
 use uuid::Uuid;
 use web::{RequestContext, SignedInUser};
-use web_intake::complaint::author;
 
 const LISTED_SUBMISSIONS_MAX: u32 = 20;
 
@@ -181,13 +180,11 @@ pub(super) fn load_submissions(
     signed: &SignedInUser,
     who: ResidentId,
 ) -> Result<(Vec<SubmissionView>, bool)> {
-    let (needs, _) = author::partition_needs_by_read_access(tx, signed, LISTED_SUBMISSIONS_MAX + 1)?;
+    let age = web::parts::sign_in_age::SignInMethodLinkedSince::load(tx, signed, who)?;
+    let mut needs = store::intake::need::list_by_resident(tx, who, None, LISTED_SUBMISSIONS_MAX + 1)?;
+    needs.retain(|one| age.may_open_need(one));
     let mut faults = inspection::list_by_resident(tx, who)?;
-    faults.retain(|one| one.finding == InspectionFinding::Defect);
-    if signed.account_kind == civic::people::account::AccountKind::Card {
-        let age = web::parts::sign_in_age::SignInMethodLinkedSince::load(tx, signed, who)?;
-        faults.retain(|one| !age.is_card_beside_phone(one.noted_on));
-    }
+    faults.retain(|one| one.finding == InspectionFinding::Defect && !age.is_card_beside_phone(one.noted_on));
     let links: Vec<EvidenceLink> = needs.iter().map(|need| EvidenceLink::Matter(need.matter)).collect();
     // Load related data only for the needs that are shown, not for older ones.
     let since = needs.last().map_or_else(|| NeedId::from(Uuid::max()), |oldest| oldest.id);

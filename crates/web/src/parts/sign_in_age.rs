@@ -37,8 +37,8 @@ impl SignInMethodLinkedSince {
         let newest = cards.iter().filter(|card| card.used.is_some()).max_by_key(|card| (card.used, card.id));
         let used =
             newest.map(|card| entry::find_last_entry(tx, EntityKind::Card, card.id.uuid())).transpose()?.flatten();
-        // Stored times may be rounded down to the hour.
-        let used = used.map(|used| used.entry).filter(|used| used.at.floor_to_hour() <= signed.session.began);
+        // A session's start is rounded down to the day. A newer card ends older sessions, but an earlier release did not.
+        let used = used.map(|used| used.entry).filter(|used| used.at.floor_to_day() <= signed.session.began);
         Ok(Self {
             day: used.as_ref().and(newest).and_then(|card| card.used),
             entry: used.map(|used| used.id.uuid()),

@@ -176,7 +176,10 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
     on_both(|town| {
         let helper = town.staff(StaffRole::Facilitator, town.village);
         let before = lists(town, &helper);
-        let need = sent(town, &helper_form(&helper).set("desk", "township").set("via", "paper"));
+        let need = sent(
+            town,
+            &helper_form(&helper).set("desk", "township").set("via", "paper").set("raised", &town.today().to_string()),
+        );
         assert_eq!(lists(town, &helper), before);
         shut_out(town, &helper, &need);
         // The helper noted the code and signed out.

@@ -294,7 +294,9 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
             .press("clearance", "ask")
             .is(303);
         let work = town.staff(StaffRole::Supervision, town.village).get("/work").ok();
-        assert_eq!(work.html().matches("href=\"/clearances/").count(), 1);
+        let tasks: std::collections::BTreeSet<_> =
+            work.html().split("href=\"/clearances/").skip(1).map(|rest| rest[..36].to_owned()).collect();
+        assert_eq!(tasks.len(), 1);
         let review = work
             .click("公开文字")
             .ok()
@@ -305,5 +307,17 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
         review.unwrap().set("outcome", "false_alarm").set("reason", "没有点谁").send().is(303);
         announce("请各户到村部签字。钱的事以后再说。那几位心里有数。").is(422);
         announce("请各户到村部签字。钱的事以后再说。").is(303);
+    });
+}
+
+#[test]
+fn a_card_opens_its_own_complaint_and_ends_the_session_of_an_earlier_card() {
+    on_both(|town| {
+        let elder = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), NAME);
+        let earlier = sign_in_by_card(town, &town.card(elder));
+        let own = sign_in_by_card(town, &town.card(elder));
+        filled(&own, COMPLAINT, "").set("desk", "township").send().is(303);
+        own.get("/mine/data").ok().says(COMPLAINT);
+        earlier.get("/mine/data").is(303);
     });
 }

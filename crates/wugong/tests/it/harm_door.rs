@@ -194,6 +194,15 @@ fn a_name_as_it_sounds_and_the_townships_staff_stop_the_form_too() {
         let asked = send("镇长收了钱").says("交给县里，村里和乡镇都看不到").form("/need");
         assert_eq!(row(town, code_of(&asked.set("desk", "county").send().is(303))).desk, GovernmentLevel::County);
         filled(&town.visitor(), "镇里的干部收了钱", "").set("desk", "township").send().is(422).says("您写到了");
+        let officer = town.staff(StaffRole::Township, town.township);
+        let named =
+            row(town, code_of(&filled(&town.visitor(), "柳村官收礼", "").set("desk", "township").send().is(303)));
+        let page = officer.get(&format!("/complaints/{}", named.id)).ok().says("写到了您本人");
+        assert!(page.forms().iter().all(|form| !form.action.ends_with("/answer")));
+        let (key, csrf) = (town.id::<()>().to_string(), officer.csrf());
+        officer
+            .post(&format!("/complaints/{}/answer", named.id), &[("form", &key), ("csrf", &csrf), ("reply", "没有")])
+            .is(403);
         assert_eq!(
             send_old_form(town, &town.visitor(), "镇长收了钱", &[("reply", "slip")]).desk,
             GovernmentLevel::County

@@ -239,7 +239,12 @@ fn i_am_told_when_the_committee_notes_my_word() {
         let keeper = committee(town);
         let panel = crate::panel::made(&keeper, &number);
         send(town, &keeper, &format!("{panel}/volunteer"), ("resident", &me.to_string())).is(303);
-        send(town, &keeper, &format!("/roll/person/{me}/erase"), ("wished", "1")).is(303);
+        crate::harm_do::approve(
+            town,
+            send(town, &keeper, &format!("/roll/person/{me}/erase"), ("wished", "1")),
+            "/erase",
+        )
+        .is(303);
         assert_eq!((told(town, "抽签小组"), told(town, "删除个人信息")), (1, 1));
     });
 }

@@ -19,7 +19,8 @@ fn whoever_is_concerned_sees_day_and_post_of_every_opening_and_auditors_see_numb
         let wife = town.villager(town.hamlet, home, "胡小兰");
         let far = town.household(town.village_2, "东头1号");
         let stranger = town.villager(town.village_2, far, "梨树生");
-        let form = town.resident(who).get("/need?at=429990101201-H01&door=need").ok().form("/need").set("who", "named");
+        let own = town.resident(who);
+        let form = own.get("/need?at=429990101201-H01&door=need").ok().form("/need").set("who", "named");
         form.set("what", "路灯不亮").set("where", "村口").set("reply", "slip").send().is(303);
 
         town.at("2026-04-13 9:00");
@@ -43,7 +44,6 @@ fn whoever_is_concerned_sees_day_and_post_of_every_opening_and_auditors_see_numb
         let rows = town.read(|tx| tx.fetch_number("SELECT COUNT(*) FROM opening WHERE county_id = $1", &[]));
         assert_eq!(rows, 5, "{}", town.engine);
 
-        let own = town.resident(who);
         assert_eq!(own.get("/mine/data").ok().links("看记录"), ["/mine/openings"]);
         let mut page = own.get("/mine/openings").ok();
         let post = |key: &str| app::Locale::new(app::locale::Translations::load(), app::Lang::Zh).t(key);

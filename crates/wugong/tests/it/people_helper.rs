@@ -43,7 +43,7 @@ fn a_helper_finds_an_elder_asks_once_and_acts_under_a_strip() {
         helper.get("/").ok().hides("您正在替");
         // The next time it is enough to press.
         let again = helper.get(&action).ok().says("同意过您替他办");
-        again.form(&action).send().is(303);
+        again.form(&action).set("errand", "speak").send().is(303);
         helper.get("/").says("您正在替葛长山办事");
         assert!(town.verify().problems.is_empty());
     });
@@ -210,7 +210,7 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         person.form_ending("/phone").set("phone", phone).send().is(303);
         let by_phone = town.visitor();
         crate::people_sign_in::sign_in(town, &by_phone, phone).is(303);
-        by_phone.get("/mine").ok().says("一下雨巷子就淹").says("总没人上门");
+        by_phone.get("/mine").ok().says("一下雨巷子就淹").hides("总没人上门");
         town.visitor().get(&format!("/s/{}", alone.to_digit_string())).ok();
         assert_eq!(town.verify().problems, []);
     });

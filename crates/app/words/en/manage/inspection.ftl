@@ -59,3 +59,4 @@ refusal-inspection-state = It is "{ $state }" now, so this cannot be done.
 refusal-inspection-day-to-come = This day is still to come.
 refusal-inspection-too-early = It cannot be before { $day }.
 refusal-inspection-promise-past = This day is past.
+inspection-say-or-choose = If it is broken, take a photo, speak or write a sentence. If it is fine, choose so.

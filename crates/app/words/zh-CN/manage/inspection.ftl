@@ -59,3 +59,4 @@ refusal-inspection-state = 它现在是“{ $state }”，不能这样做。
 refusal-inspection-day-to-come = 这个日子还没有到。
 refusal-inspection-too-early = 不能早于{ $day }。
 refusal-inspection-promise-past = 这个日子已经过了。
+inspection-say-or-choose = 坏了的，拍一张、说一段或者写一句；没坏，请选“好的”。

@@ -86,7 +86,12 @@ pub(super) async fn submit_report(
     let finding = if hazard.is_some() || (describes && f.value("finding").is_empty()) {
         Some(InspectionFinding::Defect)
     } else {
-        f.parse_enum::<InspectionFinding>("finding", &ctx.locale())
+        if f.value("finding").is_empty() {
+            f.add_error("finding", ctx.locale().t("inspection-say-or-choose"));
+            None
+        } else {
+            f.parse_enum::<InspectionFinding>("finding", &ctx.locale())
+        }
     };
     let Some(finding) = finding.filter(|_| f.is_valid()) else {
         return build_report_page(&ctx, &loaded, f).render_unprocessable();
