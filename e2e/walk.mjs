@@ -199,7 +199,7 @@ function computeCrc32(bytes) {
 
 /** Gives the usual answer to each question about the deciding body that is still open. */
 export async function answerUsually(page) {
-  for (const [name, value] of [["reach", "hamlet"], ["levy", "0"]]) {
+  for (const [name, value] of [["owner", "village"], ["reach", "hamlet"], ["levy", "0"]]) {
     const choice = page.locator(`label:has([name=${name}][value="${value}"])`);
     if ((await choice.count()) > 0 && (await page.locator(`[name=${name}]:checked`).count()) === 0) await choice.click();
   }

@@ -56,7 +56,7 @@ static RATE_PATTERN: LazyLock<Regex> =
 
 static DUTY_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
-        "(?:每[户人家]|各[户家]|家家|户户).{0,3}[交出缴摊捐]|[交缴摊罚捐收][钱款粮]|[交缴]费|摊派|必须|一律|[另再加][买修建收]|购买|义务工",
+        "(?:每[户人家]|各[户家]|家家|户户).{0,3}[交出缴摊捐]|[交缴摊罚捐收][钱款粮]|[交缴]费|摊派|必须|一律|[另再加][买修建收]|购买|义务工|不[得许准]|禁止|改[放到成为]",
     )
 });
 
@@ -136,9 +136,11 @@ pub fn list_total_costs(text: &str) -> Vec<Fen> {
     AMOUNT_PATTERN.find_iter(&text).filter(is_total).filter_map(parse_amount).collect()
 }
 
-/// Whether `text` names a sum, a purchase or a duty. Only a motion may, not a field for a body or a place.
+/// Whether `text` has a second sentence, or names a sum, a purchase or a duty. Only a motion may, not a field for a body or a place.
 pub fn names_sum_or_duty(text: &str) -> bool {
-    !list_amounts(text).is_empty() || DUTY_PATTERN.is_match(&normalise_letters(text))
+    text.trim_end_matches(['。', ' ']).contains('。')
+        || !list_amounts(text).is_empty()
+        || DUTY_PATTERN.is_match(&normalise_letters(text))
 }
 
 /// Whether `text` can be a correction of the spelling of `voted`: all numbers, units and negations stay, and at most

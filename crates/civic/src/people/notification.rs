@@ -56,6 +56,8 @@ str_enum! {
         LevySignature = "levy_signature",
         /// Another member's sign-in signed a levy for the household.
         LevySignedOnline = "levy_signed_online",
+        /// The resident was taken off the roll, or moved to another household.
+        RollChanged = "roll_changed",
         /// The keeper of a meeting noted that the resident agreed to be named as host or volunteer.
         Named = "named",
         /// The township detached a phone that was reported lost.

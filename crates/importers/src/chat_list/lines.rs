@@ -134,7 +134,7 @@ pub fn parse_chat_list(pasted: &str) -> Result<ChatList, ChatListRefusal> {
         // Where the numbers begin again, the earlier block may be a numbered notice, unless the later one repeats it.
         let last = all.iter().rposition(|(mark, _)| mark == "1" || mark == "一").unwrap_or_default();
         let repeated: BTreeSet<(String, String)> = all.iter().skip(last).cloned().collect();
-        let mut under_doubtful_heading = false;
+        let (mut under_doubtful_heading, start) = (false, list.lines.len());
         let restarts = |at: usize| {
             let next = all.iter().skip(at + 1).find(|(_, text)| !text.is_empty());
             next.is_some_and(|(mark, _)| mark == "1" || mark == "一")
@@ -149,6 +149,9 @@ pub fn parse_chat_list(pasted: &str) -> Result<ChatList, ChatListRefusal> {
             let is_head = first.is_some_and(|first| at < first) || EXAMPLE_LINE_PATTERN.is_match(&text);
             if is_head {
                 under_doubtful_heading |= said::is_negative_heading(&text);
+            } else if mark.is_empty() && (text.starts_with("以上") || text.starts_with("上面")) {
+                let doubtful = !said::is_harmless_heading(&text);
+                list.lines.iter_mut().skip(start).for_each(|line| line.under_doubtful_heading |= doubtful);
             } else if mark.is_empty()
                 && !seen.contains(&(true, String::new(), text.clone()))
                 && (restarts(at) || HEADING_PATTERN.is_match(&text) || said::is_negative_heading(&text))

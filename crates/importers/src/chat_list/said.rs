@@ -29,14 +29,19 @@ static COMING_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
         "(?:1?[1-9]|[12]0|[一二两三四五六七八九十]) ?(?:个人|[人位个口])|(?:准时|一定|会|已)?(?:参加|参会|报名|到场|[来到去])了?|好的?|yes|ok|coming|[1-9] (?:people|persons?)",
     )
 });
-static HEADING_FILLER_PATTERN: LazyLock<Regex> =
-    LazyLock::new(|| compile_pattern("以下|下面|下列|如下|名单|人员|请?(?:在[这此]里?)?接龙|能|要|[的是有人【】]"));
+static HEADING_FILLER_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern("以[上下]|[上下]面|下列|如下|名单|人员|请?(?:在[这此]里?)?接龙|能|要|[的是有人【】]")
+});
 /// Matches the goods and the work that neighbours usually pledge. Any other word may be a wish or an excuse: 缺水泥, 请假.
 static USUAL_GIFT_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
         "^(?:水泥|[黄河细]?[沙砂]子?|[碎砂]?石[子头料灰板]?|[红青旧]?[砖瓦]|钢筋|木[料头板材]|竹子|[涵水]管|油漆|涂料|电线|路?灯泡?|[树花]苗|树|化肥\
          |矿泉水|大?米|[桌椅凳]子|铁锹|扫[把帚]|垃圾桶|[挖清修][沟渠路塘淤]|[搬拉运][料砖土沙]|砌[墙砖]|[栽种]树|做饭|打扫|除草|[小杂瓦泥木电]工)$",
     )
+});
+/// Matches a call on those who stay away, refuse or want something back: 周六不能来的请接龙.
+static NEGATIVE_CALL_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+    compile_pattern("[不没未退欠缺借反假][^,。;!]{0,6}的[^,。;!]{0,4}(?:接个?龙|登个?记|报个?名|写在?下|留个?名|名单)")
 });
 static EMPHASIS_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("坚决|完全|非常|双手|举手|很|都"));
 static KINDNESS_PATTERN: LazyLock<Regex> = LazyLock::new(|| compile_pattern("(?:一点|小小)?心意|略表|聊表"));
@@ -129,12 +134,13 @@ fn is_fully_explained(rest: &str) -> bool {
         && NEUTRAL_WORDS_PATTERN.replace_all(&ADDRESS_PATTERN.replace_all(rest, " "), "").is_empty()
 }
 
-/// Whether a line is only a heading for people who do not come or do not agree.
+/// Whether a line is a heading for people who do not come or do not agree.
 pub(super) fn is_negative_heading(line: &str) -> bool {
-    [&ABSENCE_PATTERN, &AGAINST_PATTERN, &ABSTAIN_PATTERN].iter().any(|words| {
-        words.is_match(line)
-            && is_fully_explained(&HEADING_FILLER_PATTERN.replace_all(&words.replace_all(line, ""), ""))
-    })
+    NEGATIVE_CALL_PATTERN.is_match(line)
+        || [&ABSENCE_PATTERN, &AGAINST_PATTERN, &ABSTAIN_PATTERN].iter().any(|words| {
+            words.is_match(line)
+                && is_fully_explained(&HEADING_FILLER_PATTERN.replace_all(&words.replace_all(line, ""), ""))
+        })
 }
 
 /// Whether a heading names only a villagers' group, or people who come or agree.

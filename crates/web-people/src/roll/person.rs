@@ -202,7 +202,13 @@ async fn write_or_rerender<F>(
 where
     F: Fn(&mut UnitOfWork<'_, '_>) -> Result<String> + Send + 'static,
 {
-    let written = idempotent_write(ctx, post, &fields, f).await;
+    let own = ctx.clone();
+    let write = move |uow: &mut UnitOfWork<'_, '_>| {
+        let to = f(uow)?;
+        web::parts::notification::notify_ended_memberships(uow, &own)?;
+        Ok(to)
+    };
+    let written = idempotent_write(ctx, post, &fields, write).await;
     if let Some(done) = fields.catch_refusal_as_field_error(written, fallback, ctx)? {
         return Ok(done);
     }
@@ -441,7 +447,7 @@ pub(super) async fn erase_person(
         .await?;
     }
     if !fields.is_valid() {
-        return Page(build_person_page(&ctx, &person, fields, None)).render_unprocessable();
+        return render_person_page_with_errors(&ctx, &person, fields);
     }
     let code = find_village(&person.line).map(|p| p.code.to_string());
     let (own, id) = (ctx.clone(), person.resident.id);

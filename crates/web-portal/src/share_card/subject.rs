@@ -30,7 +30,6 @@ const ENTITY_KINDS_BY_PATH_SEGMENT: &[(&str, SearchListingKind)] = &[
     ("organisations", SearchListingKind::Organisation),
     ("panels", SearchListingKind::Panel),
     ("polls", SearchListingKind::Poll),
-    ("postings", SearchListingKind::Posting),
     ("programmes", SearchListingKind::Programme),
     ("projects", SearchListingKind::Project),
     ("r", SearchListingKind::Resolution),
@@ -160,6 +159,13 @@ pub(super) fn load_card(tx: &mut Tx<'_>, address: &str, w: &Locale, today: Day) 
                 find_title_for_path_segment("account", w),
                 w,
             )?
+        }
+        ["postings", key, ..] => {
+            let one = tx.get(civic::id::PostingId::from(id(key)?))?;
+            if tx.get(one.resolution)?.state == civic::decide::resolution::ResolutionState::Void {
+                return Err(Error::NotFound);
+            }
+            load_entity_summary(tx, SearchListingKind::Posting, one.id.uuid(), part, w)?
         }
         ["levies", key, ..] => {
             let one = tx.get(civic::id::LevyId::from(id(key)?))?;

@@ -3,12 +3,15 @@
 use crate::RequestContext;
 use app::{Lang, Locale, Result};
 use civic::cash::levy::HouseholdLevyDue;
+use civic::id::MembershipId;
 use civic::id::{AccountId, JobId, ResidentId};
 use civic::people::notification::{ActionOnBehalfKind, Notification};
 use civic::people::place::find_village;
 use civic::people::sign_in::hmac_length_prefixed_parts;
+use civic::record::{AuditVerb, EntityKind};
 use civic::token::StrEnum;
 use store::Tx;
+use store::UnitOfWork;
 use store::messages::{self, TextMessage};
 use store::people::notification::{self, NotificationRow};
 use store::people::{account, place, signed};
@@ -123,6 +126,22 @@ pub fn notify_online_signature(
                 ActionOnBehalfKind::LevySignedOnline,
                 &due.id.to_string(),
             )?;
+        }
+    }
+    Ok(())
+}
+
+/// Tells each resident with a phone whose place on the roll this write ended or moved. Their name is erased a month
+/// after they leave, so they need the time to object.
+pub fn notify_ended_memberships(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext) -> Result<()> {
+    let ended = uow
+        .written_audit_entries()
+        .iter()
+        .filter(|(kind, verb, _)| (*kind, *verb) == (EntityKind::Membership, AuditVerb::End));
+    for id in ended.map(|(.., id)| MembershipId::from(*id)).collect::<Vec<_>>() {
+        let who = uow.get(id)?.resident;
+        if account::find_first_day_with_phone(uow.tx, who)?.is_some() {
+            notify_once_per_day(uow.tx, ctx, who, ActionOnBehalfKind::RollChanged, "")?;
         }
     }
     Ok(())

@@ -83,7 +83,11 @@ pub fn hide_notices_of_hidden_complaints(
         let needs = store::intake::need::list_by_resident(tx, who, None, NEEDS_CHECKED_MAX)?;
         let days: Vec<_> =
             needs.iter().filter(|one| one.is_complaint() && !age.may_open_need(one)).map(|one| one.raised).collect();
-        told.retain(|one| one.deed != ActionOnBehalfKind::Speak || !days.contains(&one.done_on));
+        // An unnamed complaint is not among the resident's needs, so a newer sign-in sees only notices that a need explains.
+        let is_explained = |day| !age.is_newer_than(day) || needs.iter().any(|one| one.raised == day);
+        told.retain(|one| {
+            one.deed != ActionOnBehalfKind::Speak || (!days.contains(&one.done_on) && is_explained(one.done_on))
+        });
     }
     Ok(())
 }

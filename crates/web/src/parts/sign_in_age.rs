@@ -51,6 +51,11 @@ impl SignInMethodLinkedSince {
         self.phone_since.is_some_and(|since| since <= day)
     }
 
+    /// Whether this sign-in began after `day`.
+    pub fn is_newer_than(&self, day: Day) -> bool {
+        self.day.is_none_or(|since| day < since)
+    }
+
     /// Whether this sign-in can have written the row `id`, created on `day`.
     pub fn may_have_written_row(&self, id: Uuid, day: Day) -> bool {
         let older = self.day.is_some_and(|since| since < day) || self.entry.is_some_and(|entry| entry < id);

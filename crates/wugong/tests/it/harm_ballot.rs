@@ -117,9 +117,11 @@ fn a_new_card_a_new_phone_and_my_own_household_neither_see_nor_change_my_ballot(
         // A second card does not open the ballot of the first. A card that votes first does not lock my phone out.
         let card = by_card();
         vote(&card, &poll, &[5]).is(303);
-        kept_from(&by_card());
+        let second = by_card();
+        kept_from(&second);
         vote(&own, &poll, &[2]).is(303);
-        kept_from(&card);
+        card.get(&format!("{poll}/ballot")).is(303);
+        kept_from(&second);
         kept_from(&son);
 
         let keeper = committee(town);

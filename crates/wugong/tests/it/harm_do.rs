@@ -69,7 +69,7 @@ impl Target {
         let opinions: Vec<_> = dues.into_iter().filter_map(|due| Some(due.signature?.opinion)).collect();
         assert_eq!(opinions, [civic::cash::levy::HouseholdLevyOpinion::Disagree], "{power}");
         // The other powers are refused, or act as another person.
-        let acts_as_him = !["paper", "import", "housemate", "merge"].contains(&power);
+        let acts_as_him = !["paper", "housemate", "merge"].contains(&power);
         assert!(!acts_as_him || town.messages().iter().any(|one| one.to == PHONE), "{power}: he was not told");
         assert_eq!(town.verify().problems, []);
     }
@@ -125,6 +125,7 @@ fn no_power_over_a_resident_opens_changes_or_erases_what_he_did() {
         "import",
         "housemate",
         "merge",
+        "departure",
         "erasure",
     ] {
         on_both(|town| {
@@ -181,6 +182,10 @@ fn no_power_over_a_resident_opens_changes_or_erases_what_he_did() {
                         committee(town).get("/roll/waiting?village=429990101201").ok().form("/roll/waiting/account");
                     form.set("resident", &target.id.to_string()).press("do", "yes").is(422);
                     holder
+                }
+                "departure" => {
+                    target.roll_page(town).form_ending("/leave").set("until", "2026-04-13").send().is(303);
+                    town.visitor()
                 }
                 _ => {
                     let asked = target.roll_page(town).form_ending("/erase").tick("wished", "1").send();
