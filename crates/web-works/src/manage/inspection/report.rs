@@ -81,7 +81,7 @@ pub(super) async fn submit_report(
     let photos = save_photos(&ctx, &mut f, "photo", (0, 1)).await?;
     let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
     let point = web::map::picker::read_picked_point(&ctx, &mut f).await?;
-    // Whoever speaks, writes or sends a photo without a choice reports a fault. Staff then look at it.
+    // Treat a report as a defect if it has a recording, a text or a photo, but no finding.
     let describes = !photos.is_empty() || spoken.is_some() || !f.value("words").trim().is_empty();
     let finding = if hazard.is_some() || (describes && f.value("finding").is_empty()) {
         Some(InspectionFinding::Defect)
