@@ -245,6 +245,7 @@ async fn run_idempotent(
     let digest = cover.keyed_digest(form_digest(&ctx.path, fields));
     let owner = ctx.idempotency_key_owner();
     let (app, now, today) = (ctx.app.clone(), ctx.now, ctx.today);
+    let staff = actor.post.map(|_| ctx.clone());
     let gate = FormModerationCheck::for_request(ctx, fields);
     let written = ctx
         .app
@@ -275,6 +276,9 @@ async fn run_idempotent(
                     let mut chance = app.entropy();
                     let mut uow = UnitOfWork::new(tx, actor, now, today, &mut chance);
                     let to = f(&mut uow)?;
+                    if let Some(staff) = &staff {
+                        crate::parts::notification::notify_ended_memberships(&mut uow, staff)?;
+                    }
                     if let Some(gate) = &gate {
                         let written = uow.written_audit_entries().to_vec();
                         gate.check_write(uow.tx, &written)?;

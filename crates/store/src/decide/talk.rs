@@ -88,3 +88,12 @@ pub fn count_households(tx: &mut Tx<'_>, village: PlaceId, place: PlaceId, today
         args![village, place, today],
     )
 }
+
+/// Loads a meeting for display. What a late phone sent may contradict "all agreed", so that flag is off until a person has
+/// looked. Do not write the result back.
+pub fn get_with_undisputed_agreement(tx: &mut Tx<'_>, id: MeetingId) -> Result<civic::decide::meeting::Meeting> {
+    let mut meeting = tx.get(id)?;
+    let kits = super::kit::list_by_meeting(tx, id)?;
+    meeting.agreed &= !kits.iter().any(civic::decide::kit::OfflineKit::has_pending_offline_events);
+    Ok(meeting)
+}

@@ -33,7 +33,7 @@ pub(super) struct InformalMeetingData {
 async fn load_informal_meeting(ctx: &RequestContext, id: &str) -> Result<InformalMeetingData> {
     let (id, today) = (MeetingId::parse(id).ok_or(Error::NotFound)?, ctx.today);
     ctx.read_transaction(move |tx| {
-        let meeting = tx.get(id)?;
+        let meeting = talk::get_with_undisputed_agreement(tx, id)?;
         let line = place::ancestors(tx, meeting.place)?;
         Ok(InformalMeetingData {
             form: meeting.sort.informal_format().ok_or(Error::NotFound)?,

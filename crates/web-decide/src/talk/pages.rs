@@ -97,7 +97,7 @@ pub(super) async fn show_informal_meeting(
     Path(id): Path<String>,
     asked: FormState,
 ) -> Result<Response> {
-    let mut loaded = load::load_public_informal_meeting(&ctx, &id).await?;
+    let loaded = load::load_public_informal_meeting(&ctx, &id).await?;
     let (w, today, here) = (ctx.locale(), ctx.today, loaded.url());
     let (id, keeps, to_come) = (loaded.meeting.id, loaded.can_current_user_manage(&ctx), loaded.is_upcoming(today));
     let (revised, kits) = ctx
@@ -108,8 +108,6 @@ pub(super) async fn show_informal_meeting(
             ))
         })
         .await?;
-    // What a late phone sent may contradict "all agreed", so the page stops saying it until a person has looked.
-    loaded.meeting.agreed &= !kits.iter().any(civic::decide::kit::OfflineKit::has_pending_offline_events);
     let (talk, withheld) = (&loaded.meeting, loaded.points.iter().any(|one| one.awaits_review()));
     let done = [("1", "talk-saved"), ("called", "talk-called-done"), ("ended", "talk-ended")];
     let steps = list_organiser_steps(&loaded)

@@ -33,7 +33,6 @@ struct DiscussionPointPage {
     back: String,
     title: String,
     line: DiscussionPointListItem,
-    withheld: bool,
     voice: bool,
     photo: bool,
     /// The notice that says when the point's files are deleted.
@@ -63,7 +62,6 @@ async fn build_point_page(
         back: format!("{}/{}", loaded.url(), if f.has_value("then", "end") { "end" } else { "note" }),
         title: w.t1("talk-point-n", "n", n),
         line: DiscussionPointListItem::new(loaded, one, &w, today),
-        withheld: one.awaits_review(),
         voice: one.voice.is_some(),
         photo: one.photo.is_some(),
         files: w.t1("point-files-until", "day", w.format_day(&gone, &today)),

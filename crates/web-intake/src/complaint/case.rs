@@ -53,14 +53,21 @@ struct ComplaintData {
     map: String,
 }
 
+/// The accused must not receive a complaint or learn its author (Regulations on Petition Work art. 30).
+fn hide_content_and_author(need: Need) -> Need {
+    Need { what: None, spot: None, name: None, phone: None, audio: None, photo: None, point: None, reply: None, ..need }
+}
+
 async fn load_complaint(ctx: &RequestContext, id: &str) -> Result<ComplaintData> {
     let (id, own) = (authorise_and_parse_id(ctx, id)?, ctx.clone());
     ctx.set_access_log_subjects([id.uuid()]);
     let read = move |tx: &mut Tx<'_>| {
         let need = find_accessible_complaint(tx, &own, id)?.ok_or(Error::NotFound)?;
+        let names_reader = is_account_named(tx, own.account()?, &need, own.today)?;
+        let need = if names_reader { hide_content_and_author(need) } else { need };
         let file = need.audio.map(|audio| files::get(tx, audio)).transpose()?;
         Ok::<_, Error>(ComplaintData {
-            names_reader: is_account_named(tx, own.account()?, &need, own.today)?,
+            names_reader,
             line: place::ancestors(tx, need.place)?,
             answer: answer::find_by_need(tx, id)?,
             plays: file.map(|file| voice_note::is_playable_in_browser(&file.media_type)),

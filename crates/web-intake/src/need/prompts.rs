@@ -44,8 +44,8 @@ pub(super) fn ask_about_staff_and_danger(ctx: &RequestContext, mut f: FormState,
     }
     let desk = GovernmentLevel::parse(f.value("desk")).unwrap_or(GovernmentLevel::Village);
     let is_too_low = |safe: GovernmentLevel| desk != safe && desk != GovernmentLevel::County;
-    let named = staff.find_named_post(f.value("what")).filter(|(_, safe)| is_too_low(*safe));
-    if let Some((post, safe)) = named.filter(|_| !f.has_value("asked", "staff")) {
+    let named = if f.has_value("asked", "staff") { None } else { staff.find_named_post(f.value("what")) };
+    if let Some((post, safe)) = named.filter(|(_, safe)| is_too_low(*safe)) {
         if !can_ask {
             return f
                 .with_replaced_value("desk", safe.as_str())

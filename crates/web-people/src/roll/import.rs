@@ -219,7 +219,7 @@ async fn save_imported_residents(
     extent: ImportScope,
     since: Option<Day>,
 ) -> Result<Response> {
-    let (id, shown, own) = (village.own.id, fields.value("digest").to_owned(), ctx.clone());
+    let (id, shown) = (village.own.id, fields.value("digest").to_owned());
     let to = format!("/roll?village={}", village.own.code);
     idempotent_write(ctx, post, fields, move |uow| {
         let held = rows::load_snapshot(uow.tx, id, uow.today)?;
@@ -241,7 +241,6 @@ async fn save_imported_residents(
         let changes =
             build_changes_from_import_plan(&plan, &held.as_current_register(), extent, uow.today, uow.now, uow.chance);
         rows::save_changes(uow, &changes)?;
-        web::parts::notification::notify_ended_memberships(uow, &own)?;
         Ok(to.clone())
     })
     .await

@@ -202,13 +202,7 @@ async fn write_or_rerender<F>(
 where
     F: Fn(&mut UnitOfWork<'_, '_>) -> Result<String> + Send + 'static,
 {
-    let own = ctx.clone();
-    let write = move |uow: &mut UnitOfWork<'_, '_>| {
-        let to = f(uow)?;
-        web::parts::notification::notify_ended_memberships(uow, &own)?;
-        Ok(to)
-    };
-    let written = idempotent_write(ctx, post, &fields, write).await;
+    let written = idempotent_write(ctx, post, &fields, f).await;
     if let Some(done) = fields.catch_refusal_as_field_error(written, fallback, ctx)? {
         return Ok(done);
     }

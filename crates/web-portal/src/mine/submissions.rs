@@ -184,7 +184,9 @@ pub(super) fn load_submissions(
     let mut needs = store::intake::need::list_by_resident(tx, who, None, LISTED_SUBMISSIONS_MAX + 1)?;
     needs.retain(|one| age.may_open_need(one));
     let mut faults = inspection::list_by_resident(tx, who)?;
-    faults.retain(|one| one.finding == InspectionFinding::Defect && !age.is_card_beside_phone(one.noted_on));
+    faults.retain(|one| {
+        one.finding == InspectionFinding::Defect && age.may_have_written_row(one.id.uuid(), one.noted_on)
+    });
     let links: Vec<EvidenceLink> = needs.iter().map(|need| EvidenceLink::Matter(need.matter)).collect();
     // Load related data only for the needs that are shown, not for older ones.
     let since = needs.last().map_or_else(|| NeedId::from(Uuid::max()), |oldest| oldest.id);

@@ -49,6 +49,12 @@ struct ModerationReviewPage {
     closed: Option<String>,
 }
 
+/// A second reading follows no alarm, so its approval is not called a false alarm.
+pub(super) fn format_review_outcome(one: &FindingClearance, state: ClearanceState, w: &app::Locale) -> String {
+    let approves = one.harm == civic::moderation::HarmKind::Collection && state.allows_publishing();
+    if approves { w.t("clearance-read-fine") } else { w.enum_label(state) }
+}
+
 fn build_moderation_review_page(
     ctx: &RequestContext,
     loaded: ModerationReviewData,
@@ -62,10 +68,7 @@ fn build_moderation_review_page(
         outcomes: one
             .allowed_outcomes()
             .iter()
-            .map(|state| {
-                let approves = one.harm == civic::moderation::HarmKind::Collection && state.allows_publishing();
-                (state.as_str().to_owned(), if approves { w.t("clearance-read-fine") } else { w.enum_label(*state) })
-            })
+            .map(|state| (state.as_str().to_owned(), format_review_outcome(&one, *state, &w)))
             .collect(),
         closed: one.check_may_be_reviewed_by(&held, by).err().map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         text: held.text,

@@ -90,7 +90,8 @@ pub(super) async fn show_my_held_texts(ctx: RequestContext) -> Result<Response> 
                 // cannot blame the person.
                 let state = if one.state == ClearanceState::Declined { ClearanceState::Waiting } else { one.state };
                 let reason = one.reason.as_deref().filter(|_| state != ClearanceState::Waiting).unwrap_or_default();
-                (one.sentence.clone(), w.join_list(&[&w.enum_label(one.harm), &w.enum_label(state), reason]))
+                let outcome = super::clearance::format_review_outcome(one, state, &w);
+                (one.sentence.clone(), w.join_list(&[&w.enum_label(one.harm), &outcome, reason]))
             });
             let form = held.form.filter(|_| all.iter().all(|one| one.state.allows_publishing()));
             let ready = form.and_then(|form| serde_json::from_str(&form).ok());

@@ -92,40 +92,47 @@ pub fn notify_once_per_day(
     Ok(sent)
 }
 
-/// Tells a resident who has a phone that their card was used, at most once a day for each route.
-pub fn notify_card_use(tx: &mut Tx<'_>, ctx: &RequestContext, who: ResidentId) -> Result<()> {
+/// Like `notify_once_per_day`, for an act that is not worth a printed note to somebody without a phone.
+fn notify_phone_owner(
+    tx: &mut Tx<'_>,
+    ctx: &RequestContext,
+    who: ResidentId,
+    deed: ActionOnBehalfKind,
+    occasion: &str,
+) -> Result<()> {
     if account::find_first_day_with_phone(tx, who)?.is_some() {
-        notify_once_per_day(tx, &ctx.to_anonymous(), who, ActionOnBehalfKind::CardUsed, &ctx.route)?;
+        notify_once_per_day(tx, ctx, who, deed, occasion)?;
     }
     Ok(())
+}
+
+/// Tells a resident who has a phone that their card was used, at most once a day for each route.
+pub fn notify_card_use(tx: &mut Tx<'_>, ctx: &RequestContext, who: ResidentId) -> Result<()> {
+    notify_phone_owner(tx, &ctx.to_anonymous(), who, ActionOnBehalfKind::CardUsed, &ctx.route)
 }
 
 /// Tells the household's members who have a phone that staff entered its signature. The others have the signed sheet.
 pub fn notify_paper_signature(tx: &mut Tx<'_>, ctx: &RequestContext, due: &HouseholdLevyDue) -> Result<()> {
-    for who in due.heads.iter().map(|head| head.resident) {
-        if account::find_first_day_with_phone(tx, who)?.is_some() {
-            notify_once_per_day(tx, ctx, who, ActionOnBehalfKind::LevySignature, &due.id.to_string())?;
-        }
-    }
-    Ok(())
+    let (deed, occasion) = (ActionOnBehalfKind::LevySignature, due.id.to_string());
+    due.heads.iter().try_for_each(|head| notify_phone_owner(tx, ctx, head.resident, deed, &occasion))
 }
 
-/// Tells the household's other members who have a phone that `signer` signed for it online, but not how.
+/// Tells the household that `signer` signed for it online, but not how. A card or a newly attached phone may be in the
+/// committee's hands, so then every member is told, the signer too, and on paper where there is no phone.
 pub fn notify_online_signature(
     tx: &mut Tx<'_>,
     ctx: &RequestContext,
     due: &HouseholdLevyDue,
     signer: ResidentId,
 ) -> Result<()> {
-    for who in due.heads.iter().map(|head| head.resident).filter(|who| *who != signer) {
-        if account::find_first_day_with_phone(tx, who)?.is_some() {
-            notify_once_per_day(
-                tx,
-                &ctx.to_anonymous(),
-                who,
-                ActionOnBehalfKind::LevySignedOnline,
-                &due.id.to_string(),
-            )?;
+    let issued_by_staff =
+        super::levy_signer::is_signed_by_card(due) || notification::has_recently_attached_phone(tx, signer, ctx.today)?;
+    let (ctx, deed, occasion) = (ctx.to_anonymous(), ActionOnBehalfKind::LevySignedOnline, due.id.to_string());
+    for who in due.heads.iter().map(|head| head.resident) {
+        if issued_by_staff {
+            notify_once_per_day(tx, &ctx, who, deed, &occasion)?;
+        } else if who != signer {
+            notify_phone_owner(tx, &ctx, who, deed, &occasion)?;
         }
     }
     Ok(())
@@ -133,16 +140,14 @@ pub fn notify_online_signature(
 
 /// Tells each resident with a phone whose place on the roll this write ended or moved. Their name is erased a month
 /// after they leave, so they need the time to object.
-pub fn notify_ended_memberships(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext) -> Result<()> {
+pub(crate) fn notify_ended_memberships(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext) -> Result<()> {
     let ended = uow
         .written_audit_entries()
         .iter()
         .filter(|(kind, verb, _)| (*kind, *verb) == (EntityKind::Membership, AuditVerb::End));
     for id in ended.map(|(.., id)| MembershipId::from(*id)).collect::<Vec<_>>() {
         let who = uow.get(id)?.resident;
-        if account::find_first_day_with_phone(uow.tx, who)?.is_some() {
-            notify_once_per_day(uow.tx, ctx, who, ActionOnBehalfKind::RollChanged, "")?;
-        }
+        notify_phone_owner(uow.tx, ctx, who, ActionOnBehalfKind::RollChanged, "")?;
     }
     Ok(())
 }

@@ -47,7 +47,7 @@ impl SignInMethodLinkedSince {
     }
 
     /// Whether this is a card of somebody who had a phone on `day`. Such a card opens nothing of that day.
-    pub fn is_card_beside_phone(&self, day: Day) -> bool {
+    fn is_card_beside_phone(&self, day: Day) -> bool {
         self.phone_since.is_some_and(|since| since <= day)
     }
 
@@ -62,13 +62,9 @@ impl SignInMethodLinkedSince {
         older && !self.is_card_beside_phone(day)
     }
 
-    /// Whether this sign-in sees one of its resident's needs. A need that the village has made public, or that a helper
-    /// typed, stays with a resident who changes their phone or card. The sign-in can no longer withdraw a public one.
+    /// Whether this sign-in sees one of its resident's needs. A public need is no exception, because its slip shows the
+    /// author's own words and answers in the author's name.
     pub fn may_open_need(&self, need: &Need) -> bool {
-        if need.is_complaint() || (need.helper.is_none() && !need.is_public()) {
-            self.may_have_written_row(need.id.uuid(), need.raised)
-        } else {
-            !self.is_card_beside_phone(need.raised)
-        }
+        self.may_have_written_row(need.id.uuid(), need.raised)
     }
 }

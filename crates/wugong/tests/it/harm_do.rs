@@ -326,3 +326,36 @@ fn a_card_opens_its_own_complaint_and_ends_the_session_of_an_earlier_card() {
         earlier.get("/mine/data").is(303);
     });
 }
+
+#[test]
+fn a_new_card_opens_no_earlier_need_even_if_it_is_public_or_a_helper_typed_it() {
+    on_both(|town| {
+        let elder = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), NAME);
+        let own = sign_in_by_card(town, &town.card(elder));
+        let public = row(town, code_of(&filled(&own, PLAIN_NEED, "").send().is(303)));
+        let merge = committee(town).get(&format!("/needs/{}", public.id)).ok().form_ending("/merge");
+        merge.set("number", &town.public_matter(town.hamlet, "清沟")).send().is(303);
+        let (helper, ask) = (committee(town), format!("/helper/{elder}"));
+        helper.get(&ask).ok().form(&ask).set("errand", "speak").set("agreed", "spoken").send().is(303);
+        let form = helper.get("/need/help?door=need").ok().form("/need/help");
+        form.set("who", "named").set("what", "路灯不亮").send().is(303);
+        own.get("/mine").ok().says(PLAIN_NEED).says("路灯不亮");
+        town.wait_minutes(5);
+        let later = sign_in_by_card(town, &town.card(elder));
+        for path in ["/mine", "/mine/data", "/mine/export"] {
+            later.get(path).ok().hides(PLAIN_NEED).hides("路灯不亮").hides(&public.code.to_digit_string());
+        }
+    });
+}
+
+#[test]
+fn a_household_without_a_phone_is_told_on_paper_that_a_card_signed_for_it() {
+    on_both(|town| {
+        let home = town.household(town.hamlet, "西巷5号");
+        let [_, son] = ["喻红霞", "喻宇航"].map(|name| town.villager(town.hamlet, home, name));
+        let levy = format!("/mine{}", Target::new(town).levy);
+        form_of(sign_in_by_card(town, &town.card(son)).get(&levy), "sign").set("opinion", "agree").send().is(303);
+        let notes = town.staff(StaffRole::Supervision, town.village).get("/notifications/print").ok();
+        assert_eq!(notes.says("喻红霞").says("喻宇航").text().matches("替全家").count(), 2);
+    });
+}

@@ -197,7 +197,7 @@ fn a_name_as_it_sounds_and_the_townships_staff_stop_the_form_too() {
         let officer = town.staff(StaffRole::Township, town.township);
         let named =
             row(town, code_of(&filled(&town.visitor(), "柳村官收礼", "").set("desk", "township").send().is(303)));
-        let page = officer.get(&format!("/complaints/{}", named.id)).ok().says("写到了您本人");
+        let page = officer.get(&format!("/complaints/{}", named.id)).ok().says("写到了您本人").hides("收礼");
         assert!(page.forms().iter().all(|form| !form.action.ends_with("/answer")));
         let (key, csrf) = (town.id::<()>().to_string(), officer.csrf());
         officer

@@ -362,7 +362,9 @@ fn the_door_guesses_nobody_refuses_online_with_the_clause_and_takes_a_signed_pag
         online.says("不能在网上到会。依据：村民委员会组织法第三十二条");
         doors[0].send().is(303).follow().ok().says("家里的成年人到了");
         let named = doors[1].values("resident")[1];
-        doors[1].clone().set("resident", named).send().is(303).follow().ok().says("到了");
+        let id = civic::id::ResidentId::parse(named).unwrap();
+        let name = town.read(move |tx| tx.get(id)).name;
+        doors[1].clone().set("resident", named).send().is(303).follow().ok().says(&format!("{name}到了"));
 
         let first = keeper.get(&format!("{meeting}/roll")).ok().click("照签到表点到").ok().says("第1页，共2页");
         let form = first.says("30 西巷28号").hides("西巷29号").hides("东巷1号").form_ending("/signed-page");

@@ -75,7 +75,8 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
             EventDetail::Text(w.t1("posting-hangs-at-is", "where", &one.hangs_at)),
             EventDetail::Text(w.t1("posting-until-is", "day", w.format_day(&one.until, &today))),
         ];
-        if one.accepts_objections_on(today) {
+        let void = after.resolutions.iter().any(|of| of.id == one.resolution && of.state == ResolutionState::Void);
+        if !void && one.accepts_objections_on(today) {
             details
                 .push(EventDetail::Link { href: format!("/postings/{}/object", one.id), text: w.t("objection-make") });
         }
@@ -85,7 +86,7 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
             day: one.posted_on,
             when: w.format_day(&one.posted_on, &today),
             figure: EventHighlightNumber { n: days.to_string(), unit: w.t("posting-unit-days") },
-            say: if after.resolutions.iter().any(|of| of.id == one.resolution && of.state == ResolutionState::Void) {
+            say: if void {
                 w.t("posting-say-void")
             } else if left > 0 {
                 w.t1("posting-say-open", "n", left)

@@ -130,3 +130,4 @@ mine-due = due by { $day }
 mine-promised = Promised, still under way
 mine-fault = Fault reported on { $day }
 mine-turn = Your turn on { $day }. If you cannot come, offer it to others
+mine-needs-this-sign-in = What you said before you got this number or card is not shown here. Look it up with its slip number.

@@ -33,5 +33,5 @@ notification-deed-erased = noted that you asked to have your data erased, and er
 work-kind-notification_deliver = Deliver notes
 notification-deed-subscription = started, changed or stopped your household's weekly message
 notification-deed-levy_signature = entered or changed your household's opinion from a levy's signature sheet. If it is not what you signed, tell the supervision committee
-notification-deed-levy_signed_online = signed a levy for your household with another member's sign-in
+notification-deed-levy_signed_online = signed a levy plan for your household, with your or a housemate’s sign-in
 notification-deed-roll_changed = noted on the roll that you left or changed household. Who has left is erased after 30 days

@@ -127,3 +127,4 @@ mine-due = 应在{ $day }前
 mine-promised = 答应了，还在办
 mine-fault = { $day }报修
 mine-turn = { $day }轮到您，来不了可以找人接
+mine-needs-this-sign-in = 换手机号、换登录卡以前说的事，这里看不到，请凭查询号查。

@@ -41,7 +41,7 @@ async fn load_new_household_works_context(
     let id = MeetingId::parse(id).ok_or(Error::NotFound)?;
     let found = ctx
         .read_transaction(move |tx| {
-            let talk = tx.get(id)?;
+            let talk = store::decide::talk::get_with_undisputed_agreement(tx, id)?;
             if talk.sort.informal_format().is_none() || talk.state == MeetingState::Draft {
                 return Err(Error::NotFound);
             }
