@@ -122,7 +122,7 @@ export function findNewerFeatures(text) {
 }
 
 /** Checks the stylesheet and prints what is wrong; returns how many checks passed and failed. */
-export function checkCss(files = ["wugong.css", "kit.css"].map((name) => new URL(`../crates/app/assets/${name}`, import.meta.url))) {
+export function checkCss(files = ["wugong.css", "shell.css", "kit.css"].map((name) => new URL(`../crates/app/assets/${name}`, import.meta.url))) {
   let failed = 0;
   let passed = 0;
   // The check must be able to fail: a line for each kind of thing that it is there to find.

@@ -45,13 +45,14 @@ const MODES = {
   desk: { context: { viewport: desk } },
 };
 
-/** The links in the header or footer of every page that change type size, language and theme. */
+/** The links that change type size, language and theme: in the header, in the footer, or under "mine". */
 const SWITCHES = { elder: "look=elder", max: "look=max", plain: "look=plain", en: "lang=en", zh: "lang=zh", dark: "theme=dark", light: "theme=light" };
 
 /** These start first, so that the run does not end with one long story on one processor. */
 const LONG_STORIES = ["10-pages.mjs", "05-road.mjs", "02-matter.mjs", "11-narrow.mjs", "34-assembly.mjs"];
 
 async function clickSwitch(page, name) {
+  if (["max", "dark", "light"].includes(name)) await page.locator('a[href="/mine"]').first().click();
   await page.locator(`a[href*="${SWITCHES[name]}"]:visible`).first().click();
   await page.waitForLoadState();
 }

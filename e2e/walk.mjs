@@ -69,15 +69,20 @@ export function walk({ anybody, mode, open, axe, noSideways, bigEnough }) {
   const day = async (after = 0) => {
     // Fetched without cookies, because the home page in large type shows no date.
     const home = await (await fetch(new URL("/", anybody.url()))).text();
-    const today = /class="day" datetime="([^"]+)"/.exec(home)?.[1];
+    const today = /class="day opt" datetime="([^"]+)"/.exec(home)?.[1];
     assert.ok(today, "the first page names its day");
     const at = new Date(`${today}T00:00:00Z`);
     at.setUTCDate(at.getUTCDate() + after);
     return at.toISOString().slice(0, 10);
   };
-  /** Looks up a code or a public number through the link in the footer. */
+  /** Opens a section of the menu, and then one of its entries if given. */
+  const menu = async (on, section, entry) => {
+    await link(on.locator("nav.menu"), `menu-section-${section}`).click();
+    if (entry) await on.locator("nav.entries a, main > .onward .t").getByText(t(`menu-entry-${entry}`), { exact: true }).click();
+  };
+  /** Looks up a code or a public number. */
   const lookUp = async (on, code) => {
-    await link(on.locator("footer"), "nav-look-up").click();
+    await on.goto("/look-up");
     await field(on, "need-look-up-code").fill(code);
     await button(on, "need-look-up-send").click();
   };
@@ -148,7 +153,7 @@ export function walk({ anybody, mode, open, axe, noSideways, bigEnough }) {
   };
   /** Waits until the tally shows the outcome with this message key. */
   const came = (on, key) => on.locator("main .tally b", { hasText: new RegExp(`^${t(key)}$`) }).first().waitFor();
-  return { t, button, link, field, pick, says, unfold, look, as, pass, day, lookUp, find, marked, filled, phoned, telephone, came };
+  return { t, button, link, field, pick, says, unfold, look, as, pass, day, menu, lookUp, find, marked, filled, phoned, telephone, came };
 }
 
 /** Prints the page and returns the number of sheets. Asserts that it has the texts in `says`, no screen controls and, with `qr`, a QR code of 20 mm. */
@@ -203,4 +208,10 @@ export async function answerUsually(page) {
     const choice = page.locator(`label:has([name=${name}][value="${value}"])`);
     if ((await choice.count()) > 0 && (await page.locator(`[name=${name}]:checked`).count()) === 0) await choice.click();
   }
+}
+
+/** Opens the `details` element with this selector, unless it is open. */
+export async function openDetails(page, selector) {
+  const details = page.locator(selector);
+  if ((await details.getAttribute("open")) === null) await details.locator("summary").first().click();
 }

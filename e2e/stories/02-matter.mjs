@@ -1,7 +1,7 @@
 // One matter, walked by everybody who has a part in it: from what an old woman tells a helper to the resolution that stands disclosed,
 // and back. Everything is pressed and typed by its label; nobody types an address but the first one.
 import assert from "node:assert/strict";
-import { photo, printed, walk } from "../walk.mjs";
+import { openDetails, photo, printed, walk } from "../walk.mjs";
 
 export const name = "one matter from the first word to the resolution";
 export const modes = ["plain", "elder-nojs", "en"];
@@ -16,7 +16,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
   const elder = mode.startsWith("elder");
   // The assembly of all households once; elsewhere the group of the hamlet is enough.
   const whole = mode === "plain";
-  const { t, button, link, field, pick, says, unfold, look, as, pass, day, lookUp, find, filled, came } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, unfold, look, as, pass, day, lookUp, find, filled, came, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
 
   let helper, committee, neighbour;
   const codes = [];
@@ -32,8 +32,8 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     const tap = async (what) => { presses += 1; await what.click(); };
     const type = async (what, text) => { presses += 1; fields.add(await what.getAttribute("name")); await what.fill(text); };
     const choose = async (what) => { presses += 1; fields.add(await what.locator("input").getAttribute("name")); await what.click(); };
-    await tap(link(p, "nav-needs"));
-    await tap(link(p, "need-help-title"));
+    await tap(link(p, "menu-section-work"));
+    await tap(link(p, "desk-note-need"));
     await tap(link(p, "need-at-other"));
     await tap(p.locator("main").getByRole("link", { name: "柳塆" }));
     await tap(p.getByText(t("need-door-thing")));
@@ -75,7 +75,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
   await step("the committee takes the need up with a public number and words of its own", async () => {
     committee = await as("committee");
     const p = committee;
-    await link(p, "nav-needs").click();
+    await menu(p, "matters", "needs");
     await p.getByRole("navigation", { name: t("needs-tabs") }).getByRole("link", { name: t("needs-tab-raised") }).click();
     await look(p);
     await p.locator("main").getByRole("link", { name: about.said.slice(0, 8) }).last().click();
@@ -85,6 +85,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     await pick(p, t("sorting-project"));
     await field(p, "needs-sort-title").fill(about.title);
     await field(p, "needs-sort-text").fill(`${about.spot}不好走，要修。`);
+    await openDetails(p, "details:has([name=category])");
     await pick(p, t("category-road"));
     await button(p, "needs-sort-send").click();
     await says(p, t("needs-done-sorted"));
@@ -95,7 +96,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
   await step(scripts ? "a neighbour says the same from a phone and is shown the matter while typing" : "a neighbour says the same from a phone and is shown the matter with the slip", async () => {
     neighbour = await as("resident");
     const p = neighbour;
-    await link(p, elder ? "place-say" : "place-raise").click();
+    await link(p, "place-raise").click();
     await look(p);
     await p.getByText(t("need-door-thing")).click();
     if (scripts) {
@@ -118,7 +119,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
   });
   await step("the committee merges the two; both codes go on working and both raisers are credited", async () => {
     const p = committee;
-    await link(p, "nav-needs").click();
+    await menu(p, "matters", "needs");
     await p.getByRole("navigation", { name: t("needs-tabs") }).getByRole("link", { name: t("needs-tab-raised") }).click();
     await p.locator("main").getByRole("link", { name: about.again.slice(0, 8) }).last().click();
     await look(p);
@@ -150,12 +151,12 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     }
     await look(anybody);
     await shot("silent", anybody);
-    await link(committee, "nav-work").click();
+    await menu(committee, "work");
     await look(committee);
   });
   await step("it answers, each raiser gets the answer on the way that was chosen", async () => {
     const p = committee;
-    await link(p, "nav-needs").click();
+    await menu(p, "matters", "needs");
     await p.locator("tr", { hasText: number }).getByRole("link").first().click();
     await pick(p, t("adoption-adopted"));
     await p.locator("#answer textarea[name=reply]").fill("看过了，确实要修。先开屋场会商量怎么修、钱从哪里来。");
@@ -173,7 +174,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
   });
   await step("the one without a phone is on the printed list, and is marked as told", async () => {
     const p = committee;
-    await link(p, "nav-needs").click();
+    await menu(p, "matters", "needs");
     await link(p, "needs-answers").click();
     await look(p);
     await link(p, "need-answers-print").click();
@@ -304,7 +305,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     if (elder) {
       // The large type leaves the call out of the chain; it stands among the meetings of the place.
       await anybody.locator("header .brand").click();
-      await link(anybody, "place-meetings-all").click();
+      await menu(anybody, "matters", "meetings");
       await anybody.locator("main").getByRole("link", { name: about.title }).first().click();
     } else {
       await unfold(anybody);

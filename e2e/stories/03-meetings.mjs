@@ -6,7 +6,7 @@ import { walk } from "../walk.mjs";
 export const name = "meetings that go another way";
 
 export async function run({ page: anybody, mode, open, step, axe, noSideways, bigEnough, shot }) {
-  const { t, button, link, field, pick, says, look, as, pass, day, marked, filled, came } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, look, as, pass, day, marked, filled, came, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const p = await as("committee");
   const room = /\/meetings\/[^/]+$/;
   const count = async (yes, no, reason) => {
@@ -56,7 +56,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   let there;
 
   await step("a meeting is put off with a reason that everybody reads", async () => {
-    await link(p, "nav-meetings").click();
+    await menu(p, "meetings");
     await look(p);
     // The demo's own village has called a meeting of one of its groups when the demo begins.
     const list = p.locator("main li").filter({ hasNotText: t("meeting-state-open") });

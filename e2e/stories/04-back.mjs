@@ -14,9 +14,9 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   await step("a passer-by says something at the place where it is", async () => {
     await anybody.goto("/");
     // Down to a village and one of its hamlets, as a reader goes.
-    for (let n = 0; n < 3 && (await link(anybody, "place-raise").count()) === 0; n += 1) {
+    for (let n = 0; n < 3; n += 1) {
       const before = anybody.url();
-      await anybody.locator('main a[href^="/p/"]').first().click();
+      await anybody.locator("#places a").first().click();
       await anybody.waitForURL((url) => url.href !== before);
     }
     await link(anybody, "place-raise").first().click();

@@ -10,7 +10,7 @@ export const name = "the same matter from the resolution to the case";
 export const after = "02-matter.mjs";
 
 export async function run({ page: anybody, before: { number, codes, spot }, command, mode, open, step, axe, noSideways, bigEnough, shot, pdf, press }) {
-  const { t, button, link, field, pick, says, unfold, look, as, pass, day, lookUp } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, unfold, look, as, pass, day, lookUp, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const [p, second, township, resident] = [await as("committee"), await as("supervision"), await as("township"), await as("resident")];
   const matter = `/m/${number}`;
   // Who lives there and who watches over it are old, and read large type.
@@ -61,7 +61,7 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
   await step("the committee finds what was decided, and each gate says what is missing and cannot be opened", async () => {
     await anybody.goto("/");
     await p.locator("header.top .brand").click();
-    await link(p, "place-all-matters").click();
+    await menu(p, "matters");
     await p.locator("select[name=state]").selectOption({ label: t("plan-state-disclosed") });
     await button(p, "filter-go").click();
     await p.locator("main ul.items a", { hasText: number }).click();

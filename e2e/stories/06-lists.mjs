@@ -7,20 +7,20 @@ export const name = "lists of members and rules in force";
 export const modes = ["plain", "elder-en"];
 
 export async function run({ page: anybody, mode, open, step, axe, noSideways, bigEnough, shot }) {
-  const { t, button, link, field, says, look, as, day } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, says, look, as, day, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   await anybody.goto("/");
   const p = await as("committee");
   let person;
   let household;
 
   await step("the committee reads who sits in the representatives' meeting, and what the law asks of its seats", async () => {
-    await link(p, "nav-roll").first().click();
+    await menu(p, "roll");
     await look(p);
     await p.locator("main th a").first().click();
     household = (await p.locator("main h1").innerText()).trim();
     person = (await p.locator('main ul.items a[href^="/roll/person/"] b').first().innerText()).trim();
     await look(p);
-    await link(p, "nav-roll").first().click();
+    await menu(p, "roll");
     await link(p, "members-link").click();
     await says(p, t("members-title-representative"));
     await says(p, t("members-women"));
@@ -59,7 +59,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   });
   await step("a resident is led to no such list and finds none", async () => {
     const r = await as("resident");
-    assert.equal(await link(r, "nav-roll").count(), 0);
+    assert.equal(await link(r, "menu-section-roll").count(), 0);
     const answer = await r.goto(p.url());
     assert.equal(answer.status(), 404);
     await look(r);
@@ -68,7 +68,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   let pack;
   let address;
   await step("anybody reads the rules in force with their sources, and packs that nobody adopted as what they are", async () => {
-    await link(anybody.locator("footer"), "nav-rules").click();
+    await menu(anybody, "public", "rules");
     await says(anybody, t("rules-packs-title"));
     await look(anybody);
     await shot("rules", anybody);
@@ -87,7 +87,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   let town;
   await step("a county officer takes a pack into force at a town, never for a day that is past, and ends it with a reason", async () => {
     const c = await as("county");
-    await link(c.locator("footer"), "nav-rules").click();
+    await menu(c, "public", "rules");
     await c.locator("main").getByRole("link", { name: pack }).click();
     const form = c.locator("#activate");
     town = (await field(form, "rules-activate-place").locator("option").allInnerTexts()).at(-1).trim();
@@ -109,7 +109,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await anybody.goto(address);
     await says(anybody, t("rules-in-force-at", { place: town }));
     if (!mode.startsWith("elder")) {
-      await link(anybody.locator("footer"), "nav-rules").click();
+      await menu(anybody, "public", "rules");
       await anybody.locator("summary", { hasText: t("rules-below") }).click();
       await anybody.locator("main nav").getByRole("link", { name: town, exact: true }).click();
       const here = anybody.locator("section", { has: anybody.getByRole("heading", { name: t("rules-packs-title"), exact: true }) });

@@ -27,13 +27,13 @@ function tone() {
 }
 
 export async function run({ page: anybody, mode, open, step, axe, noSideways, bigEnough, shot }) {
-  const { t, button, link, field, pick, says, look, as, lookUp } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, look, as, lookUp, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const spot = `${{ plain: "东", nojs: "西" }[mode]}头桥边`;
   const helper = await as("facilitator");
   let code;
 
   await step("a file that is no recording is refused beside its field, and what was typed stays", async () => {
-    await link(helper, "nav-needs").click();
+    await menu(helper, "matters", "needs");
     await link(helper, "need-help-title").click();
     await link(helper, "need-at-other").click();
     await helper.locator("main").getByRole("link", { name: "柳塆" }).click();
@@ -59,7 +59,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   });
   await step("the committee hears it as a sound", async () => {
     const p = await as("committee");
-    await link(p, "nav-needs").click();
+    await menu(p, "matters", "needs");
     await p.getByRole("navigation", { name: t("needs-tabs") }).getByRole("link", { name: t("needs-tab-raised") }).click();
     // Without words the list names none; what was handed in last is due last.
     await link(p.locator("main"), "need-spoken").last().click();

@@ -128,6 +128,12 @@ function routeOf(href) {
   return routesByPath.get(path);
 }
 
+/** On a Chinese page, a label that is one lower-case Latin word is a field's name, a stored value or a translation key. */
+function findRawLabels(html) {
+  const labels = [...html.matchAll(/<(label|legend|button|option|summary|dt|th|h[1-3])\b[^>]*>(.*?)<\/\1>/gs)];
+  return labels.map(([, , inner]) => inner.replace(/<code>.*?<\/code>|<[^>]*>/g, "").trim()).filter((text) => /^[a-z][a-z_-]+$/.test(text));
+}
+
 export async function run({ page: anybody, base, mode, open, step, axe, noSideways, bigEnough }) {
   const { t, as } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const seen = new Set();
@@ -172,6 +178,8 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
       if (!kind.startsWith("text/html")) continue;
       const html = await answer.text();
       if (!html.includes(t("demo-strip"))) lost.push(`${href} does not say that this is a demo`);
+      lost.push(...findRawLabels(html).map((label) => `${route} has the label ${label}`));
+      if (!route.startsWith("/kit/") && !html.includes('<nav class="menu"')) lost.push(`${href} has no menu`);
       const paths = (pattern) => [...html.matchAll(pattern)].map(([, path]) => path.replaceAll("&amp;", "&"));
       paths(/(?:href|src)="(\/[^"#]*)/g).forEach(meet);
       // What one can do there makes the page another one, and not about what.

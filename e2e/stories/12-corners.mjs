@@ -7,7 +7,7 @@ export const name = "pages in the corners";
 export const modes = ["nojs", "elder-en"];
 
 export async function run({ page: anybody, base, mode, open, step, axe, noSideways, bigEnough }) {
-  const { t, button, link, field, pick, says, look, as, lookUp, phoned, telephone } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, look, as, lookUp, phoned, telephone, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const p = await as("committee");
   const hrefs = (on, which) => on.locator(which).evaluateAll((all) => all.map((one) => one.getAttribute("href")));
   const code = async (on) => (await on.locator("main b.code").innerText()).replace(/\s+/g, " ").trim();
@@ -16,7 +16,7 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
   let [together, other] = [[], null];
 
   await step("the committee looks at what a table would change on the roll before it takes it in", async () => {
-    await link(p, "nav-roll").first().click();
+    await menu(p, "roll");
     village = new URL(p.url()).searchParams.get("village");
     const hamlet = (await p.locator("main tbody td").first().innerText()).trim();
     const homes = await hrefs(p, "main tbody th a");
@@ -114,7 +114,7 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
   });
   await step("a new member of the committee sets the first password by a link that opens once", async () => {
     const township = await as("township");
-    await link(township, "nav-standings").first().click();
+    await menu(township, "settings");
     await township.locator(`main a[href="/standings?at=${village}"]`).click();
     const begin = township.locator("#begin");
     await begin.locator("label.pick").first().click();
@@ -135,7 +135,7 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
   });
   await step("a helper asks somebody face to face, and from then on every page says for whom it is", async () => {
     const helper = await as("facilitator");
-    await link(helper, "nav-helper").first().click();
+    await menu(helper, "matters", "helper");
     await field(helper, "helper-search").fill("柳建平");
     await button(helper, "helper-find").click();
     await helper.locator('main a[href^="/helper/"]').first().click();

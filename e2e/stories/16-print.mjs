@@ -12,7 +12,7 @@ export async function run({ page: anybody, mode, open, step, pdf, axe, noSideway
 
   await step("a printed matter shows the steps that the screen folds", async () => {
     await p.goto(home);
-    await p.locator("main .pics a").first().click();
+    await p.locator("#settled .items a").first().click();
     await look(p);
     const folded = p.locator("main .chain .fold .entry:not(.opt) .say");
     const shown = async () => new Set(await folded.evaluateAll((all) => all.map((one) => one.checkVisibility())));

@@ -1,6 +1,6 @@
 // A stranger reports a live wire, and it stands on top of the lists until it is answered. An idea becomes an option.
 import assert from "node:assert/strict";
-import { walk } from "../walk.mjs";
+import { openDetails, walk } from "../walk.mjs";
 
 export const name = "a danger has a road of its own, and an idea becomes an option";
 export const modes = ["nojs", "elder-en"];
@@ -8,7 +8,7 @@ export const modes = ["nojs", "elder-en"];
 const IDEA = "门口搭个雨棚";
 
 export async function run({ page: anybody, mode, open, step, shot, axe, noSideways, bigEnough }) {
-  const { t, button, link, field, pick, says, look, as } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, look, as, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const seen = async (on, what) => {
     await shot(what, on);
     await look(on);
@@ -18,6 +18,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   const home = await committee.locator("a.brand").getAttribute("href");
 
   await step("the committee publishes its duty phone", async () => {
+    await menu(committee, "roll", "contacts");
     await link(committee, "noun-duty_phone").click();
     await field(committee, "duty-phone-number").fill("13900000110");
     await pick(committee, t("duty-phone-show"));
@@ -55,15 +56,17 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await anybody.reload();
     await says(anybody, t("danger-was", { what: t("hazard-wire") }));
     await township.goto("/work");
-    await link(township, "heard-link").click();
+    await menu(township, "matters", "needs");
     await seen(township, "heard");
   });
   await step("an idea for an open topic becomes one of its options", async () => {
     await anybody.goto(home);
+    await menu(anybody, "matters");
     await link(anybody, "idea-of-matter").click();
     await seen(anybody, "pool");
     await anybody.getByRole("link", { name: /^空教室改成图书角/ }).click();
     await seen(anybody, "matter");
+    await openDetails(anybody, "#actions");
     await link(anybody, "idea-give-for").click();
     await anybody.locator("[name=what]").fill(IDEA);
     await seen(anybody, "idea");

@@ -1,12 +1,12 @@
 // A committee gives a council an account and a facility. The council mends a fault in its own name.
 import assert from "node:assert/strict";
-import { printed, walk } from "../walk.mjs";
+import { openDetails, printed, walk } from "../walk.mjs";
 
 export const name = "an organisation signs in and keeps a facility";
 export const modes = ["nojs", "elder-en"];
 
 export async function run({ page: anybody, mode, open, step, shot, pdf, axe, noSideways, bigEnough }) {
-  const { t, button, link, says, look, as, day } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, says, look, as, day, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const seen = async (on, what) => {
     await shot(what, on);
     await look(on);
@@ -40,6 +40,7 @@ export async function run({ page: anybody, mode, open, step, shot, pdf, axe, noS
     await committee.goto(`/facilities?at=${village}`);
     await committee.locator('main a[href^="/f/"]').first().click();
     facility = new URL(committee.url()).pathname;
+    await openDetails(committee, "#about");
     await link(committee, "matrix-link").click();
     await committee.locator('main a[href^="/responsibilities/"]').first().click();
     await committee.locator("[name=office]").selectOption({ label: council });
@@ -89,7 +90,8 @@ export async function run({ page: anybody, mode, open, step, shot, pdf, axe, noS
     await office.locator("#trail a").click();
     await seen(office, "organisation");
     await anybody.goto(`/p/${village}`);
-    await link(anybody, "contacts-link").click();
+    await menu(anybody, "say");
+    await anybody.getByText(t("need-door-contacts"), { exact: true }).click();
     await seen(anybody, "contacts");
   });
 }

@@ -8,7 +8,7 @@ export const modes = ["plain", "elder-en"];
 const LAMP = "碾坊的灯不亮";
 
 export async function run({ page: anybody, mode, open, step, shot, axe, noSideways, bigEnough }) {
-  const { t, button, field, says, look, as, pass } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, field, says, look, as, pass, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const seen = async (on, what, sheet) => {
     await shot(what, on);
     await look(on, sheet);
@@ -18,22 +18,25 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   const home = await p.locator("a.brand").getAttribute("href");
   const tap = async (key) => {
     await p.goto(home);
-    await p.locator("#week").getByRole("link", { name: t(key) }).click();
+    await menu(p, "public", "notices");
+    await p.locator(".related").getByRole("link", { name: t(key) }).click();
     await p.waitForLoadState();
   };
 
-  await step("one tap gives the loudspeaker's text, and one the card", async () => {
-    await tap("announcement-loud");
+  await step("the notices lead to the loudspeaker's text and to the card", async () => {
+    await tap("loud-today");
+    await p.getByRole("link", { name: t("loud-week") }).click();
     await says(p, t("week-loud-open"));
     await seen(p, "loud", true);
-    await tap("share-card-title");
+    await tap("week-share");
     assert.equal(await p.locator("img.share-card").evaluate((img) => img.decode().then(() => img.naturalWidth)), 720);
     await button(p, "share-card-copy").click();
     await says(p, t("share-card-copied"));
     await seen(p, "card");
   });
   await step("the household asks for the weekly message, and stops it without signing in", async () => {
-    await tap("subscription-title");
+    await menu(p, "mine");
+    await p.getByText(t("subscription-title"), { exact: true }).click();
     await field(p, "subscription-phone").fill("13900004321");
     await button(p, "subscription-start").click();
     await says(p, t("subscription-on"));

@@ -6,7 +6,7 @@ export const name = "a meeting with two matters and its minutes";
 export const modes = ["elder-nojs"];
 
 export async function run({ page: anybody, mode, open, step, axe, noSideways, bigEnough, shot }) {
-  const { t, button, link, field, pick, says, look, as, day } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, look, as, day, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   await anybody.goto("/");
   const p = await as("committee");
   let there;
@@ -19,7 +19,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   };
 
   await step("two matters of one hamlet are called together", async () => {
-    await link(p, "nav-meetings").click();
+    await menu(p, "meetings");
     await link(p, "meetings-call").click();
     await look(p);
     await shot("choose", p);

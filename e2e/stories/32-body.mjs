@@ -1,6 +1,6 @@
 // A committee learns which body may decide a matter, is refused another one, and enters the assembly's authorisation once.
 import assert from "node:assert/strict";
-import { answerUsually, walk } from "../walk.mjs";
+import { answerUsually, openDetails, walk } from "../walk.mjs";
 
 export const name = "which body may decide, and an authorisation given once";
 export const modes = ["elder-en"];
@@ -20,6 +20,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   await step("the questions lead to the assembly, and everybody reads the answers", async () => {
     await p.goto(`${home}/matters?state=talking`);
     await p.locator('main a[href^="/m/"]').first().click();
+    await openDetails(p, "#about");
     await link(p, "competence-title").click();
     await p.waitForURL(/\/body$/);
     matter = new URL(p.url()).pathname.replace(/\/body$/, "");

@@ -62,7 +62,7 @@ async function timedTaps(n) {
 }
 
 export async function run({ page: anybody, browser, base, copy, mode, open, step, axe, noSideways, bigEnough, shot }) {
-  const { t, button, link, field, pick, says, look, day } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, look, day, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const phones = await Promise.all([phone({ base, t, role: "committee", browser }), phone({ base, t, role: "committee" })]);
   const [a, b] = phones;
   const p = a.page;
@@ -77,7 +77,7 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
 
   try {
     await step("a meeting gets a roll of 500 households, and two phones take it with one press each", async () => {
-      await link(p, "nav-meetings").click();
+      await menu(p, "meetings");
       await p.locator("main li").filter({ hasNotText: t("meeting-state-open") }).getByRole("link", { name: new RegExp(`^${t("body-group_meeting")}`) }).first().click();
       meeting = new URL(p.url()).pathname;
       id = meeting.split("/").pop();
@@ -85,7 +85,7 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
       const held = await p.locator("main .facts time").getAttribute("datetime");
       await a.go(`${meeting}/roll`);
       const before = Number(await p.locator("main nav.tabs b").first().innerText());
-      await link(p, "nav-roll").first().click();
+      await menu(p, "roll");
       await link(p, "roll-import").click();
       await field(p, "import-table").evaluate((area, text) => (area.value = text), table(hamlet, HOUSEHOLDS - before));
       await button(p, "import-look").click();
@@ -297,8 +297,9 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
 
     await step("signing out deletes the names", async () => {
       assert.equal((await a.stored("names", `wugong.names:${id}`)).length, 1);
-      await p.locator("footer").getByRole("button", { name: t("nav-sign-out") }).click();
-      await link(p, "nav-sign-in").waitFor();
+      await p.goto("/mine");
+      await button(p, "nav-sign-out").click();
+      await link(p, "menu-section-say").waitFor();
       assert.deepEqual(await a.stored("names", `wugong.names:${id}`), []);
       await a.go(`/kit/${id}`);
       await says(p, t("kit-page-entered"));

@@ -17,7 +17,7 @@ const sign = (row) => `sign:130,${40 + 8 * row}`;
 const came = (row) => [tick(58, 40 + 8 * row), sign(row)];
 
 export async function run({ page: anybody, copy, mode, open, step, axe, noSideways, bigEnough, shot }) {
-  const { t, button, link, field, says, look, as, day } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, says, look, as, day, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const p = await as("committee");
   const village = await p.locator("a.brand").getAttribute("href");
   /** Prints the sheet at an address both ways, and answers the two files. */
@@ -42,7 +42,7 @@ export async function run({ page: anybody, copy, mode, open, step, axe, noSidewa
   let meeting;
 
   await step("both prints of a sign-in sheet are read, and a doubt is settled beside its cut-out", async () => {
-    await link(p, "nav-meetings").click();
+    await menu(p, "meetings");
     await p.locator("main li").filter({ hasText: t("meeting-state-open") }).locator('a[href^="/meetings/"]').first().click();
     meeting = p.url();
     const files = await print(`${meeting}/sign-in`, "sign-in");

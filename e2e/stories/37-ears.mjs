@@ -13,7 +13,7 @@ function standIn() {
 }
 
 export async function run({ page, base, mode, open, step, axe, noSideways, bigEnough, shot }) {
-  const { t, button, link, field, says, look, as } = walk({ anybody: page, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, says, look, as, menu } = walk({ anybody: page, mode, open, axe, noSideways, bigEnough });
   await page.addInitScript(standIn);
   await page.context().grantPermissions(["microphone"], { origin: base });
   const local = () => page.evaluate(`speechSynthesis.load({ lang: "zh_CN_#Hans", localService: true })`);
@@ -87,8 +87,9 @@ export async function run({ page, base, mode, open, step, axe, noSideways, bigEn
     const said = await hear();
     assert.ok(said.includes("（照录音记）几点来水") && said.includes("下午5点来水。"), said.join("|"));
   });
-  await step("the announcer has today's text one tap from the village's page", async () => {
+  await step("the announcer has today's text among the village's notices", async () => {
     await page.goto("/p/429921100201");
+    await menu(page, "public", "notices");
     await link(page, "loud-today").click();
     await says(page, "请先接好1.5吨水！");
     await local();

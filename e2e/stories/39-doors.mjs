@@ -1,7 +1,7 @@
 // The kit at the door of bodies that do not count households: members of a collective, with a mandate and online, and owners by area.
 import assert from "node:assert/strict";
 import { phone, taken } from "../kit.mjs";
-import { answerUsually, photo, walk } from "../walk.mjs";
+import { answerUsually, openDetails, photo, walk } from "../walk.mjs";
 
 export const name = "the kit counts persons and area";
 /** The kit fills its long lists after a frame. */
@@ -30,6 +30,7 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
     await sql(`UPDATE standing SET place_id = ${place(code)} WHERE hex(id) IN ('${posts.join("', '")}')`);
     await a.go(`/p/${code}/matters?state=talking`);
     await p.locator('main a[href^="/m/"]').first().click();
+    await openDetails(p, "#about");
     await link(p, "competence-title").click();
     await p.locator(`label:has([name=affair][value=${affair}])`).click();
     await answerUsually(p);

@@ -6,7 +6,7 @@ export const name = "the cash book answers a villager and takes the committee's 
 export const modes = ["plain"];
 
 export async function run({ page: anybody, mode, open, step, shot, axe, noSideways, bigEnough }) {
-  const { t, button, link, field, pick, says, look, as } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, look, as, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const p = await as("committee");
   const seen = async (what, on = p) => {
     await shot(what, on);
@@ -14,10 +14,11 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   };
   const numbers = async (cells) => (await cells.allInnerTexts()).map((text) => Math.round(Number(text.replace(/[^\d.]/g, "")) * 100));
 
-  await step("one press from the village's page shows what came in and what is left, without scrolling", async () => {
+  await step("two presses from the village's page show what came in and what is left, without scrolling", async () => {
     await p.locator("header a.brand").click();
     await anybody.goto(p.url());
-    await link(anybody, "cash-title").click();
+    await menu(anybody, "public");
+    await anybody.getByText(t("cash-title"), { exact: true }).click();
     const figures = anybody.locator(".three .n");
     const box = await figures.last().boundingBox();
     assert.ok(box.y + box.height < anybody.viewportSize().height);

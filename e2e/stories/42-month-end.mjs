@@ -6,7 +6,7 @@ export const name = "a month is matched, closed and checked, and its sheet takes
 export const modes = ["plain"];
 
 export async function run({ page: anybody, mode, open, step, shot, axe, noSideways, bigEnough }) {
-  const { t, button, link, field, pick, says, look, as } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, button, link, field, pick, says, look, as, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const p = await as("committee");
   const seen = async (what, on = p) => {
     await shot(what, on);
@@ -17,9 +17,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   let month = "";
 
   await step("the reporter sends an export with interest that the book lacks, and books it", async () => {
-    await p.locator("header a.brand").click();
-    await link(p, "cash-title").click();
-    await link(p, "month-list").click();
+    await menu(p, "money", "months");
     await seen("months");
     const book = new URL(p.url()).pathname;
     await p.locator("main .items a").first().click();

@@ -16,7 +16,7 @@ use store::people::place;
 use store::search::{list_latest, lowest_sort_key_of_day};
 use web::parts::matter::load_timeline;
 use web::parts::search_hit;
-use web::{FormState, RequestContext, Route, redirect_see_other};
+use web::{FormState, MenuEntry, RequestContext, Route, redirect_see_other};
 
 /// Maximum number of entries in a feed.
 const FEED_ENTRIES_MAX: u32 = 50;
@@ -26,9 +26,10 @@ const ATOM_MEDIA_TYPE: &str = "application/atom+xml; charset=utf-8";
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/p/{code}/feed.atom", Action::ReadPublic, show_place_feed).with_page_caching(),
-        Route::get("/p/{code}/public.atom", Action::ReadPublic, show_public_feed).with_page_caching(),
-        Route::get("/m/{number}/feed.atom", Action::ReadPublic, show_matter_feed).with_page_caching(),
+        Route::get("/p/{code}/feed.atom", Action::ReadPublic, MenuEntry::Place, show_place_feed).with_page_caching(),
+        Route::get("/p/{code}/public.atom", Action::ReadPublic, MenuEntry::Place, show_public_feed).with_page_caching(),
+        Route::get("/m/{number}/feed.atom", Action::ReadPublic, MenuEntry::Matters, show_matter_feed)
+            .with_page_caching(),
     ]
 }
 

@@ -16,7 +16,7 @@ use store::decide::meeting::{self, ListedMeeting, UpcomingOrPastFilter};
 use store::lifecycle::matter::PlaceListScope;
 use store::manage::roster;
 use store::people::place;
-use web::{RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route};
 
 /// Maximum rows per calendar query: upcoming meetings, past meetings, or roster shifts.
 const CALENDAR_EVENTS_PER_QUERY_MAX: u32 = 200;
@@ -31,9 +31,12 @@ const PLACEHOLDER_TIMEZONE: &str = "BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDAR
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/p/{code}/meetings.ics", Action::ReadPublic, download_place_meeting_calendar).with_page_caching(),
-        Route::get("/meetings/{id}/calendar.ics", Action::ReadPublic, download_meeting_calendar).with_page_caching(),
-        Route::get("/rosters/{id}/turns.ics", Action::ReadPublic, download_roster_calendar).with_page_caching(),
+        Route::get("/p/{code}/meetings.ics", Action::ReadPublic, MenuEntry::Meetings, download_place_meeting_calendar)
+            .with_page_caching(),
+        Route::get("/meetings/{id}/calendar.ics", Action::ReadPublic, MenuEntry::Meetings, download_meeting_calendar)
+            .with_page_caching(),
+        Route::get("/rosters/{id}/turns.ics", Action::ReadPublic, MenuEntry::Facilities, download_roster_calendar)
+            .with_page_caching(),
     ]
 }
 

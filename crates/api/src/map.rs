@@ -19,15 +19,22 @@ use std::collections::HashMap;
 use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 use store::manage::facility;
 use store::people::place;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 /// Default and maximum number of features per page.
 const FEATURES_PER_PAGE_MAX: u32 = 2_000;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/p/{code}/facilities.geojson", Action::ReadPublic, download_facilities_geojson).with_page_caching(),
-        Route::get("/p/{code}/matters.geojson", Action::ReadPublic, download_matters_geojson).with_page_caching(),
+        Route::get(
+            "/p/{code}/facilities.geojson",
+            Action::ReadPublic,
+            MenuEntry::Facilities,
+            download_facilities_geojson,
+        )
+        .with_page_caching(),
+        Route::get("/p/{code}/matters.geojson", Action::ReadPublic, MenuEntry::Matters, download_matters_geojson)
+            .with_page_caching(),
     ]
 }
 

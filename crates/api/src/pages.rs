@@ -5,10 +5,10 @@ use app::Result;
 use askama::Template;
 use axum::response::Response;
 use civic::people::standing::{Action, Visibility};
-use web::{Page, PageLayout, RequestContext, Route};
+use web::{MenuEntry, Page, PageLayout, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
-    vec![Route::get("/open", Action::ReadPublic, show_api_index).with_page_caching()]
+    vec![Route::get("/open", Action::ReadPublic, MenuEntry::Record, show_api_index).with_page_caching()]
 }
 
 #[derive(Template)]

@@ -23,7 +23,16 @@ pub const fn is_dated_by_event(kind: PendingTaskKind) -> bool {
 
 /// Formats a task's second line: `step`, its details, the responsible party, and the date.
 pub fn describe_pending_task(one: &ListedPendingTask, step: &str, w: &Locale, today: Day) -> String {
-    format_pending_task_line(one, step, one.due.map(|due| w.format_day(&due, &today)), w)
+    let format_days = |due: Day| match find_first_day(one).filter(|first| *first < due) {
+        Some(first) => w.t2("matter-span", "from", w.format_day(&first, &today), "until", w.format_day(&due, &today)),
+        None => w.format_day(&due, &today),
+    };
+    format_pending_task_line(one, step, one.due.map(format_days), w)
+}
+
+/// The day on which an event begins. Only a turn on a roster can last several days.
+pub fn find_first_day(one: &ListedPendingTask) -> Option<Day> {
+    one.since.filter(|_| one.kind == PendingTaskKind::RosterTurn).or(one.due)
 }
 
 pub fn format_pending_task_line(one: &ListedPendingTask, step: &str, day: Option<String>, w: &Locale) -> String {

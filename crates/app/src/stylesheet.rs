@@ -22,9 +22,17 @@ pub fn fingerprint_asset(name: &str, bytes: Option<Vec<u8>>) -> Option<Asset> {
 
 pub fn style_asset() -> Option<&'static Asset> {
     static STYLE: OnceLock<Option<Asset>> = OnceLock::new();
-    STYLE
-        .get_or_init(|| fingerprint_asset("wugong.css", EmbeddedAssets::get("wugong.css").map(|f| f.data.into_owned())))
-        .as_ref()
+    STYLE.get_or_init(|| fingerprint_asset("wugong.css", bundle_stylesheets().map(String::into_bytes))).as_ref()
+}
+
+/// Joins the style sheets without their comments. No string in them holds a comment mark.
+fn bundle_stylesheets() -> Option<String> {
+    let mut css = String::new();
+    for name in ["wugong.css", "shell.css"] {
+        let file = EmbeddedAssets::get(name)?;
+        css.extend(String::from_utf8_lossy(&file.data).split("*/").filter_map(|part| part.split("/*").next()));
+    }
+    Some(css)
 }
 
 /// The text of the style sheet, for pages that are viewed without access to this site.

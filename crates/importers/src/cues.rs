@@ -21,6 +21,9 @@ static POST_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     )
 });
 
+const TITLES_AFTER_SURNAME: &str =
+    "主任 书记 支书 副 干部 干事 会计 委员 领导 同志 村长 镇长 乡长 所长 站长 科长 局长 某";
+
 /// Accusations, and offices above the village.
 static ACCUSATION_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
@@ -105,6 +108,7 @@ pub fn contains_name(text: &str, name: &str) -> bool {
     name.chars().count() > 1
         && (text.contains(&name)
             || text.contains(&format!("老{surname}"))
+            || TITLES_AFTER_SURNAME.split(' ').any(|title| text.contains(&format!("{surname}{title}")))
             || given.is_some_and(|given| text.split(given).skip(1).any(follows)))
 }
 

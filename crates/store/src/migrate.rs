@@ -142,7 +142,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     446 "0446_late_lists"
     447 "0447_village_lists"
     448 "0448_signers_and_withheld_points"
-    449 "0449_void_postings"
+    449 "0449_rebuild_pending_tasks"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

@@ -9,7 +9,9 @@ use axum::response::{IntoResponse, Response};
 use civic::decide::meeting::{Meeting, MeetingKind};
 use civic::id::{MeetingId, PlaceId};
 use civic::people::standing::{Action, StaffRole, Visibility};
-use web::{FormState, Page, PageLayout, RequestContext, Route, icon_path, kit_path, offline_kit_worker_script};
+use web::{
+    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, icon_path, kit_path, offline_kit_worker_script,
+};
 
 /// The script's translation keys, without the `kit-say-` prefix. The script contains no text, so the page supplies it.
 const SCRIPT_TRANSLATION_KEYS: &str = "there-household there-person there-area noted short short-area enough unsent sending shut lost sent ready \
@@ -47,10 +49,10 @@ const SHARED_TRANSLATION_KEYS: &[&str] = &[
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/kit/", Action::EnterSite, show_offline_app_home),
-        Route::get("/kit/worker.js", Action::EnterSite, serve_service_worker),
-        Route::get("/kit/manifest.json", Action::EnterSite, serve_manifest),
-        Route::get("/kit/{meeting}", Action::EnterSite, show_offline_app_for_meeting),
+        Route::get("/kit/", Action::EnterSite, MenuEntry::Meetings, show_offline_app_home),
+        Route::get("/kit/worker.js", Action::EnterSite, MenuEntry::Meetings, serve_service_worker),
+        Route::get("/kit/manifest.json", Action::EnterSite, MenuEntry::Meetings, serve_manifest),
+        Route::get("/kit/{meeting}", Action::EnterSite, MenuEntry::Meetings, show_offline_app_for_meeting),
     ]
 }
 

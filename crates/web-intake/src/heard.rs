@@ -13,10 +13,10 @@ use std::collections::BTreeMap;
 use store::intake::heard::{self, NeedCountRow};
 use store::people::place;
 use web::parts::place::parse_place_code_param;
-use web::{FormState, Page, PageLayout, RequestContext, Route};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 pub fn routes() -> Vec<Route> {
-    vec![Route::get("/heard", Action::ReadWork, show_need_counts)]
+    vec![Route::get("/heard", Action::ReadWork, MenuEntry::Needs, show_need_counts)]
 }
 
 type PlaceCodeAndName = (String, String);

@@ -15,7 +15,7 @@ use store::intake::remit;
 use store::people::place;
 use web::parts::place::read_at_requested_place;
 use web::parts::remit::{COMMITTEE_OFFICE_FORM_VALUE, parse_office_field};
-use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
 
 /// The value of the form field `office` that removes a place's own routing entry, so that the entry of the place above
 /// applies.
@@ -24,7 +24,7 @@ const LISTED_PLACES_MAX: u32 = 200;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/remits", Action::ReadPublic, show_office_routing),
+        Route::get("/remits", Action::ReadPublic, MenuEntry::Contacts, show_office_routing),
         Route::post("/remits", Action::KeepRemits, set_office_for_category),
     ]
 }

@@ -18,14 +18,16 @@ use store::people::{membership, place};
 use store::{RowWithExtraColumn, Tx, UnauditedWriteReason};
 use uuid::Uuid;
 use web::parts::own_data::list_own_visible_row_ids;
-use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write};
+use web::{
+    FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write,
+};
 
 /// Maximum number of supported matters listed on the resident's personal page.
 const SUPPORTED_MATTERS_SHOWN_MAX: usize = 20;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/we-too", Action::ReadPublic, show_support_page),
+        Route::get("/m/{number}/we-too", Action::ReadPublic, MenuEntry::Matters, show_support_page),
         Route::post("/m/{number}/we-too", Action::SayWeToo, add_or_withdraw_support),
     ]
 }

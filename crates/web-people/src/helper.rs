@@ -19,13 +19,14 @@ use web::parts::resident_search::{
     RESIDENT_MATCHES_MAX, ResidentMatchView, parse_search_text, resolve_places_to_villages,
 };
 use web::{
-    FormState, Page, PageLayout, RequestContext, Route, end_single_task_consents, idempotent_write, redirect_see_other,
+    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, end_single_task_consents, idempotent_write,
+    redirect_see_other,
 };
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/helper", Action::HelpRaise, show_resident_search),
-        Route::get("/helper/{resident}", Action::HelpRaise, show_consent_form),
+        Route::get("/helper", Action::HelpRaise, MenuEntry::Helper, show_resident_search),
+        Route::get("/helper/{resident}", Action::HelpRaise, MenuEntry::Helper, show_consent_form),
         Route::post("/helper/{resident}", Action::HelpRaise, start_helping),
         Route::post("/helper/leave", Action::OwnThings, stop_helping),
     ]

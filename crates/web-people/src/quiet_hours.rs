@@ -7,11 +7,11 @@ use civic::people::quiet_hours::QuietHours;
 use civic::people::standing::{Action, Visibility};
 use store::UnauditedWriteReason;
 use store::people::quiet_hours;
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/mine/quiet", Action::OwnThings, show_quiet_hours),
+        Route::get("/mine/quiet", Action::OwnThings, MenuEntry::Mine, show_quiet_hours),
         Route::post("/mine/quiet", Action::OwnThings, update_quiet_hours),
     ]
 }

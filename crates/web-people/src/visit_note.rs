@@ -12,16 +12,18 @@ use store::people::signed::ActingResident;
 use store::people::{place, visit_note};
 use store::{RowWithExtraColumn, Tx, UnauditedWriteReason};
 use web::parts::own_data::list_own_visible_row_ids;
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write, redirect_see_other};
+use web::{
+    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write, redirect_see_other,
+};
 
 /// Number of visit notes per page.
 const NOTES_PER_PAGE: u32 = 20;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/visits", Action::ReadNeeds, list_authored_notes),
+        Route::get("/visits", Action::ReadNeeds, MenuEntry::Needs, list_authored_notes),
         Route::post("/visits", Action::ReadNeeds, delete_note_as_author),
-        Route::get("/visits/new", Action::NoteVisit, show_note_form),
+        Route::get("/visits/new", Action::NoteVisit, MenuEntry::Needs, show_note_form),
         Route::post("/visits/new", Action::NoteVisit, create_note),
         Route::post("/mine/visits", Action::OwnThings, delete_note_as_resident),
     ]

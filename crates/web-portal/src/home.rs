@@ -3,34 +3,32 @@
 
 use crate::lifecycle::matter::{DECIDED_STATES, MatterRowView, build_matter_rows};
 use crate::lifecycle::picture::{PhotoPair, load_photo_pairs};
-use app::list_limits::truncate_to_page;
+use crate::place_charts::PlaceCharts;
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::http::{HeaderValue, header};
 use axum::response::Response;
-use civic::id::{MatterId, PlaceId};
+use civic::id::PlaceId;
 use civic::lifecycle::matter::DISCUSSION_STATES;
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{Action, Visibility};
 use civic::stage::Stage;
-use civic::time::Day;
 use civic::token::StrEnum;
-use civic::wait::PendingTaskKind;
 use store::Tx;
 use store::lifecycle::matter::{self, ListedMatter, MatterCounts, PlaceListScope, ProgressFilter};
 use store::lifecycle::picture;
 use store::people::place;
 use store::programme::announcement::ListedAnnouncement;
 use store::wait::ListedPendingTask;
-use web::agenda::{self, Agenda};
-use web::{Page, PageLayout, RequestContext, Route};
+use web::agenda::{self, Agenda, AgendaDayView, PendingTaskView};
+use web::{MenuEntry, Page, PageLayout, RequestContext, Route};
 use web_works::programme::announcement::{AnnouncementItemView as News, list_home_announcements as announced};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/", Action::ReadPublic, show_start_page).with_page_caching(),
-        Route::get("/p/{code}", Action::ReadPublic, show_place_home_page).with_page_caching(),
+        Route::get("/", Action::ReadPublic, MenuEntry::Place, show_start_page).with_page_caching(),
+        Route::get("/p/{code}", Action::ReadPublic, MenuEntry::Place, show_place_home_page).with_page_caching(),
     ]
 }
 
@@ -80,10 +78,8 @@ async fn show_place_home_page(ctx: RequestContext, Path(code): Path<String>) -> 
     Ok(response)
 }
 
-/// Maximum number of matters in each of the home page's two lists. The stage pages list the rest.
-const MATTERS_PER_LIST_MAX: u32 = 5;
-/// Maximum number of matters shown with their before and after photos.
-const BEFORE_AFTER_PAIRS_MAX: u32 = 2;
+/// How many matters in progress are searched for photos.
+const FEATURE_CANDIDATES_MAX: u32 = 5;
 /// Maximum number of child places shown on the home page.
 const CHILD_PLACES_MAX: u32 = 200;
 
@@ -91,10 +87,7 @@ struct HomeData {
     line: Vec<Place>,
     counts: MatterCounts,
     waits: Vec<ListedPendingTask>,
-    talking: Vec<ListedMatter>,
-    /// The matters in progress, followed by other decided matters.
-    changing: Vec<ListedMatter>,
-    pictured: Vec<(ListedMatter, PhotoPair)>,
+    featured: Option<(ListedMatter, Option<PhotoPair>)>,
     news: Vec<ListedAnnouncement>,
     places: Vec<Place>,
 }
@@ -102,50 +95,32 @@ struct HomeData {
 fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, id: PlaceId) -> Result<HomeData> {
     let line = place::ancestors(tx, id)?;
     let within = PlaceListScope::from_ancestors(&line);
-    let mut changing = matter::list_public(tx, within, ProgressFilter::AtWork, None, None, MATTERS_PER_LIST_MAX)?;
-    for one in
-        matter::list_public(tx, within, ProgressFilter::Plans(&DECIDED_STATES), None, None, MATTERS_PER_LIST_MAX)?
-    {
-        if changing.iter().all(|known| known.matter.id != one.matter.id) {
-            changing.push(one);
-        }
-    }
-    truncate_to_page(&mut changing, MATTERS_PER_LIST_MAX);
-    let ids: Vec<MatterId> = changing.iter().map(|one| one.matter.id).collect();
-    let mut talking =
-        matter::list_public(tx, within, ProgressFilter::Plans(&DISCUSSION_STATES), None, None, MATTERS_PER_LIST_MAX)?;
-    talking.retain(|one| !ids.contains(&one.matter.id));
-    let pictured = load_matters_with_photos(tx, within, &changing)?;
-    changing.retain(|one| pictured.iter().all(|(_, pair)| pair.matter != one.matter.id));
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     Ok(HomeData {
         counts: matter::count_by_state(tx, within)?,
         waits: agenda::load_place_pending_tasks(tx, ctx, id)?,
-        pictured,
+        featured: load_featured_matter(tx, within)?,
         news: announced(tx, &path, ctx.today)?,
         places: place::list_children(tx, id, ctx.today, "", CHILD_PLACES_MAX)?,
         line,
-        talking,
-        changing,
     })
 }
 
-/// Loads the matters with the newest photos. They are queried by photo, because small repairs never appear in the home
-/// page's list of matters in progress.
-fn load_matters_with_photos(
-    tx: &mut Tx<'_>,
-    within: PlaceListScope,
-    changing: &[ListedMatter],
-) -> Result<Vec<(ListedMatter, PhotoPair)>> {
-    let mut lines = picture::list_matters_with_pictures(tx, within, BEFORE_AFTER_PAIRS_MAX)?;
-    lines.retain(|one| changing.iter().all(|known| known.matter.id != one.matter.id));
-    lines.extend_from_slice(changing);
-    let mut pairs = load_photo_pairs(tx, &lines.iter().map(|one| one.matter.clone()).collect::<Vec<_>>())?;
-    truncate_to_page(&mut pairs, BEFORE_AFTER_PAIRS_MAX);
-    Ok(pairs
-        .into_iter()
-        .filter_map(|pair| Some((lines.iter().find(|one| one.matter.id == pair.matter)?.clone(), pair)))
-        .collect())
+/// Loads the matter with the newest photos, or else the first one that is in progress or decided.
+fn load_featured_matter(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<Option<(ListedMatter, Option<PhotoPair>)>> {
+    // A small repair has photos but is never in progress.
+    let mut candidates = picture::list_matters_with_pictures(tx, within, 1)?;
+    for filter in [ProgressFilter::AtWork, ProgressFilter::Plans(&DECIDED_STATES)] {
+        for one in matter::list_public(tx, within, filter, None, None, FEATURE_CANDIDATES_MAX)? {
+            if candidates.iter().all(|known| known.matter.id != one.matter.id) {
+                candidates.push(one);
+            }
+        }
+    }
+    let matters: Vec<_> = candidates.iter().map(|one| one.matter.clone()).collect();
+    let pair = load_photo_pairs(tx, &matters)?.into_iter().next();
+    let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));
+    Ok(featured.map(|one| (one, pair)))
 }
 
 /// A link to a child place.
@@ -157,6 +132,8 @@ struct ChildPlaceLink {
 /// One of the five stages, with its number of matters in progress.
 struct StageView {
     key: &'static str,
+    /// In thousandths of the fullest stage.
+    bar_width: i64,
     name: String,
     text: String,
     /// The stage's display state: `todo` while the stage has no matter in progress.
@@ -164,69 +141,74 @@ struct StageView {
     href: String,
 }
 
+fn count_matters_in_stage(stage: Stage, counts: &MatterCounts) -> i64 {
+    match stage {
+        Stage::Decide => counts.count_matching(ProgressFilter::Plans(&DISCUSSION_STATES)),
+        _ => counts.count_with_stage_open(stage),
+    }
+}
+
 fn build_stage_view(stage: Stage, own: &Place, counts: &MatterCounts, w: &Locale) -> StageView {
-    let n = if stage == Stage::Decide {
-        counts.count_matching(ProgressFilter::Plans(&DISCUSSION_STATES))
-    } else {
-        counts.count_with_stage_open(stage)
-    };
+    let n = count_matters_in_stage(stage, counts);
+    let largest = Stage::ALL.iter().map(|stage| count_matters_in_stage(*stage, counts)).fold(1, i64::max);
     let reached = n > 0 || stage == Stage::Decide;
     StageView {
         key: stage.as_str(),
+        bar_width: n * 1000 / largest,
         name: w.enum_label(stage),
-        text: if reached { w.t1("stage-n", "n", n) } else { w.t("stage-later") },
+        text: w.t1("stage-n", "n", n),
         state: if reached { "" } else { "todo" },
         href: format!("/p/{}/stages/{}", own.code, stage.as_str()),
     }
 }
 
-/// The content shared by the normal and the elder-mode home page.
-struct HomeContent {
+#[derive(Template)]
+#[template(path = "people/place/place.html")]
+struct HomePage {
+    v: PageLayout,
     code: String,
     title: String,
     meta: String,
     tags: String,
-    /// Whether the user is a resident and so can subscribe to the weekly message.
-    subscribes: bool,
-    day: Day,
-    day_month: String,
-    day_week: String,
-    day_full: String,
+    month: String,
+    weekday: String,
     /// Whether the place is a hamlet or a village, where people live.
     near: bool,
     /// Whether no need of this place has ever become public.
     bare: bool,
-    signed_in: bool,
-    raise: Option<String>,
-    agenda: Agenda,
-    meeting_set: bool,
-    talks: Vec<(String, String)>,
-    /// The announcements that are not already shown among the upcoming events.
-    news: Vec<News>,
-    /// Matters with the HTML of their photos.
-    pictured: Vec<(MatterRowView, String)>,
-    changing: Vec<MatterRowView>,
-    talking: Vec<MatterRowView>,
-    talking_n: i64,
-    settled_n: i64,
+    upcoming: AgendaDayView,
+    tasks: Agenda,
+    late_count: usize,
+    featured: Option<MatterRowView>,
+    /// The HTML of the featured matter's photos.
+    photos: String,
     stages: Vec<StageView>,
     places: Vec<ChildPlaceLink>,
     places_title: String,
+    charts: PlaceCharts,
 }
 
-#[derive(Template)]
-#[template(path = "people/place/place.html")]
-struct PlacePage {
-    v: PageLayout,
-    p: HomeContent,
-}
-
-/// The home page in large type: the first item of each list and a few large links.
-#[derive(Template)]
-#[template(path = "people/place/elder.html")]
-struct LargeTypeHomePage {
-    v: PageLayout,
-    p: HomeContent,
+/// Moves the agenda's events into one list, followed by the other announcements. The stamp is that of the first line. On
+/// each day the user's own turn comes first, and then announcements, such as a water cut.
+fn take_upcoming(agenda: &mut Agenda, news: &[ListedAnnouncement], ctx: &RequestContext) -> AgendaDayView {
+    let w = ctx.locale();
+    let mut lines: Vec<_> = agenda.soon.drain(..).flat_map(|day| day.lines).chain(agenda.later.drain(..)).collect();
+    lines.sort_by_key(|line| {
+        (line.first_day.max(Some(ctx.today)), !line.took_part, !line.href.starts_with("/announcements/"))
+    });
+    let stamp = w.t(match lines.first().and_then(|line| line.first_day).map(|day| ctx.today.days_until(day)) {
+        None => "announcement-stamp",
+        Some(..=0) => "agenda-today",
+        Some(1) => "agenda-tomorrow",
+        Some(_) => "agenda-later",
+    });
+    for one in news.iter().map(|one| News::new(one, &w, ctx.today)) {
+        if one.over || lines.iter().all(|line| line.href != one.href) {
+            let News { href, title, text, waits: left, over: late, .. } = one;
+            lines.push(PendingTaskView { href, title, text, left, late, ..PendingTaskView::default() });
+        }
+    }
+    AgendaDayView { stamp, lines }
 }
 
 pub async fn render_home_page(ctx: &RequestContext, id: PlaceId) -> Result<Response> {
@@ -237,24 +219,13 @@ pub async fn render_home_page(ctx: &RequestContext, id: PlaceId) -> Result<Respo
     let level = own.kind.level();
     let near = matches!(level, PlaceLevel::Hamlet | PlaceLevel::Village);
     let home = ctx.signed.as_ref().map(|signed| signed.home_place_ids()).unwrap_or_default();
-    let agenda = Agenda::from_pending_tasks(&loaded.waits, home, ctx);
-    let mut news: Vec<News> = loaded.news.iter().map(|line| News::new(line, &w, day)).collect();
-    news.retain(|one| {
-        one.over || agenda.soon.iter().flat_map(|day| &day.lines).chain(&agenda.later).all(|line| line.href != one.href)
-    });
-    let changing = build_matter_rows(&loaded.changing, ctx);
-    let mut pictured = Vec::new();
-    for (one, pair) in &loaded.pictured {
-        let html = pair.render_in_list(&w, day)?;
-        pictured.extend(build_matter_rows(std::slice::from_ref(one), ctx).pop().map(|line| (line, html)));
-    }
-    let (talking_n, settled_n) = (
-        counts.count_matching(ProgressFilter::Plans(&DISCUSSION_STATES)),
-        counts.count_matching(ProgressFilter::Plans(&DECIDED_STATES)),
-    );
+    let mut tasks = Agenda::from_pending_tasks(&loaded.waits, home, ctx);
+    let (featured, pair) = loaded.featured.unzip();
     let own_page = format!("/p/{}", own.code);
-    let p = HomeContent {
-        subscribes: ctx.require_acting_resident_id().is_ok(),
+    let v = PageLayout::for_place(ctx, &loaded.line);
+    let charts =
+        if near { PlaceCharts::default() } else { PlaceCharts::load(ctx, &loaded.line, &loaded.places).await? };
+    Page(HomePage {
         tags: crate::share_card::render_og_tags(
             ctx,
             &own_page,
@@ -263,25 +234,20 @@ pub async fn render_home_page(ctx: &RequestContext, id: PlaceId) -> Result<Respo
             &w.t1("week-of", "name", &own.name),
         )?,
         code: own.code.to_string(),
-        title: if near { w.t("place-near") } else { own.name.clone() },
-        meta: w.t2("place-meta", "name", &own.name, "n", talking_n + settled_n),
-        day,
-        day_month: w.t1("place-month", "n", i64::from(day.month())),
-        day_week: w.weekday(&day),
-        day_full: w.join_list(&[&w.format_day(&day, &day), &w.weekday(&day)]),
+        title: if near && home.contains(&own.id) { w.t("place-near") } else { own.name.clone() },
+        meta: match &v.who {
+            Some(who) => w.t1("place-signed-in", "name", who),
+            None => w.t("place-intro"),
+        },
+        month: w.t1("place-month", "n", i64::from(day.month())),
+        weekday: w.weekday(&day),
         near,
         bare: near && counts.count_matching(ProgressFilter::Anywhere) == 0,
-        signed_in: ctx.signed.is_some(),
-        raise: near.then(|| format!("/need?at={}", own.code)),
-        agenda,
-        meeting_set: loaded.waits.iter().any(|one| one.kind == PendingTaskKind::MeetingCome),
-        talks: web_decide::talk::build_new_meeting_links(ctx, &loaded.line, &format!("at={}", own.code)),
-        news,
-        pictured,
-        changing,
-        talking: build_matter_rows(&loaded.talking, ctx),
-        talking_n,
-        settled_n,
+        upcoming: take_upcoming(&mut tasks, &loaded.news, ctx),
+        late_count: tasks.owed.iter().filter(|task| task.late).count(),
+        tasks,
+        featured: build_matter_rows(featured.as_slice(), ctx).pop(),
+        photos: pair.flatten().map(|pair| pair.render_in_list(&w, day)).transpose()?.unwrap_or_default(),
         stages: Stage::ALL.iter().map(|stage| build_stage_view(*stage, own, counts, &w)).collect(),
         places: loaded
             .places
@@ -293,7 +259,8 @@ pub async fn render_home_page(ctx: &RequestContext, id: PlaceId) -> Result<Respo
             PlaceLevel::Township => "place-villages",
             _ => "place-hamlets",
         }),
-    };
-    let v = PageLayout::for_place(ctx, &loaded.line);
-    if v.elder { Page(LargeTypeHomePage { v, p }).render_ok() } else { Page(PlacePage { v, p }).render_ok() }
+        charts,
+        v,
+    })
+    .render_ok()
 }

@@ -3,14 +3,17 @@
 //! crates, `web`, `app` and the crates below them, but not on `api` or `site`.
 
 mod chat_list;
+mod help;
 mod home;
 mod lifecycle;
 mod map;
+mod menu_lists;
 mod mine;
 mod moderation;
 mod operator;
 mod overview;
 mod pile;
+mod place_charts;
 mod record;
 mod retirement;
 mod revision;
@@ -25,6 +28,8 @@ pub use share_card::wrap_routes_with_share_markup;
 pub fn routes() -> Vec<web::Route> {
     let groups = [
         home::routes(),
+        menu_lists::routes(),
+        help::routes(),
         mine::routes(),
         lifecycle::routes(),
         map::routes(),

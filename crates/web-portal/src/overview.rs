@@ -19,7 +19,7 @@ use store::overview::{self, MonthlyTotals};
 use store::people::place;
 use web::parts::place::build_place_header;
 use web::{
-    ExportFormat, FormState, Page, PageLayout, RequestContext, Route, count_to_cell, export_whole_table,
+    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, count_to_cell, export_whole_table,
     redirect_see_other,
 };
 
@@ -31,7 +31,7 @@ const EXPORTED_VILLAGES_MAX: u32 = 2_000;
 const METRIC_PERIOD_MONTHS: u16 = 12;
 
 pub fn routes() -> Vec<Route> {
-    vec![Route::get("/p/{code}/overview", Action::ReadPublic, show_overview).with_page_caching()]
+    vec![Route::get("/p/{code}/overview", Action::ReadPublic, MenuEntry::Place, show_overview).with_page_caching()]
 }
 
 /// The sections of the page: the key of each table and its columns.

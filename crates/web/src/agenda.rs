@@ -5,7 +5,8 @@ use crate::parts::own_data::load_own_visible_rows;
 use crate::{PageLayout, RequestContext, pending_task};
 use app::Result;
 use app::agenda::{
-    DUE_SOON_DAYS, describe_pending_task, drop_redundant_pending_tasks, format_pending_task_line, is_dated_by_event,
+    DUE_SOON_DAYS, describe_pending_task, drop_redundant_pending_tasks, find_first_day, format_pending_task_line,
+    is_dated_by_event,
 };
 use civic::id::PlaceId;
 use civic::persons::PersonalDataKind;
@@ -25,12 +26,13 @@ const PARTICIPATION_DATA_KINDS: [PersonalDataKind; 5] = [
 
 impl PageLayout {
     /// The number of tasks that a list shows before the rest is collapsed.
-    pub const fn tasks_shown_before_collapse(&self) -> usize {
-        if self.elder { 1 } else { 3 }
+    pub fn tasks_shown_before_collapse(&self, limit: impl std::borrow::Borrow<usize>) -> usize {
+        if self.elder { 1.min(*limit.borrow()) } else { *limit.borrow() }
     }
 }
 
 /// One pending task as localised display text.
+#[derive(Default)]
 pub struct PendingTaskView {
     /// The URL of the task's page; empty if the user cannot open one.
     pub href: String,
@@ -44,8 +46,11 @@ pub struct PendingTaskView {
     /// The days left or overdue; empty for an event or a distant day.
     pub left: String,
     pub late: bool,
+    /// Whether the user signed up for this turn or has taken part.
+    pub took_part: bool,
     pub button: String,
     pub due: Option<Day>,
+    pub first_day: Option<Day>,
 }
 
 impl PendingTaskView {
@@ -64,9 +69,11 @@ impl PendingTaskView {
             undated: format_pending_task_line(one, &app::pending_task::format_task_step_label(one, &w), None, &w),
             deadline: !is_dated_by_event(one.kind),
             left,
+            took_part: one.took_part,
             late: one.is_overdue(today),
             button: pending_task::button_label(one, ctx),
             due: one.due,
+            first_day: find_first_day(one),
         }
     }
 }
@@ -150,9 +157,9 @@ impl Agenda {
                 PendingTaskKind::Pledge => &mut agenda.open,
                 PendingTaskKind::ActivityCome if !near => &mut agenda.open,
                 PendingTaskKind::RosterTurn if !one.took_part => &mut agenda.open,
-                kind if is_dated_by_event(kind) && one.due > Some(today.plus_days(1)) => &mut agenda.later,
+                kind if is_dated_by_event(kind) && find_first_day(one) > Some(today.plus_days(1)) => &mut agenda.later,
                 kind if is_dated_by_event(kind) => {
-                    let stamp = w.t(if one.due > Some(today) { "agenda-tomorrow" } else { "agenda-today" });
+                    let stamp = w.t(if find_first_day(one) > Some(today) { "agenda-tomorrow" } else { "agenda-today" });
                     AgendaDayView::push_line(&mut agenda.soon, stamp, PendingTaskView::from_pending_task(one, ctx));
                     continue;
                 }

@@ -2,7 +2,7 @@
 
 use super::idempotency::redirect_see_other;
 use super::layout::local_path_or_root;
-use super::{FormState, RequestContext, Route, assets};
+use super::{FormState, MenuEntry, RequestContext, Route, assets};
 use app::{App, Lang, Result};
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -10,8 +10,8 @@ use civic::people::standing::{Action, Visibility};
 
 pub fn routes() -> Vec<Route> {
     let own = [
-        Route::get("/assets/{name}", Action::EnterSite, assets::serve_asset),
-        Route::get("/set", Action::EnterSite, set_preferences),
+        Route::get("/assets/{name}", Action::EnterSite, MenuEntry::Help, assets::serve_asset),
+        Route::get("/set", Action::EnterSite, MenuEntry::Mine, set_preferences),
     ];
     own.into_iter().chain(super::outbox::routes()).collect()
 }

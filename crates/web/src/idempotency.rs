@@ -277,7 +277,7 @@ async fn run_idempotent(
                     let mut uow = UnitOfWork::new(tx, actor, now, today, &mut chance);
                     let to = f(&mut uow)?;
                     if let Some(staff) = &staff {
-                        crate::parts::notification::notify_ended_memberships(&mut uow, staff)?;
+                        crate::parts::notification::notify_roll_changes(&mut uow, staff)?;
                     }
                     if let Some(gate) = &gate {
                         let written = uow.written_audit_entries().to_vec();

@@ -1,5 +1,6 @@
 //! The shared page layout, error pages, and responses that are not pages.
 
+use super::menu::Menu;
 use super::request_context::{DisplayMode, RequestContext, Theme};
 use super::submitted_form::{ResendOption, SubmittedForm};
 use app::{Error, Lang, Locale, Result};
@@ -7,11 +8,11 @@ use askama::Template;
 use askama::filters::{Escaper, Html};
 use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use civic::people::standing::{Action, StaffRole};
+use civic::people::standing::StaffRole;
 use civic::time::Day;
 use pdf::document::PdfError;
 
-/// A link in the header of staff pages.
+/// A link in a menu or a row of tabs.
 #[derive(Clone, Debug)]
 pub struct NavLink {
     pub href: String,
@@ -57,8 +58,8 @@ pub struct PageLayout {
     pub back: String,
     /// URL of the feedback and complaint form for this page and its place (requirement AF13).
     pub opinion: String,
-    /// Navigation links for staff.
-    pub nav: Vec<NavLink>,
+    pub menu: Menu,
+    pub offers_next_task: bool,
     pub phone: Option<String>,
     /// The language tag of the other UI language, for the language switch.
     pub other_lang: &'static str,
@@ -71,10 +72,6 @@ pub struct PageLayout {
 }
 
 impl PageLayout {
-    /// URL of the search for this page's place and its descendants.
-    pub fn search_href(&self) -> String {
-        self.home.strip_prefix("/p/").map_or_else(|| "/search".to_owned(), |code| format!("/search?at={code}"))
-    }
     /// URL of the form that requests the removal of a text of this page's place.
     pub fn text_removal_request_href(&self) -> String {
         self.home.strip_prefix("/p/").map_or_else(|| "/removal".to_owned(), |code| format!("/removal?at={code}"))
@@ -102,7 +99,6 @@ impl PageLayout {
             Theme::Dark => class.push_str(" dark"),
         }
         let post = ctx.signed.as_ref().and_then(|s| s.standings.first()).map(|s| s.post);
-        let nav = if post.is_some() { build_staff_nav(ctx, &w) } else { build_organisation_nav(ctx, &w) };
         let signed = ctx.signed.as_deref();
         let resident = signed.and_then(|s| s.resident.as_ref().or(s.helped.as_ref().map(|helped| &helped.resident)));
         Self {
@@ -128,7 +124,8 @@ impl PageLayout {
             here: ctx.here.clone(),
             back: form_urlencoded::byte_serialize(ctx.here.as_bytes()).collect(),
             opinion: crate::parts::need::build_procedure_feedback_url(&ctx.path),
-            nav,
+            menu: Menu::new(ctx),
+            offers_next_task: super::next_task::should_offer_next_task(ctx),
             phone: ctx.county.phone.clone(),
             other_lang: ctx.lang.other_language().tag(),
             again: super::idempotency::has_duplicate_submission_param(&ctx.here),
@@ -156,9 +153,15 @@ impl PageLayout {
         above.clone_into(&mut self.above);
         home.clone_into(&mut self.home);
         if let Some(code) = home.strip_prefix("/p/") {
+            self.menu.set_page_place(code);
             self.opinion = format!("{}&at={code}", self.opinion);
         }
         self
+    }
+    /// Looks up which money entries the page's place has. `book` is the page's own book, as a village can have two.
+    pub async fn with_money_entries(mut self, book: Option<civic::id::CashbookId>) -> Result<Self> {
+        self.menu.load_money_entries(book).await?;
+        Ok(self)
     }
     /// Uses the compact style for staff tables, except in elder mode.
     #[must_use]
@@ -185,6 +188,10 @@ impl PageLayout {
     /// The header of every page.
     pub fn page_header(&self) -> PageHeaderTemplate<'_> {
         PageHeaderTemplate { v: self }
+    }
+    /// The section's entries and the notes that stand above a page's content.
+    pub fn content_start(&self) -> ContentStartTemplate<'_> {
+        ContentStartTemplate { v: self }
     }
     /// The footer of every page.
     pub fn page_footer(&self) -> PageFooterTemplate<'_> {
@@ -231,6 +238,12 @@ pub struct PageHeaderTemplate<'a> {
 }
 
 #[derive(Template)]
+#[template(path = "frame/around.html", block = "content_start")]
+pub struct ContentStartTemplate<'a> {
+    v: &'a PageLayout,
+}
+
+#[derive(Template)]
 #[template(path = "frame/around.html", block = "foot")]
 pub struct PageFooterTemplate<'a> {
     v: &'a PageLayout,
@@ -255,33 +268,6 @@ fn has_long_unbroken_text(text: &str) -> bool {
 fn demo_day_banner(ctx: &RequestContext, w: &Locale) -> Option<String> {
     let moved = ctx.app.setup().passage.as_ref().is_some_and(|passage| passage.days() > 0);
     moved.then(|| w.t1("demo-strip-day", "day", w.format_full_day(&ctx.today)))
-}
-
-fn build_organisation_nav(ctx: &RequestContext, w: &Locale) -> Vec<NavLink> {
-    let href = crate::parts::organisation::WORK_LIST_PATH;
-    let link = || NavLink { href: href.to_owned(), text: w.t("nav-work"), here: ctx.path == href };
-    ctx.acting_organisation().map(|_| link()).into_iter().collect()
-}
-
-fn build_staff_nav(ctx: &RequestContext, w: &Locale) -> Vec<NavLink> {
-    let anywhere: Vec<_> = ctx.principal().standings.iter().map(|s| s.place).collect();
-    let links = [
-        ("/work", "nav-work", Action::ReadWork),
-        ("/needs", "nav-needs", Action::ReadNeeds),
-        ("/complaints", "nav-complaints", Action::HandleComplaints),
-        ("/lost-phone", "nav-lost-phone", Action::ConfirmLostPhone),
-        ("/meetings", "nav-meetings", Action::ReadPublic),
-        ("/helper", "nav-helper", Action::HelpRaise),
-        ("/roll", "nav-roll", Action::ReadRoll),
-        ("/standings", "nav-standings", Action::GrantStanding),
-        ("/rules", "nav-overlays", Action::ActivateRules),
-        ("/operator", "nav-operator", Action::Operate),
-    ];
-    links
-        .into_iter()
-        .filter(|(_, _, action)| ctx.is_allowed(*action, &anywhere))
-        .map(|(href, key, _)| NavLink { href: href.to_owned(), text: w.t(key), here: ctx.path.starts_with(href) })
-        .collect()
 }
 
 /// A linked list item, rendered by the template macro `page::list_revisable_items`.

@@ -6,7 +6,7 @@
 //! 1. Write a handler `async fn(RequestContext, ...) -> Result<Response>` in the capability's `web-*` crate. It
 //!    parses its form (`FormState`), calls `RequestContext::authorise`, lets `store` load, `civic` decide and
 //!    `store` write, and renders a template.
-//! 2. Add a `Route` with method, path and `Action` to the module's `routes()`, which the crate's `routes()` must
+//! 2. Add a `Route` with path, `Action` and `MenuEntry` to the module's `routes()`, which the crate's `routes()` must
 //!    include. The authorisation matrix test fails if the handler responds without calling `authorise`.
 //! 3. Put a template that extends `frame/layout.html` in that crate's `templates/`. Every text is a key in
 //!    `crates/app/words/zh-CN/` and `crates/app/words/en/`.
@@ -33,8 +33,11 @@ mod form_state;
 mod handler;
 mod idempotency;
 mod layout;
+pub mod manual;
 pub mod map;
+mod menu;
 pub mod moderation;
+mod next_task;
 mod origin;
 mod outbox;
 mod own_origin;
@@ -79,6 +82,7 @@ pub use idempotency::{
 };
 pub use layout::{ListItemLinkView, NavLink, Page, PageLayout, download_response, staff_role_label};
 pub use layout::{local_path_or_root, render_pending_form};
+pub use menu::{Menu, MenuEntry};
 pub use pdf_response::{pdf_response, render_pdf, run_typesetter, wants_pdf};
 pub use photo::{StoredPhoto, save_photos, serve_file as photo_file};
 pub use photo::{check_upload_limit, save_documents, save_photo_bytes, serve_private_photo};

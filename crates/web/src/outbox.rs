@@ -6,7 +6,7 @@
 //! (`idempotent_write`).
 
 use super::idempotency::find_stored_redirect;
-use super::{FormState, Page, PageLayout, RequestContext, Route, assets};
+use super::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, assets};
 use app::{Error, Lang, Result};
 use askama::Template;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
@@ -22,9 +22,9 @@ const OUTBOX_KEY_HEADER: HeaderName = HeaderName::from_static("x-outbox-key");
 
 pub(super) fn routes() -> [Route; 3] {
     [
-        Route::get("/outbox", Action::EnterSite, show_outbox),
-        Route::get("/outbox/writer", Action::EnterSite, serve_outbox_session_json),
-        Route::get("/worker.js", Action::EnterSite, serve_service_worker),
+        Route::get("/outbox", Action::EnterSite, MenuEntry::Mine, show_outbox),
+        Route::get("/outbox/writer", Action::EnterSite, MenuEntry::Mine, serve_outbox_session_json),
+        Route::get("/worker.js", Action::EnterSite, MenuEntry::Help, serve_service_worker),
     ]
 }
 

@@ -131,7 +131,7 @@ pub fn href_for_user(wait: &ListedPendingTask, ctx: &RequestContext) -> Option<S
     task_form_href(wait).filter(|_| opens).or_else(|| public_href(wait))
 }
 
-/// The label of the button that leads to `href_for_user`.
+/// The label of the button that leads to `href_for_user`. It names the act.
 pub fn button_label(wait: &ListedPendingTask, ctx: &RequestContext) -> String {
     use PendingTaskKind as K;
     ctx.locale().t(match wait.kind {
@@ -142,11 +142,80 @@ pub fn button_label(wait: &ListedPendingTask, ctx: &RequestContext) -> String {
         K::PanelJoin | K::RosterTurn => "wait-go-join",
         K::SurveyAnswer => "wait-go-rate",
         K::Pledge => "wait-go-give",
-        K::NeedAnswer | K::ComplaintAnswer | K::ObjectionAnswer | K::QuestionAnswer | K::HonourAgree | K::TextAgree => {
-            "wait-go-answer"
+        K::NeedAnswer
+        | K::ComplaintAnswer
+        | K::ObjectionAnswer
+        | K::QuestionAnswer
+        | K::HonourAgree
+        | K::TextAgree
+        | K::LevyApprove
+        | K::FollowUpAnswer => "wait-go-answer",
+        K::GiftConfirm | K::AcceptanceConfirm | K::PaymentConfirm | K::RegistrationConfirm | K::PromiseJudge => {
+            "wait-go-confirm"
         }
-        _ if wait.barred.is_some() => "wait-go-confirm",
-        _ if wait.post.is_some() => "wait-go-do",
-        _ => "wait-go-see",
+        K::NeedSort => "wait-go-sort",
+        K::AnswerHand | K::NotificationDeliver | K::BillHand => "wait-go-deliver",
+        K::FollowUpCarry | K::StepIn => "wait-go-ask",
+        K::QuestionTell => "wait-go-call",
+        K::PointSettle
+        | K::PromiseKeep
+        | K::ProjectFinish
+        | K::DefectMend
+        | K::Rectify
+        | K::ActivityReport
+        | K::TaskDo
+        | K::ProgrammeClose
+        | K::WorkOrderDo
+        | K::DoorstepDo
+        | K::MilestoneReach
+        | K::FaultMend
+        | K::AwardReturn => "wait-go-report",
+        K::MeetingKeep => "wait-go-hold",
+        K::MeetingCall | K::MatterTalk | K::MatterDecide | K::LevyAdopt | K::LevyRelief => "wait-go-convene",
+        K::KitEnter | K::BillTake | K::WorksTranscribe => "wait-go-enter",
+        K::Resolve => "wait-go-resolve",
+        K::Certify => "wait-go-upload",
+        K::Post
+        | K::LevyPost
+        | K::DiscloseGeneral
+        | K::DiscloseFinance
+        | K::PanelList
+        | K::ProjectPublish
+        | K::CasePublish
+        | K::TextSend => "wait-go-post",
+        K::PostingCorrect | K::BillMend | K::AccountAnew => "wait-go-correct",
+        K::PostingEnd | K::LevyClose => "wait-go-end",
+        K::LevyCheck
+        | K::BillCheck
+        | K::MonthCheck
+        | K::PollCheck
+        | K::AccountCheck
+        | K::DefectRecheck
+        | K::RectifyRecheck
+        | K::DoorstepLook
+        | K::MilestoneCheck => "wait-go-check",
+        K::LevyReview | K::ProjectReview | K::ClaimReview | K::TextClear | K::StatementLook => "wait-go-review",
+        K::BillApprove
+        | K::ProjectApprove
+        | K::ClaimDecide
+        | K::ClaimApprove
+        | K::RemovalDecide
+        | K::TenderChoose
+        | K::ConventionAdopt
+        | K::ResponsibilityFill => "wait-go-decide",
+        K::BillWitness | K::TenderSign | K::LevySign => "wait-go-sign",
+        K::BillPay => "wait-go-pay",
+        K::MonthClose | K::AccountWrite | K::ClaimSettle => "wait-go-settle",
+        K::PollCount | K::SurveyCount => "wait-go-count",
+        K::PollLot | K::PanelDraw => "wait-go-draw",
+        K::LevyStart | K::ProjectBegin | K::MatterBuild | K::MatterManage | K::MatterEvaluate | K::MatterShare => {
+            "wait-go-begin"
+        }
+        K::ProjectAccept => "wait-go-accept",
+        K::InspectionDue => "wait-go-inspect",
+        K::TermRenew | K::ConventionEnd => "wait-go-renew",
+        K::MeetingCome | K::ActivityCome | K::PostingObject | K::AccountObject | K::AnnouncementRead | K::Sweep => {
+            "wait-go-see"
+        }
     })
 }

@@ -7,7 +7,7 @@ use super::handler::{ErrorResponse, error_to_response};
 use super::layout::{append_submitted_text_if_missing, render_error};
 use super::origin::{self, RequestOrigin};
 use super::page_cache::{CacheKey, PageCache};
-use super::route::{CacheablePaths, HistoryRestorableMarker, add_security_headers, apply_if_none_match};
+use super::route::{HistoryRestorableMarker, RouteTable, add_security_headers, apply_if_none_match};
 use super::session::{self, SignedInUser};
 use super::submitted_form::SubmittedForm;
 use app::opaque_arc::OpaqueArc;
@@ -94,6 +94,7 @@ pub struct RequestContext {
     pub path: String,
     /// The matched route pattern, with `{name}` placeholders.
     pub route: String,
+    pub(crate) menu_entry: super::MenuEntry,
     /// Path and query, for links back to this page.
     pub here: String,
     pub signed: Option<Arc<SignedInUser>>,
@@ -417,7 +418,7 @@ fn axum_rejection_to_error(response: &Response) -> Option<Error> {
 
 /// The outermost middleware, through which every request and response passes.
 pub(super) async fn request_middleware(
-    State((app, kept)): State<(App, CacheablePaths)>,
+    State((app, routes)): State<(App, Arc<RouteTable>)>,
     request: Request,
     next: Next,
 ) -> Response {
@@ -429,7 +430,7 @@ pub(super) async fn request_middleware(
     let outbox = request.headers().get(super::outbox::OUTBOX_HEADER).filter(|_| method == "POST").cloned();
     let (request, unread) = super::unread_body::track_unread_body(request);
     let mut county = None;
-    let mut response = handle_request(&app, &kept, request, next, &mut county).await;
+    let mut response = handle_request(&app, &routes, request, next, &mut county).await;
     unread.drain().await;
     if let Some(has) = has {
         apply_if_none_match(&has, &mut response);
@@ -452,7 +453,7 @@ pub(super) async fn request_middleware(
 /// Builds the request context, runs the handler, and renders any error in the user's language.
 async fn handle_request(
     app: &App,
-    kept: &CacheablePaths,
+    routes: &RouteTable,
     mut request: Request,
     next: Next,
     reached: &mut Option<CountyId>,
@@ -527,7 +528,7 @@ async fn handle_request(
     };
     // Read the database's data version before anything else, so that a write during rendering makes the cached page
     // stale at once.
-    let may_be_kept = matches!(loaded, Ok(None)) && method == Method::GET && kept.0.contains(route.as_str());
+    let may_be_kept = matches!(loaded, Ok(None)) && method == Method::GET && routes.cacheable.contains(route.as_str());
     let stamp = if may_be_kept { app.db().data_version().await } else { None };
     let keep = stamp.map(|stamp| (CacheKey::new(&county, &notices, today, &here, headers), stamp));
     if let Some((key, stamp)) = &keep {
@@ -549,6 +550,7 @@ async fn handle_request(
         here,
         path: path.clone(),
         route: route.clone(),
+        menu_entry: routes.menu_entries.get(route.as_str()).copied().unwrap_or(super::MenuEntry::Help),
         signed: None,
         client: origin::hash_ip_to_rate_limit_bucket(&app.setup().secret, &client),
         request_id: request_id.clone(),
@@ -624,6 +626,8 @@ async fn handle_request(
     } else if response.status().is_success() {
         // A POST can also return personal data: a form preview, or the data pack of the offline meeting app (kit).
         access_log::log_access_for_redisplayed_form(&ctx, &route);
+    } else if !reads {
+        super::next_task::remember_saved_form(&ctx, &mut response);
     }
     if ctx.signed.is_none() && reads && response.extensions().get::<HistoryRestorableMarker>().is_some() {
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));

@@ -7,7 +7,7 @@ use super::form_state::{
 use super::handler::{PageHandler, ResponseFuture, error_to_response};
 use super::page_cache::CacheableResponseMarker;
 use super::request_context::{RequestContext, RouteDeclaredAction, request_middleware};
-use super::{factor_guard, plain_http, retired_routes};
+use super::{MenuEntry, factor_guard, plain_http, retired_routes};
 use app::{App, Error};
 use axum::Router;
 use axum::extract::{DefaultBodyLimit, FromRequest, Request, State};
@@ -16,7 +16,7 @@ use axum::middleware::Next;
 use axum::response::Response;
 use axum::routing::{MethodFilter, MethodRouter, on};
 use civic::people::standing::Action;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
 use tower_http::catch_panic::CatchPanicLayer;
@@ -34,6 +34,8 @@ pub struct Route {
     pub path: &'static str,
     /// The action that the user must be authorised for.
     pub action: Action,
+    /// `None` for a POST route, which takes the entry of the nearest page.
+    pub menu_entry: Option<MenuEntry>,
     handler: MethodRouter<App>,
     keepable: bool,
 }
@@ -41,17 +43,36 @@ pub struct Route {
 /// A type-erased handler, so that the code that calls it is compiled once and not for each handler.
 pub(super) type ErasedHandler = Arc<dyn Fn(Request, App) -> ResponseFuture + Send + Sync>;
 
-/// The paths of the routes whose pages may be cached.
-#[derive(Clone)]
-pub(super) struct CacheablePaths(pub(super) Arc<HashSet<&'static str>>);
+/// What the middleware knows about each path pattern before a handler runs.
+pub(super) struct RouteTable {
+    pub(super) cacheable: HashSet<&'static str>,
+    pub(super) menu_entries: HashMap<&'static str, MenuEntry>,
+}
+
+impl RouteTable {
+    fn new(routes: &[Route]) -> Self {
+        let pages: HashMap<_, _> = routes.iter().filter_map(|route| Some((route.path, route.menu_entry?))).collect();
+        let find_nearest_entry = |path: &str| {
+            let mut parents = std::iter::successors(Some(path), |path| Some(path.rsplit_once('/')?.0));
+            parents.find_map(|parent| pages.get(parent).copied())
+        };
+        Self {
+            cacheable: routes.iter().filter(|route| route.keepable).map(|route| route.path).collect(),
+            menu_entries: routes
+                .iter()
+                .filter_map(|route| Some((route.path, find_nearest_entry(route.path)?)))
+                .collect(),
+        }
+    }
+}
 
 impl Route {
     /// Declares a GET route.
-    pub fn get<H, T>(path: &'static str, action: Action, handler: H) -> Self
+    pub fn get<H, T>(path: &'static str, action: Action, entry: MenuEntry, handler: H) -> Self
     where
         H: PageHandler<T>,
     {
-        Self::new(Method::GET, MethodFilter::GET, path, action, handler)
+        Self { menu_entry: Some(entry), ..Self::new(Method::GET, MethodFilter::GET, path, action, handler) }
     }
     /// Declares a POST route.
     pub fn post<H, T>(path: &'static str, action: Action, handler: H) -> Self
@@ -100,7 +121,7 @@ impl Route {
             super::errand::run_with_delegated_task_guard((action, path), own, request, app).await
         });
         let handler = handler.layer(axum::Extension(RouteDeclaredAction(action)));
-        Self { method, path, action, handler, keepable: false }
+        Self { method, path, action, menu_entry: None, handler, keepable: false }
     }
     /// Allows file uploads (photos, voice notes, tables). Other routes refuse a body above the limit for text forms.
     #[must_use]
@@ -163,8 +184,7 @@ pub fn assemble_router(app: App, routes: Vec<Route>) -> Router {
 
 /// Like `assemble_router`, with another request timeout, for a test that cannot wait for minutes.
 pub fn assemble_router_with_timeout(app: App, routes: Vec<Route>, patience: Duration) -> Router {
-    let kept = routes.iter().filter(|route| route.keepable).map(|route| route.path).collect();
-    let kept = CacheablePaths(Arc::new(kept));
+    let table = Arc::new(RouteTable::new(&routes));
     // Do not compress PDFs and audio, because viewers and players need the `Content-Length` that on-the-fly
     // compression removes.
     let compressed = DefaultPredicate::new()
@@ -183,7 +203,7 @@ pub fn assemble_router_with_timeout(app: App, routes: Vec<Route>, patience: Dura
             error_to_response(Error::Internal("a handler panicked".to_owned()))
         }))
         // Each layer is cloned with everything below it for every request, so keep the layers few.
-        .layer(axum::middleware::from_fn_with_state((app.clone(), kept), request_middleware))
+        .layer(axum::middleware::from_fn_with_state((app.clone(), table), request_middleware))
         .layer(CompressionLayer::new().compress_when(compressed))
         .with_state(app)
 }

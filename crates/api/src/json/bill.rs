@@ -12,12 +12,12 @@ use civic::id::BillId;
 use civic::people::standing::{Action, Visibility};
 use civic::token::StrEnum;
 use web::parts::cashbook::load_authorised_cashbook;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/cashbooks/{id}/bills", Action::ReadPublic, bills).with_page_caching(),
-        Route::get("/api/v1/bills/{id}", Action::ReadPublic, one_bill).with_page_caching(),
+        Route::get("/api/v1/cashbooks/{id}/bills", Action::ReadPublic, MenuEntry::Record, bills).with_page_caching(),
+        Route::get("/api/v1/bills/{id}", Action::ReadPublic, MenuEntry::Record, one_bill).with_page_caching(),
     ]
 }
 

@@ -35,17 +35,19 @@ use store::build::{acceptance, claim, final_account, project, works};
 use store::decide::objection;
 use store::people::place;
 use web::parts::project::{ProjectData, load_project_data, parse_project_id};
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/projects", Action::ReadPublic, projects).with_page_caching(),
-        Route::get("/api/v1/projects/{id}", Action::ReadPublic, one_project).with_page_caching(),
-        Route::get("/api/v1/projects/{id}/book", Action::ReadPublic, book).with_page_caching(),
-        Route::get("/api/v1/projects/{id}/works", Action::ReadPublic, diary).with_page_caching(),
-        Route::get("/api/v1/projects/{id}/acceptances", Action::ReadPublic, acceptances).with_page_caching(),
-        Route::get("/api/v1/projects/{id}/claims", Action::ReadPublic, claims).with_page_caching(),
-        Route::get("/api/v1/projects/{id}/accounts", Action::ReadPublic, accounts).with_page_caching(),
+        Route::get("/api/v1/projects", Action::ReadPublic, MenuEntry::Record, projects).with_page_caching(),
+        Route::get("/api/v1/projects/{id}", Action::ReadPublic, MenuEntry::Record, one_project).with_page_caching(),
+        Route::get("/api/v1/projects/{id}/book", Action::ReadPublic, MenuEntry::Record, book).with_page_caching(),
+        Route::get("/api/v1/projects/{id}/works", Action::ReadPublic, MenuEntry::Record, diary).with_page_caching(),
+        Route::get("/api/v1/projects/{id}/acceptances", Action::ReadPublic, MenuEntry::Record, acceptances)
+            .with_page_caching(),
+        Route::get("/api/v1/projects/{id}/claims", Action::ReadPublic, MenuEntry::Record, claims).with_page_caching(),
+        Route::get("/api/v1/projects/{id}/accounts", Action::ReadPublic, MenuEntry::Record, accounts)
+            .with_page_caching(),
     ]
 }
 

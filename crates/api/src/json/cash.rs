@@ -18,14 +18,15 @@ use store::RowWithExtraColumn;
 use store::cash::movement::{self, MovementFilter};
 use store::cash::{balance, cashbook, purse, till};
 use web::parts::cashbook::load_authorised_cashbook;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/cashbooks", Action::ReadPublic, cashbooks).with_page_caching(),
-        Route::get("/api/v1/cashbooks/{id}", Action::ReadPublic, one_cashbook).with_page_caching(),
-        Route::get("/api/v1/cashbooks/{id}/movements", Action::ReadPublic, movements).with_page_caching(),
-        Route::get("/api/v1/movements/{id}", Action::ReadPublic, one_movement).with_page_caching(),
+        Route::get("/api/v1/cashbooks", Action::ReadPublic, MenuEntry::Record, cashbooks).with_page_caching(),
+        Route::get("/api/v1/cashbooks/{id}", Action::ReadPublic, MenuEntry::Record, one_cashbook).with_page_caching(),
+        Route::get("/api/v1/cashbooks/{id}/movements", Action::ReadPublic, MenuEntry::Record, movements)
+            .with_page_caching(),
+        Route::get("/api/v1/movements/{id}", Action::ReadPublic, MenuEntry::Record, one_movement).with_page_caching(),
     ]
 }
 

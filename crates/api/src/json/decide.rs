@@ -37,16 +37,17 @@ use store::people::place;
 use store::share::case;
 use web::parts::matter::load_timeline;
 use web::parts::resolution::load_resolution_data;
-use web::{FormState, RequestContext, Route, redirect_see_other};
+use web::{FormState, MenuEntry, RequestContext, Route, redirect_see_other};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/matters", Action::ReadPublic, matters).with_page_caching(),
-        Route::get("/api/v1/matters/{number}", Action::ReadPublic, one_matter).with_page_caching(),
-        Route::get("/api/v1/resolutions", Action::ReadPublic, resolutions).with_page_caching(),
-        Route::get("/api/v1/resolutions/{id}", Action::ReadPublic, one_resolution).with_page_caching(),
-        Route::get("/api/v1/postings", Action::ReadPublic, postings).with_page_caching(),
-        Route::get("/api/v1/postings/{id}", Action::ReadPublic, one_posting).with_page_caching(),
+        Route::get("/api/v1/matters", Action::ReadPublic, MenuEntry::Record, matters).with_page_caching(),
+        Route::get("/api/v1/matters/{number}", Action::ReadPublic, MenuEntry::Record, one_matter).with_page_caching(),
+        Route::get("/api/v1/resolutions", Action::ReadPublic, MenuEntry::Record, resolutions).with_page_caching(),
+        Route::get("/api/v1/resolutions/{id}", Action::ReadPublic, MenuEntry::Record, one_resolution)
+            .with_page_caching(),
+        Route::get("/api/v1/postings", Action::ReadPublic, MenuEntry::Record, postings).with_page_caching(),
+        Route::get("/api/v1/postings/{id}", Action::ReadPublic, MenuEntry::Record, one_posting).with_page_caching(),
     ]
 }
 
@@ -365,7 +366,13 @@ pub(crate) async fn one_posting(ctx: RequestContext, Path(id): Path<String>) -> 
             let (changes, objections) =
                 (correction::list_by_posting(tx, id)?, objection::list_by_target(tx, ObjectionTarget::Posting(id))?);
             Ok((
-                posting::ListedPosting { posting: one, title: about.title, number, place_name },
+                posting::ListedPosting {
+                    void: tx.get(one.resolution)?.state == civic::decide::resolution::ResolutionState::Void,
+                    posting: one,
+                    title: about.title,
+                    number,
+                    place_name,
+                },
                 path,
                 changes,
                 objections,

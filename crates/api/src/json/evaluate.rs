@@ -15,12 +15,13 @@ use civic::small_counts;
 use civic::token::StrEnum;
 use store::lifecycle::matter;
 use store::people::place;
-use web::{RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/surveys/{id}", Action::ReadPublic, one_survey).with_page_caching(),
-        Route::get("/api/v1/rectifications/{id}", Action::ReadPublic, one_rectification).with_page_caching(),
+        Route::get("/api/v1/surveys/{id}", Action::ReadPublic, MenuEntry::Record, one_survey).with_page_caching(),
+        Route::get("/api/v1/rectifications/{id}", Action::ReadPublic, MenuEntry::Record, one_rectification)
+            .with_page_caching(),
     ]
 }
 

@@ -23,18 +23,21 @@ use civic::token::StrEnum;
 use store::Tx;
 use store::manage::{convention, facility, roster};
 use store::people::place;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 /// Maximum number of roster shifts (turns) in one response. No roster has more upcoming shifts.
 const SHIFTS_PER_RESPONSE_MAX: u32 = 120;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/facilities", Action::ReadPublic, facilities).with_page_caching(),
-        Route::get("/api/v1/facilities/{number}", Action::ReadPublic, one_facility).with_page_caching(),
-        Route::get("/api/v1/facilities/{number}/conventions", Action::ReadPublic, conventions).with_page_caching(),
-        Route::get("/api/v1/facilities/{number}/rosters", Action::ReadPublic, rosters).with_page_caching(),
-        Route::get("/api/v1/rosters/{id}", Action::ReadPublic, one_roster).with_page_caching(),
+        Route::get("/api/v1/facilities", Action::ReadPublic, MenuEntry::Record, facilities).with_page_caching(),
+        Route::get("/api/v1/facilities/{number}", Action::ReadPublic, MenuEntry::Record, one_facility)
+            .with_page_caching(),
+        Route::get("/api/v1/facilities/{number}/conventions", Action::ReadPublic, MenuEntry::Record, conventions)
+            .with_page_caching(),
+        Route::get("/api/v1/facilities/{number}/rosters", Action::ReadPublic, MenuEntry::Record, rosters)
+            .with_page_caching(),
+        Route::get("/api/v1/rosters/{id}", Action::ReadPublic, MenuEntry::Record, one_roster).with_page_caching(),
     ]
 }
 

@@ -28,12 +28,12 @@ use store::decide::meeting::{self, UpcomingOrPastFilter};
 use store::decide::{convocation, motion, motion_count, point};
 use store::lifecycle::matter::PlaceListScope;
 use store::people::place;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/meetings", Action::ReadPublic, meetings).with_page_caching(),
-        Route::get("/api/v1/meetings/{id}", Action::ReadPublic, one_meeting).with_page_caching(),
+        Route::get("/api/v1/meetings", Action::ReadPublic, MenuEntry::Record, meetings).with_page_caching(),
+        Route::get("/api/v1/meetings/{id}", Action::ReadPublic, MenuEntry::Record, one_meeting).with_page_caching(),
     ]
 }
 

@@ -39,13 +39,15 @@ use store::Tx;
 use store::lifecycle::matter;
 use store::people::place;
 use store::programme::evidence::ResolvedEvidence;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 /// Page size of a list.
 const PAGE_ITEMS_MAX: u32 = 50;
 
 pub(super) fn routes() -> Vec<Route> {
-    let mut routes = vec![Route::get("/api/v1/openapi.json", Action::ReadPublic, show_openapi).with_page_caching()];
+    let mut routes = vec![
+        Route::get("/api/v1/openapi.json", Action::ReadPublic, MenuEntry::Record, show_openapi).with_page_caching(),
+    ];
     routes.extend(people::routes());
     routes.extend(responsibility::routes());
     routes.extend(decide::routes());

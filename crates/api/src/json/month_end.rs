@@ -21,13 +21,15 @@ use store::cash::month_end;
 use store::cash::month_end::sheet::{CorrectionRow, MonthlyReportLine};
 use store::programme::question;
 use web::parts::cashbook::load_authorised_cashbook;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/cashbooks/{id}/months", Action::ReadPublic, months).with_page_caching(),
-        Route::get("/api/v1/month-ends/{id}/sheet", Action::ReadPublic, one_sheet).with_page_caching(),
-        Route::get("/api/v1/movements/{id}/questions", Action::ReadPublic, line_questions).with_page_caching(),
+        Route::get("/api/v1/cashbooks/{id}/months", Action::ReadPublic, MenuEntry::Record, months).with_page_caching(),
+        Route::get("/api/v1/month-ends/{id}/sheet", Action::ReadPublic, MenuEntry::Record, one_sheet)
+            .with_page_caching(),
+        Route::get("/api/v1/movements/{id}/questions", Action::ReadPublic, MenuEntry::Record, line_questions)
+            .with_page_caching(),
     ]
 }
 

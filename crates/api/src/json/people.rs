@@ -19,20 +19,22 @@ use civic::token::StrEnum;
 use store::people::{activity, organisation, place, practice_base};
 use store::programme::evidence;
 use web::parts::place::EntityWithPlace;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 /// Maximum number of child places in one response.
 const CHILD_PLACES_MAX: u32 = 2_000;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/places", Action::ReadPublic, county).with_page_caching(),
-        Route::get("/api/v1/places/{code}", Action::ReadPublic, one_place).with_page_caching(),
-        Route::get("/api/v1/organisations", Action::ReadPublic, organisations).with_page_caching(),
-        Route::get("/api/v1/organisations/{id}", Action::ReadPublic, one_organisation).with_page_caching(),
-        Route::get("/api/v1/organisations/{id}/activities", Action::ReadPublic, activities).with_page_caching(),
-        Route::get("/api/v1/bases", Action::ReadPublic, bases).with_page_caching(),
-        Route::get("/api/v1/bases/{id}", Action::ReadPublic, one_base).with_page_caching(),
+        Route::get("/api/v1/places", Action::ReadPublic, MenuEntry::Record, county).with_page_caching(),
+        Route::get("/api/v1/places/{code}", Action::ReadPublic, MenuEntry::Record, one_place).with_page_caching(),
+        Route::get("/api/v1/organisations", Action::ReadPublic, MenuEntry::Record, organisations).with_page_caching(),
+        Route::get("/api/v1/organisations/{id}", Action::ReadPublic, MenuEntry::Record, one_organisation)
+            .with_page_caching(),
+        Route::get("/api/v1/organisations/{id}/activities", Action::ReadPublic, MenuEntry::Record, activities)
+            .with_page_caching(),
+        Route::get("/api/v1/bases", Action::ReadPublic, MenuEntry::Record, bases).with_page_caching(),
+        Route::get("/api/v1/bases/{id}", Action::ReadPublic, MenuEntry::Record, one_base).with_page_caching(),
     ]
 }
 

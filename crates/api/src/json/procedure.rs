@@ -21,13 +21,14 @@ use store::RowWithExtraColumn;
 use web::parts::doorstep::load_household_works;
 use web::parts::procedure::load_procedure_data;
 use web::parts::project::parse_project_id;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/projects/{id}/procedure", Action::ReadPublic, procedure).with_page_caching(),
-        Route::get("/api/v1/doorstep", Action::ReadPublic, doorstep_jobs).with_page_caching(),
-        Route::get("/api/v1/doorstep/{id}", Action::ReadPublic, doorstep_job).with_page_caching(),
+        Route::get("/api/v1/projects/{id}/procedure", Action::ReadPublic, MenuEntry::Record, procedure)
+            .with_page_caching(),
+        Route::get("/api/v1/doorstep", Action::ReadPublic, MenuEntry::Record, doorstep_jobs).with_page_caching(),
+        Route::get("/api/v1/doorstep/{id}", Action::ReadPublic, MenuEntry::Record, doorstep_job).with_page_caching(),
     ]
 }
 

@@ -25,16 +25,18 @@ use store::programme::announcement::{self, CurrentOrPastFilter};
 use store::programme::evidence::{self, ResolvedEvidence};
 use store::programme::{disclosure, programme, question, work_plan};
 use web::parts::place::EntityWithPlace;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/programmes", Action::ReadPublic, programmes).with_page_caching(),
-        Route::get("/api/v1/programmes/{id}", Action::ReadPublic, one_programme).with_page_caching(),
-        Route::get("/api/v1/announcements", Action::ReadPublic, announcements).with_page_caching(),
-        Route::get("/api/v1/announcements/{id}", Action::ReadPublic, one_announcement).with_page_caching(),
-        Route::get("/api/v1/announcements/{id}/questions", Action::ReadPublic, questions).with_page_caching(),
-        Route::get("/api/v1/disclosures", Action::ReadPublic, disclosures).with_page_caching(),
+        Route::get("/api/v1/programmes", Action::ReadPublic, MenuEntry::Record, programmes).with_page_caching(),
+        Route::get("/api/v1/programmes/{id}", Action::ReadPublic, MenuEntry::Record, one_programme).with_page_caching(),
+        Route::get("/api/v1/announcements", Action::ReadPublic, MenuEntry::Record, announcements).with_page_caching(),
+        Route::get("/api/v1/announcements/{id}", Action::ReadPublic, MenuEntry::Record, one_announcement)
+            .with_page_caching(),
+        Route::get("/api/v1/announcements/{id}/questions", Action::ReadPublic, MenuEntry::Record, questions)
+            .with_page_caching(),
+        Route::get("/api/v1/disclosures", Action::ReadPublic, MenuEntry::Record, disclosures).with_page_caching(),
     ]
 }
 

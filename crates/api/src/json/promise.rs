@@ -18,12 +18,12 @@ use store::RowWithExtraColumn;
 use store::decide::promise::list::{self, ListedPromise, PromiseCursor, PromiseListSection};
 use store::lifecycle::matter::PlaceListScope;
 use web::parts::promise::load_authorised_promise;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/promises", Action::ReadPublic, promises).with_page_caching(),
-        Route::get("/api/v1/promises/{id}", Action::ReadPublic, one_promise).with_page_caching(),
+        Route::get("/api/v1/promises", Action::ReadPublic, MenuEntry::Record, promises).with_page_caching(),
+        Route::get("/api/v1/promises/{id}", Action::ReadPublic, MenuEntry::Record, one_promise).with_page_caching(),
     ]
 }
 

@@ -11,10 +11,10 @@ use civic::token::StrEnum;
 use store::lifecycle::matter::PlaceListScope;
 use store::search::{SearchHit, list_latest};
 use web::parts::search_hit;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
-    vec![Route::get("/api/v1/public", Action::ReadPublic, everything).with_page_caching()]
+    vec![Route::get("/api/v1/public", Action::ReadPublic, MenuEntry::Record, everything).with_page_caching()]
 }
 
 /// Everything public in a place, latest day first.

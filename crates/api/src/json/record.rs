@@ -6,10 +6,10 @@ use app::Result;
 use axum::response::Response;
 use civic::people::standing::{Action, Visibility};
 use store::record::export;
-use web::{RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
-    vec![Route::get("/api/v1/record", Action::ReadPublic, head).with_page_caching()]
+    vec![Route::get("/api/v1/record", Action::ReadPublic, MenuEntry::Record, head).with_page_caching()]
 }
 
 /// How far the record was sealed when this week began, with that seal: what anybody can keep, to compare with later.

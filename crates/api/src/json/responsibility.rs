@@ -14,12 +14,13 @@ use civic::time::Day;
 use civic::token::StrEnum;
 use store::people::responsibility::{self, ResponsibilityWithSubject};
 use web::parts::responsibility::subject::{SubjectWithResponsibilities, load_subject_by_key, matrix_url};
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/matrix/{kind}/{key}", Action::ReadPublic, matrix).with_page_caching(),
-        Route::get("/api/v1/organisations/{id}/responsibilities", Action::ReadPublic, answers_for).with_page_caching(),
+        Route::get("/api/v1/matrix/{kind}/{key}", Action::ReadPublic, MenuEntry::Record, matrix).with_page_caching(),
+        Route::get("/api/v1/organisations/{id}/responsibilities", Action::ReadPublic, MenuEntry::Record, answers_for)
+            .with_page_caching(),
     ]
 }
 

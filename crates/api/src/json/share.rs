@@ -18,15 +18,15 @@ use civic::token::StrEnum;
 use store::lifecycle::matter::{self, PlaceListScope};
 use store::people::place;
 use store::share::case;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 /// Maximum length of the search text.
 const SEARCH_QUERY_CHARS_MAX: usize = 40;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/cases", Action::ReadPublic, cases).with_page_caching(),
-        Route::get("/api/v1/cases/{id}", Action::ReadPublic, one_case).with_page_caching(),
+        Route::get("/api/v1/cases", Action::ReadPublic, MenuEntry::Record, cases).with_page_caching(),
+        Route::get("/api/v1/cases/{id}", Action::ReadPublic, MenuEntry::Record, one_case).with_page_caching(),
     ]
 }
 

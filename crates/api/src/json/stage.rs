@@ -20,12 +20,12 @@ use store::effect::load_matter_progress;
 use store::lifecycle::matter;
 use store::people::place;
 use store::stage::{self, WaiverFilter, WaiverListRow};
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/matters/{number}/gates", Action::ReadPublic, gates).with_page_caching(),
-        Route::get("/api/v1/waivers", Action::ReadPublic, waivers).with_page_caching(),
+        Route::get("/api/v1/matters/{number}/gates", Action::ReadPublic, MenuEntry::Record, gates).with_page_caching(),
+        Route::get("/api/v1/waivers", Action::ReadPublic, MenuEntry::Record, waivers).with_page_caching(),
     ]
 }
 

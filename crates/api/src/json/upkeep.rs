@@ -18,13 +18,16 @@ use store::RowWithExtraColumn;
 use store::build::milestone::{self, MilestoneDetails};
 use store::manage::{bookable, booking, inspection_plan, roster, upkeep_account, work_order};
 use web::parts::upkeep::{AccountingYear, ENDED_WORK_ORDERS_MAX};
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/api/v1/projects/{id}/milestones", Action::ReadPublic, milestones).with_page_caching(),
-        Route::get("/api/v1/facilities/{number}/upkeep", Action::ReadPublic, upkeep).with_page_caching(),
-        Route::get("/api/v1/facilities/{number}/bookables", Action::ReadPublic, bookables).with_page_caching(),
+        Route::get("/api/v1/projects/{id}/milestones", Action::ReadPublic, MenuEntry::Record, milestones)
+            .with_page_caching(),
+        Route::get("/api/v1/facilities/{number}/upkeep", Action::ReadPublic, MenuEntry::Record, upkeep)
+            .with_page_caching(),
+        Route::get("/api/v1/facilities/{number}/bookables", Action::ReadPublic, MenuEntry::Record, bookables)
+            .with_page_caching(),
     ]
 }
 

@@ -96,3 +96,4 @@ work-kind-removal_decide = Decide whether words come down
 wording-second-reader-text = The village is collecting money. Meanwhile a second person reads every announcement that may concern signing, paying or a household, so that nobody is singled out. Nothing is wrong with yours. Once it is read, your work list lets you publish it.
 wording-second-reader-go = Send it to be read
 clearance-read-fine = I have read it; it may be published
+wording-second-reader-unsaved = The announcement is saved only when you press the button below.

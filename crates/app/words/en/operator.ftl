@@ -1,5 +1,4 @@
 # How the installation runs, for whoever keeps the county's machines
-nav-operator = Running
 operator-title = How it runs
 operator-now = Now
 operator-waiting = Jobs that wait

@@ -1,8 +1,4 @@
 place-near = Near me
-place-meta = { $name }, { $n } { $n ->
-    [one] public matter
-   *[other] public matters
-}
 place-month = { $n ->
     [1] Jan
     [2] Feb
@@ -17,11 +13,9 @@ place-month = { $n ->
     [11] Nov
    *[12] Dec
 }
-place-raise = Report something
+place-raise = Say something
 place-talking = Under discussion
-place-talking-none = Nothing right now. Is something wrong? Report it.
 place-settled = Decided
-place-say = I want to say something
 place-act-none = Nothing is waiting for you.
 place-changes = Changing in { $name }
 place-sign-in = Sign in to take part
@@ -29,8 +23,8 @@ place-sign-in-how = No account? Ask a grid worker or the committee.
 agenda-today = Today
 agenda-tomorrow = Tomorrow
 agenda-later = Later
-agenda-open = Open
-agenda-open-label = Open to anybody who likes
+agenda-open = Optional
+agenda-open-label = Optional: come if you like
 agenda-owed = Owed
 agenda-owed-label = Owed by the village
 agenda-owes = owed by: { $who }
@@ -50,13 +44,9 @@ week-ask = Ask the committee or a grid worker
 week-scan = Scan the code for the latest
 week-qr = QR code of this place's home page
 week-replace = Replace this sheet on { $day }
-place-meeting-none = No day is set for the next meeting.
 place-first = Nobody has reported anything yet
 place-first-text = Small things near home count too: roads, ditches, lights, water, a place for children to play. The committee answers.
-place-first-raise = Report the first thing
 place-first-helper = If you would rather not write on a phone, tell a grid worker or hand in a note.
-place-ways = In { $name }
-place-all-matters = See all matters
 place-townships = Choose your township
 place-villages = Choose your village or community
 place-hamlets = Choose your hamlet
@@ -122,3 +112,12 @@ office-phone-hint = Everybody can read it. Include the area code. A second perso
 office-phone-none = No number yet
 office-phone-go = Save
 refusal-place-no-phone = Enter one telephone number, such as 0715-6300000
+week-share = Share this week
+place-intro = Here the village decides and acts together. You can read and speak without signing in.
+place-late = { $n } overdue
+place-all-matters = See all matters
+place-signed-in = Hello, { $name }
+place-trend-totals = { $n } in 12 months, { $earlier } in the 12 before
+place-trends = Against its own past
+place-trends-hint = One figure a month; dashed: the year before
+place-stages = Where the open matters stand

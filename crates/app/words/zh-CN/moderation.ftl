@@ -96,3 +96,4 @@ work-kind-removal_decide = 决定撤不撤
 wording-second-reader-text = 村里正在筹钱。这段时间，可能讲到签字、交钱或哪一户的通知，都要另一个人先看，免得有人被点名。不是说您写错了。看过以后，您的待办里会有一条，按一下就发出去。
 wording-second-reader-go = 交给他们看
 clearance-read-fine = 看过了，可以发
+wording-second-reader-unsaved = 通知还没有存上，按了下面的按钮才存。

@@ -1,5 +1,4 @@
 # 系统运行情况，给县里管机器的人看
-nav-operator = 运行
 operator-title = 系统运行情况
 operator-now = 现在
 operator-waiting = 等着办的任务

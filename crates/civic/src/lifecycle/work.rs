@@ -1,7 +1,7 @@
 //! Work lists (staff to-do lists): the tasks due at a place and the staff role responsible for each. They list tasks,
 //! never people, and do not measure anybody's output.
 
-use crate::people::standing::{Action, roles_permitted_for_action};
+use crate::people::standing::Action;
 use crate::str_enum;
 use crate::time::Day;
 
@@ -374,12 +374,6 @@ impl PendingTaskKind {
             | Self::CasePublish => TaskEffectOnMatter::Carries,
             _ => TaskEffectOnMatter::Beside,
         }
-    }
-
-    /// Whether this kind of task is a staff duty, and so appears in work lists.
-    pub fn is_staff_duty(self) -> bool {
-        self == Self::TextSend
-            || (self != Self::Sweep && !roles_permitted_for_action(self.required_permission()).is_empty())
     }
 
     /// Whether this kind of task means that somebody is waiting for an answer.

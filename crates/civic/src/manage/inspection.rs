@@ -92,8 +92,7 @@ impl HasPersonalData for Inspection {
                 "inspection.resident_id",
                 RetentionPeriod::Request,
                 "to show a report to its author",
-            )
-            .visible_to_any_sign_in(),
+            ),
             PersonalDataColumns::for_staff_accounts("inspection.helper_id", "which helper entered a report"),
         ]
     }

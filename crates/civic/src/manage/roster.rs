@@ -531,6 +531,7 @@ impl Waits for RosterShift {
         .with_page(self.roster)
         .with_title(&roster.title)
         .with_detail(&self.task)
+        .with_pending_since_day(self.from)
         .with_first_shown_day(self.from.plus_days(-DAYS_PER_WEEK))
         .into_vec_if(self.state == ShiftState::Open && roster.open)
     }

@@ -58,6 +58,7 @@ str_enum! {
         LevySignedOnline = "levy_signed_online",
         /// The resident was taken off the roll, or moved to another household.
         RollChanged = "roll_changed",
+        RollCorrected = "roll_corrected",
         /// The keeper of a meeting noted that the resident agreed to be named as host or volunteer.
         Named = "named",
         /// The township detached a phone that was reported lost.

@@ -73,13 +73,15 @@ pub struct ListedPosting {
     /// The public number of the notice's matter.
     pub number: Option<String>,
     pub place_name: String,
+    /// Whether a recount made the resolution void.
+    pub void: bool,
 }
 
 impl FromRow for ListedPosting {
     const TABLE: &'static str = "posting";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
         let posting = PublicNotice::from_row(row)?;
-        Ok(Self { posting, title: row.get()?, number: row.get()?, place_name: row.get()? })
+        Ok(Self { posting, title: row.get()?, number: row.get()?, place_name: row.get()?, void: row.get()? })
     }
 }
 
@@ -95,9 +97,10 @@ pub fn list_current(
     let (until, id) = after.map_or((String::new(), Uuid::nil()), |(day, id)| (day.to_string(), id.uuid()));
     match PlaceScopeSqlParams::from_scope(within) {
         PlaceScopeSqlParams::Near(village, whole, hamlet) => tx.fetch_all(
-            sql!(PublicNotice, "SELECT {p}, m.title, m.number, l.name
+            sql!(PublicNotice, "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
+                     LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
                  WHERE p.county_id = $1 AND p.village_id = $6 AND ($7 OR p.place_id IN ($6, $8))
                    AND p.until_on >= $2 AND (p.until_on, p.id) > ($3, $4)
                  ORDER BY p.until_on, p.id LIMIT $5"
@@ -105,9 +108,10 @@ pub fn list_current(
             args![today, until, id, rows_max, village, whole, hamlet],
         ),
         PlaceScopeSqlParams::Wide(whole, township) => tx.fetch_all(
-            sql!(PublicNotice, "SELECT {p}, m.title, m.number, l.name
+            sql!(PublicNotice, "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
+                     LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
                  WHERE p.county_id = $1 AND ($6 OR p.township_id = $7) AND p.until_on >= $2 AND (p.until_on, p.id) > ($3, $4)
                  ORDER BY p.until_on, p.id LIMIT $5"
             ),
@@ -130,9 +134,10 @@ pub fn list_ended(
         PlaceScopeSqlParams::Near(village, whole, hamlet) => tx.fetch_all(
             sql!(
                 PublicNotice,
-                "SELECT {p}, m.title, m.number, l.name
+                "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
+                     LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
                  WHERE p.county_id = $1 AND p.village_id = $6 AND ($7 OR p.place_id IN ($6, $8))
                    AND p.until_on < $2 AND (p.until_on, p.id) < ($3, $4)
                  ORDER BY p.until_on DESC, p.id DESC LIMIT $5"
@@ -142,9 +147,10 @@ pub fn list_ended(
         PlaceScopeSqlParams::Wide(true, _) => tx.fetch_all(
             sql!(
                 PublicNotice,
-                "SELECT {p}, m.title, m.number, l.name
+                "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
+                     LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
                  WHERE p.county_id = $1 AND p.until_on < $2 AND (p.until_on, p.id) < ($3, $4)
                  ORDER BY p.until_on DESC, p.id DESC LIMIT $5"
             ),
@@ -153,9 +159,10 @@ pub fn list_ended(
         PlaceScopeSqlParams::Wide(false, township) => tx.fetch_all(
             sql!(
                 PublicNotice,
-                "SELECT {p}, m.title, m.number, l.name
+                "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
+                     LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
                  WHERE p.county_id = $1 AND p.township_id = $6 AND p.until_on < $2 AND (p.until_on, p.id) < ($3, $4)
                  ORDER BY p.until_on DESC, p.id DESC LIMIT $5"
             ),

@@ -1,5 +1,6 @@
 //! Queries shared by all five stages: the matter itself, its photos and the staff task lists.
 
+pub mod consultation;
 pub mod matter;
 mod matter_few;
 pub mod picture;

@@ -24,6 +24,7 @@ pub mod resident;
 pub mod responsibility;
 pub mod roll_import;
 pub mod session;
+pub mod setup;
 pub mod should_build;
 pub mod signed;
 pub mod sound;

@@ -6,6 +6,7 @@ use civic::id::{AccountId, PlaceId, ResidentId};
 use civic::people::account::{AccountKind, AccountState};
 use civic::people::consent::Consent;
 use civic::people::organisation::Organisation;
+use civic::people::place::PlaceCode;
 use civic::people::sign_in::Session;
 use civic::people::standing::{AccessDecision, Action, Appointment, Principal, StaffRole, Visibility, decide_access};
 use civic::time::{Day, Timestamp};
@@ -30,6 +31,8 @@ pub struct SignedInUser {
     /// Whether the account lacks a second factor that the county requires. Until it sets one up, it is treated as
     /// having no appointments and no organisation.
     pub owes_factor: bool,
+    /// Where the user works, or else lives. The menu opens this place's lists.
+    pub own_place: PlaceCode,
 }
 
 impl SignedInUser {
@@ -154,7 +157,10 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
         (None, Some(id)) => (load_own_resident(tx, session.account, id, today)?, None),
         (None, None) => (None, None),
     };
+    let workplace = standings.first().map(|one| one.place).or(organisation.as_ref().map(|one| one.place));
+    let own_place = workplace.or(resident.as_ref().and_then(|one| one.home.first().copied())).unwrap_or(account.place);
     Ok(Some(SignedInUser {
+        own_place: tx.get(own_place)?.code,
         account: session.account,
         session,
         account_kind: account.kind,

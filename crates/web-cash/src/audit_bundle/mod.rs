@@ -5,14 +5,14 @@ mod sample;
 
 use civic::people::standing::Action;
 use civic::record::SealHash;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/audit-bundles", Action::ReadRecord, pages::list_bundles),
+        Route::get("/audit-bundles", Action::ReadRecord, MenuEntry::Record, pages::list_bundles),
         Route::post("/audit-bundles", Action::ReadRecord, pages::create_bundle),
-        Route::get("/audit-bundles/{id}", Action::ReadRecord, pages::download_bundle),
-        Route::get("/sample", Action::ReadPublic, sample::show_sample),
+        Route::get("/audit-bundles/{id}", Action::ReadRecord, MenuEntry::Record, pages::download_bundle),
+        Route::get("/sample", Action::ReadPublic, MenuEntry::Record, sample::show_sample),
     ]
 }
 

@@ -54,7 +54,7 @@ pub(super) async fn list_bills(ctx: RequestContext, Path(id): Path<String>, aske
     let here = filtered_bill_list_url(book, about);
     let joint = if about == BillChargeTarget::Book { '?' } else { '&' };
     Page(BillListPage {
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        v: PageLayout::for_place(&ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
         book: (cashbook_href(book), loaded.name(&w)),
         about: title,
         lines: build_bill_items(&ctx, &path, &bills),

@@ -12,19 +12,19 @@ mod write;
 use civic::cash::bill::BillSubjectKind;
 use civic::people::standing::Action;
 use uuid::Uuid;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/cashbooks/{id}/bills", Action::ReadPublic, list::list_bills),
-        Route::get("/cashbooks/{id}/bills/new", Action::WriteBill, write::show_new_bill_form),
+        Route::get("/cashbooks/{id}/bills", Action::ReadPublic, MenuEntry::Bills, list::list_bills),
+        Route::get("/cashbooks/{id}/bills/new", Action::WriteBill, MenuEntry::Bills, write::show_new_bill_form),
         Route::post("/cashbooks/{id}/bills/new", Action::WriteBill, write::create_bill).with_file_uploads(),
-        Route::get("/cashbooks/{id}/bundles", Action::ReadBill, bundle::list_bundles),
+        Route::get("/cashbooks/{id}/bundles", Action::ReadBill, MenuEntry::Bills, bundle::list_bundles),
         Route::post("/cashbooks/{id}/bundles", Action::KeepCash, bundle::create_handover_batch),
-        Route::get("/cashbooks/{id}/bundles/{n}", Action::ReadBill, bundle::print_handover_batch),
-        Route::get("/bills/{id}", Action::ReadPublic, page::show_bill),
-        Route::get("/bills/{id}/paper/{n}", Action::ReadBill, page::download_attachment),
-        Route::get("/bills/{id}/correct", Action::WriteBill, write::show_rewrite_form),
+        Route::get("/cashbooks/{id}/bundles/{n}", Action::ReadBill, MenuEntry::Bills, bundle::print_handover_batch),
+        Route::get("/bills/{id}", Action::ReadPublic, MenuEntry::Bills, page::show_bill),
+        Route::get("/bills/{id}/paper/{n}", Action::ReadBill, MenuEntry::Bills, page::download_attachment),
+        Route::get("/bills/{id}/correct", Action::WriteBill, MenuEntry::Bills, write::show_rewrite_form),
         Route::post("/bills/{id}/correct", Action::WriteBill, write::rewrite_bill).with_file_uploads(),
         Route::post("/bills/{id}/witness", Action::WitnessBill, steps::sign_as_witness),
         Route::post("/bills/{id}/check", Action::CheckBill, steps::sign_as_checker),

@@ -50,7 +50,7 @@ pub(super) async fn list_cashbooks(ctx: RequestContext, asked: FormState) -> Res
         lines: rows.into_iter().map(item).collect(),
         more,
         open,
-        v: PageLayout::for_place(&ctx, &line),
+        v: PageLayout::for_place(&ctx, &line).with_money_entries(None).await?,
     })
     .render_ok()
 }

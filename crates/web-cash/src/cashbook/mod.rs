@@ -10,23 +10,24 @@ mod open;
 mod page;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/cashbooks", Action::ReadPublic, list::list_cashbooks).with_page_caching(),
-        Route::get("/p/{code}/cashbook", Action::KeepCash, open::show_open_cashbook_form),
+        Route::get("/cashbooks", Action::ReadPublic, MenuEntry::Cash, list::list_cashbooks).with_page_caching(),
+        Route::get("/p/{code}/cashbook", Action::KeepCash, MenuEntry::Cash, open::show_open_cashbook_form),
         Route::post("/p/{code}/cashbook", Action::KeepCash, open::open_cashbook),
-        Route::get("/cashbooks/{id}", Action::ReadPublic, page::show_cashbook).with_page_caching(),
-        Route::get("/cashbooks/{id}/journal", Action::ReadPublic, journal::show_journal).with_page_caching(),
-        Route::get("/cashbooks/{id}/enter", Action::KeepCash, enter::show_movement_form),
+        Route::get("/cashbooks/{id}", Action::ReadPublic, MenuEntry::Cash, page::show_cashbook).with_page_caching(),
+        Route::get("/cashbooks/{id}/journal", Action::ReadPublic, MenuEntry::Cash, journal::show_journal)
+            .with_page_caching(),
+        Route::get("/cashbooks/{id}/enter", Action::KeepCash, MenuEntry::Cash, enter::show_movement_form),
         Route::post("/cashbooks/{id}/enter", Action::KeepCash, enter::create_movement),
-        Route::get("/cashbooks/{id}/keep", Action::KeepCash, manage::show_settings),
+        Route::get("/cashbooks/{id}/keep", Action::KeepCash, MenuEntry::Cash, manage::show_settings),
         Route::post("/cashbooks/{id}/tills", Action::KeepCash, manage::add_till),
         Route::post("/cashbooks/{id}/tills/close", Action::KeepCash, manage::close_till),
         Route::post("/cashbooks/{id}/reporter", Action::KeepCash, manage::set_reporter),
         Route::post("/cashbooks/{id}/projects", Action::KeepCash, manage::add_project_to_cashbook),
-        Route::get("/movements/{id}", Action::ReadPublic, movement::show_movement).with_page_caching(),
+        Route::get("/movements/{id}", Action::ReadPublic, MenuEntry::Cash, movement::show_movement).with_page_caching(),
         Route::post("/movements/{id}/reverse", Action::KeepCash, movement::reverse_movement),
     ]
 }

@@ -251,5 +251,7 @@ pub(super) async fn show_cashbook(ctx: RequestContext, Path(id): Path<String>, a
     let (book, this) = (loaded.book.clone(), Month::from_day(ctx.today));
     let month = parse_month_param(&asked, &book, ctx.today)?.unwrap_or(this);
     let found = ctx.read_transaction(move |tx| load_month_data(tx, &book, month, month == this)).await?;
-    Page(build_book_page(&ctx, &loaded, month, &found)).render_ok()
+    let mut page = build_book_page(&ctx, &loaded, month, &found);
+    page.v = page.v.with_money_entries(Some(loaded.book.id)).await?;
+    Page(page).render_ok()
 }

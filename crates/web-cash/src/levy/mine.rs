@@ -169,6 +169,9 @@ pub(super) async fn sign_or_request_relief(
             // Re-signing with the same opinion keeps the original date, so that a click after the vote cannot make the
             // signature too late to count.
             let before = papers.due.signature.as_ref().filter(|before| before.opinion == opinion);
+            if before.is_none() {
+                app::cash::levy::operations::check_signature_is_not_frozen(uow.tx, &one, &papers.due)?;
+            }
             let on = before.map_or(uow.today, |before| before.on);
             let signature = HouseholdSignature { opinion, how: SignatureSource::Own, on, asked_by: None };
             let signed = papers.due.set_signature(&one, Some(signature), uow.today).refuse()?;

@@ -16,40 +16,50 @@ use app::cash::levy::{LevyWithMatterAndPlace, load_levy_with_matter_and_place};
 use app::{Error, Result};
 use civic::id::LevyId;
 use civic::people::standing::{Action, StaffRole, Visibility};
-use web::{FormState, PageLayout, RequestContext, Route};
+use web::{FormState, MenuEntry, PageLayout, RequestContext, Route};
 
 pub use lists::load_scan_target;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/levies", Action::ReadPublic, pages::list_levies),
-        Route::get("/m/{number}/levies/new", Action::KeepLevy, plan::show_new_plan_form),
+        Route::get("/m/{number}/levies", Action::ReadPublic, MenuEntry::Matters, pages::list_levies),
+        Route::get("/m/{number}/levies/new", Action::KeepLevy, MenuEntry::Matters, plan::show_new_plan_form),
         Route::post("/m/{number}/levies/new", Action::KeepLevy, plan::create_levy),
-        Route::get("/levies/{id}", Action::ReadPublic, pages::show_levy),
-        Route::get("/levies/{id}/sheet", Action::ReadPublic, pages::print_levy_sheet),
-        Route::get("/levies/{id}/edit", Action::KeepLevy, plan::show_edit_plan_form),
+        Route::get("/levies/{id}", Action::ReadPublic, MenuEntry::Levies, pages::show_levy),
+        Route::get("/levies/{id}/sheet", Action::ReadPublic, MenuEntry::Levies, pages::print_levy_sheet),
+        Route::get("/levies/{id}/edit", Action::KeepLevy, MenuEntry::Levies, plan::show_edit_plan_form),
         Route::post("/levies/{id}/edit", Action::KeepLevy, plan::update_plan),
-        Route::get("/levies/{id}/keep", Action::KeepLevy, manage::show_manage_page),
+        Route::get("/levies/{id}/keep", Action::KeepLevy, MenuEntry::Levies, manage::show_manage_page),
         Route::post("/levies/{id}/keep", Action::KeepLevy, manage::advance_levy),
-        Route::get("/levies/{id}/review", Action::ReviewLevy, manage::show_office_form),
+        Route::get("/levies/{id}/review", Action::ReviewLevy, MenuEntry::Levies, manage::show_office_form),
         Route::post("/levies/{id}/review", Action::ReviewLevy, manage::record_office_decision),
-        Route::get("/levies/{id}/approve", Action::ApproveLevy, manage::show_office_form),
+        Route::get("/levies/{id}/approve", Action::ApproveLevy, MenuEntry::Levies, manage::show_office_form),
         Route::post("/levies/{id}/approve", Action::ApproveLevy, manage::record_office_decision),
-        Route::get("/levies/{id}/labourers", Action::KeepLevy, lists::show_labourers),
+        Route::get("/levies/{id}/labourers", Action::KeepLevy, MenuEntry::Levies, lists::show_labourers),
         Route::post("/levies/{id}/labourers", Action::KeepLevy, lists::mark_labourers),
-        Route::get("/levies/{id}/households", Action::AskLevy, lists::list_households),
+        Route::get("/levies/{id}/households", Action::AskLevy, MenuEntry::Levies, lists::list_households),
         Route::post("/levies/{id}/households", Action::AskLevy, lists::enter_signatures),
-        Route::get("/levies/{id}/signatures", Action::AskLevy, lists::print_signature_sheet),
-        Route::get("/levies/{id}/households/{household}", Action::KeepLevy, household::show_household),
+        Route::get("/levies/{id}/signatures", Action::AskLevy, MenuEntry::Levies, lists::print_signature_sheet),
+        Route::get(
+            "/levies/{id}/households/{household}",
+            Action::KeepLevy,
+            MenuEntry::Levies,
+            household::show_household,
+        ),
         Route::post("/levies/{id}/households/{household}", Action::KeepLevy, household::update_household)
             .with_file_uploads(),
-        Route::get("/levies/{id}/signed", Action::CheckLevySignatures, signature_check::list_signatures),
-        Route::get("/levies/{id}/checks", Action::CheckLevy, checks::show_receipt_checks),
+        Route::get(
+            "/levies/{id}/signed",
+            Action::CheckLevySignatures,
+            MenuEntry::Levies,
+            signature_check::list_signatures,
+        ),
+        Route::get("/levies/{id}/checks", Action::CheckLevy, MenuEntry::Levies, checks::show_receipt_checks),
         Route::post("/levies/{id}/checks", Action::CheckLevy, checks::confirm_or_void_receipt),
-        Route::get("/receipts/{id}/photo", Action::ReadRoll, checks::show_receipt_photo),
-        Route::get("/reliefs/{id}/photo", Action::KeepLevy, checks::show_relief_photo),
-        Route::get("/mine/levies", Action::OwnThings, mine::list_own_levies),
-        Route::get("/mine/levies/{id}", Action::OwnThings, mine::show_own_levy),
+        Route::get("/receipts/{id}/photo", Action::ReadRoll, MenuEntry::Levies, checks::show_receipt_photo),
+        Route::get("/reliefs/{id}/photo", Action::KeepLevy, MenuEntry::Levies, checks::show_relief_photo),
+        Route::get("/mine/levies", Action::OwnThings, MenuEntry::Mine, mine::list_own_levies),
+        Route::get("/mine/levies/{id}", Action::OwnThings, MenuEntry::Mine, mine::show_own_levy),
         Route::post("/mine/levies/{id}", Action::OwnThings, mine::sign_or_request_relief),
     ]
 }

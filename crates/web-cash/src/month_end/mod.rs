@@ -17,24 +17,42 @@ use civic::money::Fen;
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::time::Day;
 use store::cash::month_end;
-use web::{RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/cashbooks/{id}/months", Action::ReadPublic, list::list_months).with_page_caching(),
-        Route::get("/month-ends/{id}", Action::ReadCash, page::show_month),
+        Route::get("/cashbooks/{id}/months", Action::ReadPublic, MenuEntry::Months, list::list_months)
+            .with_page_caching(),
+        Route::get("/month-ends/{id}", Action::ReadCash, MenuEntry::Months, page::show_month),
         Route::post("/month-ends/{id}/close", Action::KeepCash, page::close_month),
         Route::post("/month-ends/{id}/check", Action::CheckAccount, page::record_verdict),
-        Route::get("/month-ends/{id}/sheet", Action::ReadPublic, sheet::show_sheet).with_page_caching(),
-        Route::get("/month-ends/{id}/print", Action::ReadPublic, sheet::print_sheet).with_page_caching(),
-        Route::get("/month-ends/{id}/tills/{till}", Action::ReadCash, till::show_account_reconciliation),
+        Route::get("/month-ends/{id}/sheet", Action::ReadPublic, MenuEntry::Months, sheet::show_sheet)
+            .with_page_caching(),
+        Route::get("/month-ends/{id}/print", Action::ReadPublic, MenuEntry::Months, sheet::print_sheet)
+            .with_page_caching(),
+        Route::get(
+            "/month-ends/{id}/tills/{till}",
+            Action::ReadCash,
+            MenuEntry::Months,
+            till::show_account_reconciliation,
+        ),
         Route::post("/month-ends/{id}/tills/{till}/balance", Action::KeepCash, till::save_closing_balance),
         Route::post("/month-ends/{id}/tills/{till}/export", Action::KeepCash, till::import_bank_export)
             .with_table_upload(),
         Route::post("/month-ends/{id}/tills/{till}/drop", Action::KeepCash, till::remove_explained_difference),
-        Route::get("/month-ends/{id}/tills/{till}/name", Action::KeepCash, forms::show_difference_form),
+        Route::get(
+            "/month-ends/{id}/tills/{till}/name",
+            Action::KeepCash,
+            MenuEntry::Months,
+            forms::show_difference_form,
+        ),
         Route::post("/month-ends/{id}/tills/{till}/name", Action::KeepCash, forms::add_difference),
-        Route::get("/month-ends/{id}/tills/{till}/book", Action::KeepCash, forms::show_missing_bank_line_form),
+        Route::get(
+            "/month-ends/{id}/tills/{till}/book",
+            Action::KeepCash,
+            MenuEntry::Months,
+            forms::show_missing_bank_line_form,
+        ),
         Route::post("/month-ends/{id}/tills/{till}/book", Action::KeepCash, forms::book_missing_bank_line),
     ]
 }

@@ -7,16 +7,21 @@ mod pages;
 mod view;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(crate) use check::{check_body_may_decide_agenda, record_authorisations_as_steps};
 pub(crate) use view::explain_whether_body_may_decide;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/body", Action::ReadPublic, pages::show_deciding_body_page),
+        Route::get("/m/{number}/body", Action::ReadPublic, MenuEntry::Matters, pages::show_deciding_body_page),
         Route::post("/m/{number}/body", Action::PrepareTopic, pages::save_deciding_body_answers),
-        Route::get("/p/{code}/authorisations", Action::ReadPublic, authorisation::list_authorisations),
+        Route::get(
+            "/p/{code}/authorisations",
+            Action::ReadPublic,
+            MenuEntry::Meetings,
+            authorisation::list_authorisations,
+        ),
         Route::post("/p/{code}/authorisations", Action::Convene, authorisation::create_authorisation),
         Route::post("/authorisations/{id}/withdraw", Action::Convene, authorisation::withdraw_authorisation),
     ]

@@ -10,19 +10,44 @@ use app::decide::conversation::{ConversationWithStatements, load_conversation};
 use app::{Error, Result};
 use civic::id::ConversationId;
 use civic::people::standing::{Action, StaffRole, Visibility};
-use web::{RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/conversation", Action::KeepConversation, forms::show_conversation_form),
+        Route::get(
+            "/m/{number}/conversation",
+            Action::KeepConversation,
+            MenuEntry::Matters,
+            forms::show_conversation_form,
+        ),
         Route::post("/m/{number}/conversation", Action::KeepConversation, forms::create_conversation),
-        Route::get("/conversations/{id}", Action::ReadPublic, pages::show_conversation),
-        Route::get("/conversations/{id}/result.json", Action::ReadPublic, pages::download_result),
-        Route::get("/conversations/{id}/map.svg", Action::ReadPublic, pages::download_opinion_map),
-        Route::get("/conversations/{id}/answer", Action::JoinConversation, forms::show_answer_form),
+        Route::get("/conversations/{id}", Action::ReadPublic, MenuEntry::Consultations, pages::show_conversation),
+        Route::get(
+            "/conversations/{id}/result.json",
+            Action::ReadPublic,
+            MenuEntry::Consultations,
+            pages::download_result,
+        ),
+        Route::get(
+            "/conversations/{id}/map.svg",
+            Action::ReadPublic,
+            MenuEntry::Consultations,
+            pages::download_opinion_map,
+        ),
+        Route::get(
+            "/conversations/{id}/answer",
+            Action::JoinConversation,
+            MenuEntry::Consultations,
+            forms::show_answer_form,
+        ),
         Route::post("/conversations/{id}/answer", Action::JoinConversation, forms::submit_answers),
         Route::post("/conversations/{id}/statement", Action::JoinConversation, forms::submit_statement),
-        Route::get("/conversations/{id}/keep", Action::KeepConversation, review::show_review_form),
+        Route::get(
+            "/conversations/{id}/keep",
+            Action::KeepConversation,
+            MenuEntry::Consultations,
+            review::show_review_form,
+        ),
         Route::post("/conversations/{id}/look", Action::KeepConversation, review::review_statement),
     ]
 }

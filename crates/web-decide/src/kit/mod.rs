@@ -11,7 +11,7 @@ mod upload;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(crate) use notice::render_recorded_offline_notice;
 
@@ -21,7 +21,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/talks/kit", Action::KeepMeeting, download::issue_kit_for_unscheduled_meeting),
         Route::post("/kit/{kit}/jottings", Action::EnterSite, upload::upload_offline_events),
         Route::post("/kit/{kit}/files/{sha256}", Action::EnterSite, upload::upload_file),
-        Route::get("/meetings/{id}/join", Action::KeepMeeting, join::show_merge_page),
+        Route::get("/meetings/{id}/join", Action::KeepMeeting, MenuEntry::Meetings, join::show_merge_page),
         Route::post("/meetings/{id}/join", Action::KeepMeeting, join::save_merged_meeting),
         Route::post("/meetings/{id}/lost", Action::KeepMeeting, join::report_phone_lost),
         Route::post("/meetings/{id}/lifebelt", Action::KeepMeeting, join::upload_phone_backup_file).with_file_uploads(),

@@ -15,7 +15,7 @@ use civic::people::standing::Action;
 use civic::record::AuditVerb;
 use store::decide::annex;
 use store::files::{self, FileKind};
-use web::{FormState, RequestContext, Route, idempotent_write, save_photos, serve_private_photo};
+use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write, save_photos, serve_private_photo};
 
 const PHOTOS_PER_FORM_MAX: usize = 6;
 
@@ -24,7 +24,7 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/meetings/{id}/observer", Action::KeepMeeting, add_observer),
         Route::post("/meetings/{id}/dissenter", Action::KeepMeeting, add_dissenter),
         Route::post("/meetings/{id}/signed-paper", Action::KeepMeeting, upload_signed_paper).with_file_uploads(),
-        Route::get("/meetings/{id}/annex/{annex}", Action::KeepMeeting, download_photo),
+        Route::get("/meetings/{id}/annex/{annex}", Action::KeepMeeting, MenuEntry::Meetings, download_photo),
         Route::post("/meetings/{id}/annex/{annex}/strike", Action::KeepMeeting, remove_annex),
     ]
 }

@@ -23,7 +23,7 @@ use store::decide::attendance;
 use store::decide::roll::{self, NamedVoterRow, PossibleAttendee};
 use uuid::Uuid;
 use web::parts::meeting::sort_register_entries_by_name;
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
 
 /// The value of the `resident` field for an unnamed adult of the household.
 const UNNAMED_ADULT_FORM_VALUE: &str = "somebody";
@@ -32,7 +32,7 @@ const VOTERS_PER_PAGE: usize = 60;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/meetings/{id}/roll", Action::KeepMeeting, show_attendance_list),
+        Route::get("/meetings/{id}/roll", Action::KeepMeeting, MenuEntry::Meetings, show_attendance_list),
         Route::post("/meetings/{id}/open", Action::KeepMeeting, open_meeting),
         Route::post("/meetings/{id}/attend", Action::KeepMeeting, record_attendance),
         Route::post("/meetings/{id}/attendance/{attendance}", Action::KeepMeeting, update_attendance),

@@ -21,31 +21,52 @@ mod signed_page;
 pub mod tick_sheets;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use load::{find_head_of_household, format_meeting_time};
 
 pub fn routes() -> Vec<Route> {
     let mut routes = vec![
-        Route::get("/meetings", Action::ReadPublic, list::list_meetings).with_page_caching(),
-        Route::get("/meetings/new", Action::Convene, call::show_new_meeting_form),
+        Route::get("/meetings", Action::ReadPublic, MenuEntry::Meetings, list::list_meetings).with_page_caching(),
+        Route::get("/meetings/new", Action::Convene, MenuEntry::Meetings, call::show_new_meeting_form),
         Route::post("/meetings/new", Action::Convene, call::new),
-        Route::get("/meetings/{id}", Action::ReadPublic, pages::show_meeting).with_page_caching(),
-        Route::get("/meetings/{id}/call", Action::Convene, call::show_call_again_form),
+        Route::get("/meetings/{id}", Action::ReadPublic, MenuEntry::Meetings, pages::show_meeting).with_page_caching(),
+        Route::get("/meetings/{id}/call", Action::Convene, MenuEntry::Meetings, call::show_call_again_form),
         Route::post("/meetings/{id}/call", Action::Convene, call::call_meeting_again),
-        Route::get("/meetings/{id}/agenda", Action::Convene, agenda::show_agenda_form),
+        Route::get("/meetings/{id}/agenda", Action::Convene, MenuEntry::Meetings, agenda::show_agenda_form),
         Route::post("/meetings/{id}/agenda", Action::Convene, agenda::update_agenda),
-        Route::get("/meetings/{id}/freeze", Action::Convene, roll_freeze::show_freeze_voter_list_form),
+        Route::get(
+            "/meetings/{id}/freeze",
+            Action::Convene,
+            MenuEntry::Meetings,
+            roll_freeze::show_freeze_voter_list_form,
+        ),
         Route::post("/meetings/{id}/freeze", Action::Convene, roll_freeze::freeze_voter_list),
-        Route::get("/meetings/{id}/off", Action::Convene, call_off::show_postpone_or_cancel_form),
+        Route::get("/meetings/{id}/off", Action::Convene, MenuEntry::Meetings, call_off::show_postpone_or_cancel_form),
         Route::post("/meetings/{id}/off", Action::Convene, call_off::postpone_or_cancel_meeting),
         Route::post("/meetings/{id}/reconvene", Action::Convene, call_off::reconvene_meeting),
-        Route::get("/meetings/{id}/notice", Action::ReadPublic, sheets::show_notice).with_page_caching(),
-        Route::get("/meetings/{id}/sign-in", Action::KeepMeeting, tick_sheets::print_sign_in_sheet),
-        Route::get("/meetings/{id}/motion/{motion}/ballot", Action::KeepMeeting, tick_sheets::print_ballot),
-        Route::get("/meetings/{id}/tally", Action::KeepMeeting, sheets::show_vote_count_sheet),
-        Route::get("/meetings/{id}/minutes", Action::KeepMeeting, minutes::show_minutes),
-        Route::get("/meetings/{id}/signed-page", Action::KeepMeeting, signed_page::show_sign_in_entry_form),
+        Route::get("/meetings/{id}/notice", Action::ReadPublic, MenuEntry::Meetings, sheets::show_notice)
+            .with_page_caching(),
+        Route::get(
+            "/meetings/{id}/sign-in",
+            Action::KeepMeeting,
+            MenuEntry::Meetings,
+            tick_sheets::print_sign_in_sheet,
+        ),
+        Route::get(
+            "/meetings/{id}/motion/{motion}/ballot",
+            Action::KeepMeeting,
+            MenuEntry::Meetings,
+            tick_sheets::print_ballot,
+        ),
+        Route::get("/meetings/{id}/tally", Action::KeepMeeting, MenuEntry::Meetings, sheets::show_vote_count_sheet),
+        Route::get("/meetings/{id}/minutes", Action::KeepMeeting, MenuEntry::Meetings, minutes::show_minutes),
+        Route::get(
+            "/meetings/{id}/signed-page",
+            Action::KeepMeeting,
+            MenuEntry::Meetings,
+            signed_page::show_sign_in_entry_form,
+        ),
         Route::post("/meetings/{id}/signed-page", Action::KeepMeeting, signed_page::record_sign_in_sheet_page),
     ];
     routes.extend(attendance_desk::routes());

@@ -16,11 +16,11 @@ use civic::rules::MotionCategory;
 use civic::token::StrEnum;
 use store::Tx;
 use uuid::Uuid;
-use web::{FormState, RequestContext, Route, idempotent_write, write_unless_duplicate_text};
+use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write, write_unless_duplicate_text};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/meetings/{id}/motions", Action::KeepMeeting, show_motions),
+        Route::get("/meetings/{id}/motions", Action::KeepMeeting, MenuEntry::Meetings, show_motions),
         Route::post("/meetings/{id}/motions", Action::KeepMeeting, create_motion),
         Route::post("/meetings/{id}/motion/{motion}/amend", Action::KeepMeeting, amend_motion),
         Route::post("/meetings/{id}/motion/{motion}/withdraw", Action::KeepMeeting, withdraw_motion),

@@ -19,18 +19,18 @@ use civic::token::StrEnum;
 use std::collections::BTreeSet;
 use store::decide::{annex, point, roll};
 use web::parts::voice_note;
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_write, serve_private_photo};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write, serve_private_photo};
 
 /// Maximum characters of a motion's wording shown in a select option.
 const MOTION_LABEL_CHARS_MAX: usize = 24;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/meetings/{id}/notes", Action::KeepMeeting, show_notes),
+        Route::get("/meetings/{id}/notes", Action::KeepMeeting, MenuEntry::Meetings, show_notes),
         Route::post("/meetings/{id}/point", Action::KeepMeeting, add_point).with_file_uploads(),
         Route::post("/meetings/{id}/point/{point}", Action::KeepMeeting, correct_discussion_point),
-        Route::get("/meetings/{id}/point/{point}/voice", Action::KeepMeeting, download_recording),
-        Route::get("/meetings/{id}/point/{point}/photo", Action::KeepMeeting, download_photo),
+        Route::get("/meetings/{id}/point/{point}/voice", Action::KeepMeeting, MenuEntry::Meetings, download_recording),
+        Route::get("/meetings/{id}/point/{point}/photo", Action::KeepMeeting, MenuEntry::Meetings, download_photo),
     ]
 }
 

@@ -357,6 +357,12 @@ fn list_next_steps(ctx: &RequestContext, loaded: &MeetingData, w: &Locale) -> Ve
         }
     };
     let roll = loaded.roll.is_some();
+    step(
+        loaded.meeting.state == MeetingState::Closed && ctx.is_allowed(Action::Post, &path),
+        "resolve",
+        "resolve-all-title",
+        true,
+    );
     // The roll contains names, so only organisers get a link to it.
     match loaded.meeting.state {
         MeetingState::Postponed => {
@@ -378,6 +384,7 @@ fn list_next_steps(ctx: &RequestContext, loaded: &MeetingData, w: &Locale) -> Ve
             step(keep, "roll", "meeting-step-roll", true);
             step(keep, "photos", "pile-sign-in", false);
             step(keep, "motions", "meeting-step-motions", false);
+            step(keep, "roll#close", "room-close-title", false);
             step(keep, "notes", "meeting-step-notes", false);
             step(keep, "tally", "meeting-step-tally", false);
             step(convene, "off", "meeting-step-fail", false);

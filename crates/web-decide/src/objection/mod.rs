@@ -9,38 +9,62 @@ use civic::id::{FinalAccountId, LevyId, PostingId};
 use civic::people::standing::Action;
 use forms::{record_objection, show_objection_form, show_record_objection_form, submit_objection};
 use views::print_answers;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use target::ObjectionTargetId;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/postings/{id}/object", Action::Object, show_objection_form::<PostingId>)
+        Route::get("/postings/{id}/object", Action::Object, MenuEntry::Postings, show_objection_form::<PostingId>)
             .with_browser_history_restore(),
         Route::post("/postings/{id}/object", Action::Object, submit_objection::<PostingId>).with_file_uploads(),
-        Route::get("/postings/{id}/object-for", Action::RecordObjection, show_record_objection_form::<PostingId>),
+        Route::get(
+            "/postings/{id}/object-for",
+            Action::RecordObjection,
+            MenuEntry::Postings,
+            show_record_objection_form::<PostingId>,
+        ),
         Route::post("/postings/{id}/object-for", Action::RecordObjection, record_objection::<PostingId>),
-        Route::get("/postings/{id}/answers", Action::ReadPublic, print_answers::<PostingId>).with_page_caching(),
-        Route::get("/final-accounts/{id}/object", Action::Object, show_objection_form::<FinalAccountId>)
-            .with_browser_history_restore(),
+        Route::get("/postings/{id}/answers", Action::ReadPublic, MenuEntry::Postings, print_answers::<PostingId>)
+            .with_page_caching(),
+        Route::get(
+            "/final-accounts/{id}/object",
+            Action::Object,
+            MenuEntry::Works,
+            show_objection_form::<FinalAccountId>,
+        )
+        .with_browser_history_restore(),
         Route::post("/final-accounts/{id}/object", Action::Object, submit_objection::<FinalAccountId>)
             .with_file_uploads(),
         Route::get(
             "/final-accounts/{id}/object-for",
             Action::RecordObjection,
+            MenuEntry::Works,
             show_record_objection_form::<FinalAccountId>,
         ),
         Route::post("/final-accounts/{id}/object-for", Action::RecordObjection, record_objection::<FinalAccountId>),
-        Route::get("/final-accounts/{id}/answers", Action::ReadPublic, print_answers::<FinalAccountId>)
-            .with_page_caching(),
-        Route::get("/levies/{id}/object", Action::Object, show_objection_form::<LevyId>).with_browser_history_restore(),
+        Route::get(
+            "/final-accounts/{id}/answers",
+            Action::ReadPublic,
+            MenuEntry::Works,
+            print_answers::<FinalAccountId>,
+        )
+        .with_page_caching(),
+        Route::get("/levies/{id}/object", Action::Object, MenuEntry::Levies, show_objection_form::<LevyId>)
+            .with_browser_history_restore(),
         Route::post("/levies/{id}/object", Action::Object, submit_objection::<LevyId>).with_file_uploads(),
-        Route::get("/levies/{id}/object-for", Action::RecordObjection, show_record_objection_form::<LevyId>),
+        Route::get(
+            "/levies/{id}/object-for",
+            Action::RecordObjection,
+            MenuEntry::Levies,
+            show_record_objection_form::<LevyId>,
+        ),
         Route::post("/levies/{id}/object-for", Action::RecordObjection, record_objection::<LevyId>),
-        Route::get("/levies/{id}/answers", Action::ReadPublic, print_answers::<LevyId>).with_page_caching(),
-        Route::get("/objections/{id}", Action::AnswerObjection, forms::show_answer_form),
+        Route::get("/levies/{id}/answers", Action::ReadPublic, MenuEntry::Levies, print_answers::<LevyId>)
+            .with_page_caching(),
+        Route::get("/objections/{id}", Action::AnswerObjection, MenuEntry::Postings, forms::show_answer_form),
         Route::post("/objections/{id}", Action::AnswerObjection, forms::submit_answer),
-        Route::get("/objections/{id}/voice", Action::AnswerObjection, forms::download_voice_note),
+        Route::get("/objections/{id}/voice", Action::AnswerObjection, MenuEntry::Postings, forms::download_voice_note),
         Route::post("/objections/{id}/transcript", Action::AnswerObjection, forms::save_transcript),
     ]
 }

@@ -14,21 +14,31 @@ use civic::people::standing::{Action, StaffRole, Visibility};
 use store::Tx;
 use store::lifecycle::matter;
 use store::people::place;
-use web::{RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/panel", Action::KeepPanel, forms::show_panel_form),
+        Route::get("/m/{number}/panel", Action::KeepPanel, MenuEntry::Matters, forms::show_panel_form),
         Route::post("/m/{number}/panel", Action::KeepPanel, forms::create_panel),
-        Route::get("/panels/{id}", Action::ReadPublic, pages::show_panel),
-        Route::get("/panels/{id}/book.json", Action::ReadPublic, pages::download_candidate_lists),
-        Route::get("/panels/{id}/categories.csv", Action::ReadPublic, pages::download_quotas),
-        Route::get("/panels/{id}/respondents.csv", Action::ReadPublic, pages::download_volunteers),
-        Route::get("/panels/{id}/recount", Action::ReadPublic, pages::show_verify_draw_page),
-        Route::get("/panels/{id}/print", Action::ReadPublic, pages::print_candidate_lists),
+        Route::get("/panels/{id}", Action::ReadPublic, MenuEntry::Consultations, pages::show_panel),
+        Route::get(
+            "/panels/{id}/book.json",
+            Action::ReadPublic,
+            MenuEntry::Consultations,
+            pages::download_candidate_lists,
+        ),
+        Route::get("/panels/{id}/categories.csv", Action::ReadPublic, MenuEntry::Consultations, pages::download_quotas),
+        Route::get(
+            "/panels/{id}/respondents.csv",
+            Action::ReadPublic,
+            MenuEntry::Consultations,
+            pages::download_volunteers,
+        ),
+        Route::get("/panels/{id}/recount", Action::ReadPublic, MenuEntry::Consultations, pages::show_verify_draw_page),
+        Route::get("/panels/{id}/print", Action::ReadPublic, MenuEntry::Consultations, pages::print_candidate_lists),
         Route::post("/panels/{id}/join", Action::JoinPanel, forms::volunteer_for_panel),
         Route::post("/panels/{id}/leave", Action::JoinPanel, forms::leave_panel),
-        Route::get("/panels/{id}/keep", Action::KeepPanel, manage::show_manage_page),
+        Route::get("/panels/{id}/keep", Action::KeepPanel, MenuEntry::Consultations, manage::show_manage_page),
         Route::post("/panels/{id}/volunteer", Action::KeepPanel, manage::record_volunteer),
         Route::post("/panels/{id}/put-off", Action::KeepPanel, manage::extend_volunteering_period),
         Route::post("/panels/{id}/lists", Action::KeepPanel, manage::publish_candidate_lists),

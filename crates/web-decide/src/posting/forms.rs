@@ -77,27 +77,18 @@ pub(super) async fn create_posting(ctx: RequestContext, Path(id): Path<String>, 
     let (id, loaded, post) = load_authorised_resolution(&ctx, &id).await?;
     let w = ctx.locale();
     let text = f.parse_multiline_text("text", NOTICE_TEXT_CHARS_MAX, &w);
-    let hangs_at = f.parse_single_line_text("hangs_at", DISPLAY_LOCATIONS_CHARS_MAX, &w);
-    if importers::cues::names_sum_or_duty(f.value("hangs_at")) {
-        f.add_error("hangs_at", w.t("post-hangs-at-only"));
-    }
+    let hangs_at = parse_hangs_at(&mut f, &w);
     let posted_on = f.parse_day("posted_on", &w);
     if let (Some(text), Some(hangs_at), Some(posted_on), true) = (text, hangs_at, posted_on, f.is_valid()) {
         let hung = PublicNoticeInput { text, hangs_at, posted_on };
         let rules = ctx.app.rules(ctx.county.id).await?;
-        let path = loaded.place_path();
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let made = uow.get(id)?;
             // Marks count too: a comma can turn the sense, and a point a sum.
             if !hung.text.split_whitespace().eq(made.text.split_whitespace()) {
                 return Err(Error::refused(&law::PublicNoticeRefusal::OtherSense));
             }
-            let in_force = rules.rules_in_force_at(&path, hung.posted_on);
-            let new = uow.new_id();
-            let hung = law::post_resolution_notice(&made, hung.clone(), &in_force, uow.today, new, uow.now).refuse()?;
-            uow.insert(&hung, AuditVerb::Post)?;
-            mark_matter_posted(uow, &hung)?;
-            Ok(format!("/postings/{new}"))
+            Ok(format!("/postings/{}", save_posting(uow, &rules, &made, hung.clone())?))
         })
         .await;
         if let Some(done) = f.catch_refusal_as_field_error(written, "text", &ctx)? {
@@ -105,6 +96,28 @@ pub(super) async fn create_posting(ctx: RequestContext, Path(id): Path<String>, 
         }
     }
     build_post_resolution_page(&ctx, id, &loaded, f).await?.render_unprocessable()
+}
+
+pub(crate) fn parse_hangs_at(f: &mut FormState, w: &app::Locale) -> Option<String> {
+    let hangs_at = f.parse_single_line_text("hangs_at", DISPLAY_LOCATIONS_CHARS_MAX, w);
+    if importers::cues::names_sum_or_duty(f.value("hangs_at")) {
+        f.add_error("hangs_at", w.t("post-hangs-at-only"));
+    }
+    hangs_at
+}
+
+pub(crate) fn save_posting(
+    uow: &mut UnitOfWork<'_, '_>,
+    rules: &civic::rules::Rules,
+    resolution: &civic::decide::resolution::Resolution,
+    input: PublicNoticeInput,
+) -> Result<civic::id::PostingId> {
+    let path = store::people::place::ancestor_ids(uow.tx, resolution.place)?;
+    let (in_force, id) = (rules.rules_in_force_at(&path, input.posted_on), uow.new_id());
+    let posting = law::post_resolution_notice(resolution, input, &in_force, uow.today, id, uow.now).refuse()?;
+    uow.insert(&posting, AuditVerb::Post)?;
+    mark_matter_posted(uow, &posting)?;
+    Ok(id)
 }
 
 /// Moves the posting's matter to the posted state and updates its last-activity time.

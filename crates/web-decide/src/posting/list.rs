@@ -161,6 +161,10 @@ fn build_row_view(line: &ListedPosting, w: &Locale, today: Day) -> PostingRowVie
             "until",
             w.format_day(&posting.until, &today),
         ),
-        left: (left > 0).then(|| w.t1("days-left", "n", left)),
+        left: if line.void {
+            Some(w.t("resolution-state-void"))
+        } else {
+            (left > 0).then(|| w.t1("days-left", "n", left))
+        },
     }
 }

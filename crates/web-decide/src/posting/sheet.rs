@@ -62,7 +62,7 @@ impl PostingPrintPage {
         let code = format!("{} {}", t("sheet-object-code"), self.number);
         let ways = [Some(t("sheet-object-said")), phone, Some(t("sheet-object-paper")), Some(code)];
         parts.push(DocumentPart::Box {
-            heading: v.w.t1("sheet-object", "day", &self.until),
+            heading: v.w.t1(if self.void { "posting-object-recount" } else { "sheet-object" }, "day", &self.until),
             lines: ways.into_iter().flatten().collect(),
             note: self.answer_days.clone().unwrap_or_else(|| t("sheet-answer-none")),
             qr: self.qr.clone(),

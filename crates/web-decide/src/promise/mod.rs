@@ -8,14 +8,14 @@ mod report;
 mod verdict;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/promises", Action::ReadPublic, list::list_promises).with_page_caching(),
-        Route::get("/promises/{id}", Action::ReadPublic, page::show_promise).with_page_caching(),
-        Route::get("/promises/{id}/photo", Action::ReadPublic, page::download_photo),
-        Route::get("/promises/{id}/done", Action::KeepPromise, report::show_report_form),
+        Route::get("/promises", Action::ReadPublic, MenuEntry::Promises, list::list_promises).with_page_caching(),
+        Route::get("/promises/{id}", Action::ReadPublic, MenuEntry::Promises, page::show_promise).with_page_caching(),
+        Route::get("/promises/{id}/photo", Action::ReadPublic, MenuEntry::Promises, page::download_photo),
+        Route::get("/promises/{id}/done", Action::KeepPromise, MenuEntry::Promises, report::show_report_form),
         Route::post("/promises/{id}/done", Action::KeepPromise, report::report_promise_done).with_file_uploads(),
         Route::post("/promises/{id}/later", Action::KeepPromise, report::postpone_promise),
         Route::post("/promises/{id}/give-up", Action::KeepPromise, report::give_up_promise),

@@ -18,6 +18,7 @@ use store::{Tx, UnitOfWork};
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
 use web::parts::promise::view::can_confirm_promise_done;
 use web::parts::promise::{load_authorised_promise, load_need_and_promises_by_receipt};
+use web::parts::sign_in_age::SignInMethodLinkedSince;
 use web::{FormState, RequestContext, idempotent_write};
 
 /// Returns the audit log actor for confirming or disputing a promise; `None` if the current user did not make the
@@ -46,9 +47,10 @@ pub(super) fn find_verdict_actor(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestCo
     }
     let (Ok(Some(reader)), Some(about)) = (ctx.signed_in_resident_id(), one.matter) else { return Ok(None) };
     let living = matter::get_following_merge(tx, about)?;
+    let age = SignInMethodLinkedSince::load(tx, ctx.signed.as_deref().ok_or(Error::SignIn)?, reader)?;
     Ok(need::list_by_matter(tx, living.id)?
         .iter()
-        .any(|need| need.resident == Some(reader))
+        .any(|need| need.resident == Some(reader) && age.may_open_need(need))
         .then_some(Actor::ANONYMOUS_OR_SYSTEM))
 }
 

@@ -25,11 +25,11 @@ use civic::record::AuditVerb;
 use civic::rules::Rules;
 use civic::time::Day;
 use importers::cues;
-use store::Tx;
 use store::decide::{motion, resolution};
 use store::files::FileKind;
 use store::lifecycle::matter;
 use store::people::place;
+use store::{Tx, UnitOfWork};
 use web::parts::resolution::load_resolution_data;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_photos};
 
@@ -174,6 +174,50 @@ fn match_sum_to_vote(
     }
 }
 
+/// What staff add to a passed motion. Only older clients send `text`.
+#[derive(Clone, Default)]
+pub(super) struct ResolutionTerms {
+    pub(super) text: Option<String>,
+    pub(super) who_acts: String,
+    pub(super) sum: Option<Fen>,
+    pub(super) deadline: Option<Day>,
+    pub(super) effective_on: Option<Day>,
+}
+
+pub(super) fn save_resolution(
+    uow: &mut UnitOfWork<'_, '_>,
+    rules: &Rules,
+    put: &Motion,
+    terms: ResolutionTerms,
+) -> Result<ResolutionId> {
+    let ResolutionTerms { text, who_acts, sum, deadline, effective_on } = terms;
+    let living = uow.get(put.matter)?.merge_target_or_own_id();
+    let matter = uow.get(living)?;
+    let held = uow.get(put.meeting)?;
+    let last = uow.get(put.count.ok_or(store::Error::Clash)?)?;
+    let force = rules.rules_in_force_at(&place::ancestor_ids(uow.tx, held.place)?, last.counted_on);
+    app::decide::competence::check_body_may_decide_matter(uow.tx, &force, &held, living)?;
+    let gaps = list_missing_prior_steps(uow.tx, rules, &matter, &held, last.counted_on)?;
+    let voted = put.current_wording().to_owned();
+    let sum = match_sum_to_vote(&voted, text.as_deref(), sum).refuse()?;
+    let resolved = ResolutionInput { text: voted, who_acts, sum, deadline, effective_on };
+    let id = uow.new_id();
+    let made = law::create_resolution_from_motion(&held, put, &last, &gaps, resolved, id, uow.now).refuse()?;
+    competence::record_authorisations_as_steps(uow, held.sort.deciding_body(), living, last.counted_on)?;
+    uow.insert(&made, AuditVerb::Resolve)?;
+    let topic = put.topic.map(|id| uow.get(id)).transpose()?;
+    uow.save_changed_entities(&effect::effects_of_new_resolution(&made, &matter, topic.as_ref()).refuse()?)?;
+    uow.touch_matter_last_activity(living)?;
+    Ok(id)
+}
+
+pub(super) fn parse_who_acts(f: &mut FormState, name: &str, w: &Locale) -> Option<String> {
+    if cues::names_sum_or_duty(f.value(name)) {
+        f.add_error(name, w.t("resolve-who-no-sum"));
+    }
+    f.parse_single_line_text(name, RESPONSIBLE_NAME_CHARS_MAX, w)
+}
+
 pub(super) async fn create_resolution(
     ctx: RequestContext,
     Path(number): Path<String>,
@@ -185,11 +229,8 @@ pub(super) async fn create_resolution(
     let w = ctx.locale();
     // Older clients send the words. They must be the voted ones.
     let text = f.parse_optional_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
-    let who_acts = f.parse_single_line_text("who_acts", RESPONSIBLE_NAME_CHARS_MAX, &w);
+    let who_acts = parse_who_acts(&mut f, "who_acts", &w);
     let sum = Some(f.value("sum").trim()).filter(|typed| !typed.is_empty()).map(Fen::parse_yuan);
-    if cues::names_sum_or_duty(f.value("who_acts")) {
-        f.add_error("who_acts", w.t("resolve-who-no-sum"));
-    }
     if sum == Some(None) {
         f.add_error("sum", w.t("resolve-sum-wrong"));
     }
@@ -210,22 +251,14 @@ pub(super) async fn create_resolution(
             if of.merge_target_or_own_id() != living {
                 return Err(Error::NotFound);
             }
-            let matter = uow.get(living)?;
-            let held = uow.get(put.meeting)?;
-            let last = uow.get(put.count.ok_or(store::Error::Clash)?)?;
-            let force = rules.rules_in_force_at(&place::ancestor_ids(uow.tx, held.place)?, last.counted_on);
-            app::decide::competence::check_body_may_decide_matter(uow.tx, &force, &held, living)?;
-            let gaps = list_missing_prior_steps(uow.tx, &rules, &matter, &held, last.counted_on)?;
-            let voted = put.current_wording().to_owned();
-            let sum = match_sum_to_vote(&voted, text.as_deref(), sum.flatten()).refuse()?;
-            let resolved = ResolutionInput { text: voted, who_acts: who_acts.clone(), sum, deadline, effective_on };
-            let id = uow.new_id();
-            let made = law::create_resolution_from_motion(&held, &put, &last, &gaps, resolved, id, uow.now).refuse()?;
-            competence::record_authorisations_as_steps(uow, held.sort.deciding_body(), living, last.counted_on)?;
-            uow.insert(&made, AuditVerb::Resolve)?;
-            let topic = put.topic.map(|id| uow.get(id)).transpose()?;
-            uow.save_changed_entities(&effect::effects_of_new_resolution(&made, &matter, topic.as_ref()).refuse()?)?;
-            uow.touch_matter_last_activity(living)?;
+            let terms = ResolutionTerms {
+                text: text.clone(),
+                who_acts: who_acts.clone(),
+                sum: sum.flatten(),
+                deadline,
+                effective_on,
+            };
+            let id = save_resolution(uow, &rules, &put, terms)?;
             Ok(format!("/r/{id}?made=1"))
         })
         .await;
@@ -288,15 +321,7 @@ pub(super) async fn upload_signed_sheet_photos(
     let photos = save_photos(&ctx, &mut f, "photo", (1, SIGNED_SHEET_PHOTOS_MAX)).await?;
     if f.is_valid() {
         let written = idempotent_write(&ctx, post, &f, move |uow| {
-            let made = uow.get(id)?;
-            let mut ids: Vec<FileId> = Vec::new();
-            for photo in &photos {
-                ids.push(photo.insert_row(uow.tx, FileKind::Scan, uow.now, uow.chance)?);
-            }
-            let certified = law::certify_with_scans(&made, ids.clone()).refuse()?;
-            resolution::insert_scans(uow.tx, id, made.version, &ids)?;
-            uow.update(&certified, AuditVerb::Certify)?;
-            uow.touch_matter_last_activity(made.matter)?;
+            attach_signed_sheets(uow, id, &photos)?;
             Ok(format!("/r/{id}"))
         })
         .await;
@@ -305,4 +330,21 @@ pub(super) async fn upload_signed_sheet_photos(
         }
     }
     build_certify_page(&ctx, id, f).await?.render_unprocessable()
+}
+
+pub(super) fn attach_signed_sheets(
+    uow: &mut UnitOfWork<'_, '_>,
+    id: ResolutionId,
+    photos: &[web::StoredPhoto],
+) -> Result<()> {
+    let made = uow.get(id)?;
+    let mut ids: Vec<FileId> = Vec::new();
+    for photo in photos {
+        ids.push(photo.insert_row(uow.tx, FileKind::Scan, uow.now, uow.chance)?);
+    }
+    let certified = law::certify_with_scans(&made, ids.clone()).refuse()?;
+    resolution::insert_scans(uow.tx, id, made.version, &ids)?;
+    uow.update(&certified, AuditVerb::Certify)?;
+    uow.touch_matter_last_activity(made.matter)?;
+    Ok(())
 }

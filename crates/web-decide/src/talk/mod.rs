@@ -18,37 +18,47 @@ mod sheets;
 pub mod timeline;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use context::build_new_meeting_links;
 
 /// The routes for informal meetings. A meeting's host is also authorised for `Action::HoldTalk`.
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/talks/call", Action::CallTalk, call::show_schedule_meeting_form),
+        Route::get("/talks/call", Action::CallTalk, MenuEntry::Meetings, call::show_schedule_meeting_form),
         Route::post("/talks/call", Action::CallTalk, call::schedule_informal_meeting),
-        Route::get("/talks/new", Action::CallTalk, past_talk::show_past_meeting_form),
+        Route::get("/talks/new", Action::CallTalk, MenuEntry::Meetings, past_talk::show_past_meeting_form),
         Route::post("/talks/new", Action::CallTalk, past_talk::record_past_informal_meeting).with_file_uploads(),
-        Route::get("/talks/{id}", Action::ReadPublic, pages::show_informal_meeting),
-        Route::get("/talks/{id}/call", Action::HoldTalk, call::show_reschedule_form),
+        Route::get("/talks/{id}", Action::ReadPublic, MenuEntry::Meetings, pages::show_informal_meeting),
+        Route::get("/talks/{id}/call", Action::HoldTalk, MenuEntry::Meetings, call::show_reschedule_form),
         Route::post("/talks/{id}/call", Action::HoldTalk, call::reschedule_informal_meeting),
-        Route::get("/talks/{id}/off", Action::HoldTalk, cancellation::show_cancel_form),
+        Route::get("/talks/{id}/off", Action::HoldTalk, MenuEntry::Meetings, cancellation::show_cancel_form),
         Route::post("/talks/{id}/off", Action::HoldTalk, cancellation::postpone_or_cancel_meeting),
-        Route::get("/talks/{id}/notice", Action::ReadPublic, sheets::show_notice),
-        Route::get("/talks/{id}/doors", Action::ReadPublic, sheets::print_invitations),
-        Route::get("/talks/{id}/loud", Action::ReadPublic, sheets::show_loudspeaker_text),
-        Route::get("/talks/{id}/wall", Action::ReadPublic, sheets::print_notice_board_summary),
-        Route::get("/talks/{id}/note", Action::HoldTalk, note_taking::show_note_form),
+        Route::get("/talks/{id}/notice", Action::ReadPublic, MenuEntry::Meetings, sheets::show_notice),
+        Route::get("/talks/{id}/doors", Action::ReadPublic, MenuEntry::Meetings, sheets::print_invitations),
+        Route::get("/talks/{id}/loud", Action::ReadPublic, MenuEntry::Meetings, sheets::show_loudspeaker_text),
+        Route::get("/talks/{id}/wall", Action::ReadPublic, MenuEntry::Meetings, sheets::print_notice_board_summary),
+        Route::get("/talks/{id}/note", Action::HoldTalk, MenuEntry::Meetings, note_taking::show_note_form),
         Route::post("/talks/{id}/point", Action::HoldTalk, note_taking::submit_discussion_point).with_file_uploads(),
-        Route::get("/talks/{id}/point/{point}", Action::HoldTalk, point::show_discussion_point),
+        Route::get("/talks/{id}/point/{point}", Action::HoldTalk, MenuEntry::Meetings, point::show_discussion_point),
         Route::post("/talks/{id}/point/{point}", Action::HoldTalk, point::submit_point_outcome),
         Route::post("/talks/{id}/point/{point}/correct", Action::HoldTalk, point::submit_correction),
         Route::post("/talks/{id}/point/{point}/strike", Action::HoldTalk, point::submit_point_deletion),
         Route::post("/talks/{id}/point/{point}/pass", Action::HoldTalk, point::submit_point_conversion),
-        Route::get("/talks/{id}/point/{point}/voice", Action::HoldTalk, point::download_voice_recording),
-        Route::get("/talks/{id}/point/{point}/photo", Action::HoldTalk, point::download_photo),
-        Route::get("/talks/{id}/point/{point}/slip", Action::ReadPublic, sheets::print_point_receipt),
-        Route::get("/talks/{id}/end", Action::HoldTalk, end::show_end_form),
+        Route::get(
+            "/talks/{id}/point/{point}/voice",
+            Action::HoldTalk,
+            MenuEntry::Meetings,
+            point::download_voice_recording,
+        ),
+        Route::get("/talks/{id}/point/{point}/photo", Action::HoldTalk, MenuEntry::Meetings, point::download_photo),
+        Route::get(
+            "/talks/{id}/point/{point}/slip",
+            Action::ReadPublic,
+            MenuEntry::Meetings,
+            sheets::print_point_receipt,
+        ),
+        Route::get("/talks/{id}/end", Action::HoldTalk, MenuEntry::Meetings, end::show_end_form),
         Route::post("/talks/{id}/end", Action::HoldTalk, end::submit_end_form),
     ]
 }

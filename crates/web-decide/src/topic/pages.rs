@@ -27,7 +27,9 @@ use store::intake::need;
 use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 use store::people::place;
 use store::revision::{self, RevisedPageRef};
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_write, write_unless_duplicate_text};
+use web::{
+    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write, write_unless_duplicate_text,
+};
 
 /// Maximum number of members or votes that can be entered for a preparatory step (prior step).
 const PRIOR_STEP_MEMBERS_MAX: u32 = 100_000;
@@ -36,7 +38,7 @@ const SELECTABLE_OTHER_TOPICS_MAX: u32 = 20;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/prepare", Action::PrepareTopic, show_prepare_page),
+        Route::get("/m/{number}/prepare", Action::PrepareTopic, MenuEntry::Matters, show_prepare_page),
         Route::post("/m/{number}/topic", Action::PrepareTopic, save_topic),
         Route::post("/m/{number}/option", Action::PrepareTopic, add_option),
         Route::post("/m/{number}/option/{id}/withdraw", Action::PrepareTopic, withdraw_option),

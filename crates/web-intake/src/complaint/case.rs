@@ -49,6 +49,7 @@ struct ComplaintData {
     plays: Option<bool>,
     /// Whether the complaint names the reader, who may then only pass it up.
     names_reader: bool,
+    escalation_targets: &'static [civic::intake::complaint::GovernmentLevel],
     /// The small map, as HTML.
     map: String,
 }
@@ -64,10 +65,12 @@ async fn load_complaint(ctx: &RequestContext, id: &str) -> Result<ComplaintData>
     let read = move |tx: &mut Tx<'_>| {
         let need = find_accessible_complaint(tx, &own, id)?.ok_or(Error::NotFound)?;
         let names_reader = is_account_named(tx, own.account()?, &need, own.today)?;
+        let escalation_targets = need.escalation_targets();
         let need = if names_reader { hide_content_and_author(need) } else { need };
         let file = need.audio.map(|audio| files::get(tx, audio)).transpose()?;
         Ok::<_, Error>(ComplaintData {
             names_reader,
+            escalation_targets,
             line: place::ancestors(tx, need.place)?,
             answer: answer::find_by_need(tx, id)?,
             plays: file.map(|file| voice_note::is_playable_in_browser(&file.media_type)),
@@ -141,7 +144,7 @@ fn build_complaint_page(
         handed: hand_over::describe_hand_over(need, &w, today),
         prints: need.handed.is_some(),
         ways: hand_over::list_hand_over_options(&w),
-        desks: pass::build_handling_level_options(need.escalation_targets(), &loaded.line, &w),
+        desks: pass::build_handling_level_options(loaded.escalation_targets, &loaded.line, &w),
         v: PageLayout::new(ctx),
     })
 }

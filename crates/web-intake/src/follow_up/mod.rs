@@ -6,13 +6,13 @@ mod staff_list;
 mod verdict;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::post("/s/{code}/mended", Action::RaiseNeed, slip::submit_verdict),
         Route::post("/s/{code}/ask-me", Action::RaiseNeed, slip::save_follow_up_phone),
-        Route::get("/follow-ups", Action::HandleNeeds, staff_list::list_follow_ups),
+        Route::get("/follow-ups", Action::HandleNeeds, MenuEntry::Work, staff_list::list_follow_ups),
         Route::post("/follow-ups", Action::HandleNeeds, staff_list::record_verdict_for_resident),
     ]
 }

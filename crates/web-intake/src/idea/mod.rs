@@ -7,7 +7,7 @@ mod option;
 mod pool;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use links::{
     describe_idea_outcome, find_target_matter, prefill_target_matter, render_idea_links_for_need, render_matter_ideas,
@@ -15,8 +15,8 @@ pub use links::{
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/ideas", Action::ReadPublic, pool::list_ideas).with_page_caching(),
-        Route::get("/needs/{id}/option", Action::PrepareTopic, option::show_option_form),
+        Route::get("/ideas", Action::ReadPublic, MenuEntry::Needs, pool::list_ideas).with_page_caching(),
+        Route::get("/needs/{id}/option", Action::PrepareTopic, MenuEntry::Needs, option::show_option_form),
         Route::post("/needs/{id}/option", Action::PrepareTopic, option::create_option_from_idea),
     ]
 }

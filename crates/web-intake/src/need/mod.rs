@@ -3,6 +3,7 @@
 
 mod context;
 mod delivery;
+mod detail;
 mod door;
 mod filing;
 mod form;
@@ -20,37 +21,37 @@ use app::Locale;
 use civic::people::standing::Action;
 use civic::stage::MatterKind;
 use civic::token::StrEnum;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(crate) use handle::save_manual_answer_delivery;
 pub(crate) use slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/need", Action::RaiseNeed, form::show_need_form).with_browser_history_restore(),
+        Route::get("/need", Action::RaiseNeed, MenuEntry::Needs, form::show_need_form).with_browser_history_restore(),
         Route::post("/need", Action::RaiseNeed, intake::submit_need).with_file_uploads(),
-        Route::get("/need/help", Action::HelpRaise, form::show_helper_form),
+        Route::get("/need/help", Action::HelpRaise, MenuEntry::Helper, form::show_helper_form),
         Route::post("/need/help", Action::HelpRaise, intake::submit_need_as_helper).with_file_uploads(),
         Route::post("/needs/alike", Action::ReadPublic, look_alikes::suggest_similar_matters),
-        Route::get("/needs", Action::ReadNeeds, work::list_needs),
-        Route::get("/needs/answers", Action::ReadNeeds, delivery::list_undelivered_answers),
-        Route::get("/needs/answers/print", Action::ReadNeeds, delivery::print_delivery_list),
+        Route::get("/needs", Action::ReadNeeds, MenuEntry::Needs, work::list_needs),
+        Route::get("/needs/answers", Action::ReadNeeds, MenuEntry::Needs, delivery::list_undelivered_answers),
+        Route::get("/needs/answers/print", Action::ReadNeeds, MenuEntry::Needs, delivery::print_delivery_list),
         Route::post("/needs/answers", Action::HandleNeeds, delivery::record_deliveries),
-        Route::get("/needs/{id}", Action::ReadNeeds, handle::show_need),
-        Route::get("/needs/{id}/voice", Action::ReadNeeds, handle::download_voice_note),
+        Route::get("/needs/{id}", Action::ReadNeeds, MenuEntry::Needs, detail::show_need),
+        Route::get("/needs/{id}/voice", Action::ReadNeeds, MenuEntry::Needs, detail::download_voice_note),
         Route::post("/needs/{id}/transcript", Action::HandleNeeds, handle::save_transcript),
-        Route::get("/needs/{id}/photo", Action::ReadNeeds, handle::download_photo),
+        Route::get("/needs/{id}/photo", Action::ReadNeeds, MenuEntry::Needs, detail::download_photo),
         Route::post("/needs/{id}/sort", Action::HandleNeeds, handle::submit_triage),
         Route::post("/needs/{id}/merge", Action::HandleNeeds, handle::merge_need),
         Route::post("/needs/{id}/answer", Action::HandleNeeds, handle::submit_answer),
         Route::post("/needs/{id}/arrived", Action::HandleNeeds, handle::record_answer_delivery),
         Route::post("/needs/{id}/pass", Action::ReadNeeds, handle::escalate_to_higher_office),
         Route::post("/needs/{id}/hand-over", Action::HandleNeeds, handle::hand_over_private_case),
-        Route::get("/needs/{id}/note", Action::ReadNeeds, handle::show_hand_over_note),
-        Route::get("/look-up", Action::ReadPublic, slip::show_code_lookup_form),
+        Route::get("/needs/{id}/note", Action::ReadNeeds, MenuEntry::Needs, handle::show_hand_over_note),
+        Route::get("/look-up", Action::ReadPublic, MenuEntry::Needs, slip::show_code_lookup_form),
         Route::post("/look-up", Action::ReadPublic, slip::look_up_code),
-        Route::get("/s/{code}", Action::ReadPublic, slip::show_need_receipt),
-        Route::get("/s/{code}/slip", Action::ReadPublic, slip::print_need_receipt),
+        Route::get("/s/{code}", Action::ReadPublic, MenuEntry::Needs, slip::show_need_receipt),
+        Route::get("/s/{code}/slip", Action::ReadPublic, MenuEntry::Needs, slip::print_need_receipt),
         Route::post("/s/{code}/pass", Action::RaiseNeed, slip::escalate_need_by_receipt_code),
         Route::post("/s/{code}/unpublish", Action::RaiseNeed, slip::withdraw_media_consent),
         Route::post("/s/{code}/same", Action::RaiseNeed, slip::mark_need_as_same_matter),

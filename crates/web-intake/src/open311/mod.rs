@@ -5,7 +5,7 @@ mod pages;
 mod server;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 const API_BASE_PATH: &str = "/open311/v2";
 
@@ -13,13 +13,23 @@ const API_BASE_PATH: &str = "/open311/v2";
 /// id.
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/open311/v2/{file}", Action::ReadPublic, server::handle_get_list),
+        Route::get("/open311/v2/{file}", Action::ReadPublic, MenuEntry::Record, server::handle_get_list),
         Route::post("/open311/v2/{file}", Action::RaiseNeed, server::handle_post_request_or_update),
-        Route::get("/open311/v2/services/{file}", Action::ReadPublic, server::handle_get_service_definition),
-        Route::get("/open311/v2/requests/{file}", Action::ReadPublic, server::handle_get_service_request),
-        Route::get("/open311/v2/tokens/{file}", Action::ReadPublic, server::handle_get_token),
-        Route::get("/partners", Action::KeepPartners, pages::list_partners),
-        Route::get("/partners/{id}", Action::KeepPartners, pages::show_partner),
+        Route::get(
+            "/open311/v2/services/{file}",
+            Action::ReadPublic,
+            MenuEntry::Record,
+            server::handle_get_service_definition,
+        ),
+        Route::get(
+            "/open311/v2/requests/{file}",
+            Action::ReadPublic,
+            MenuEntry::Record,
+            server::handle_get_service_request,
+        ),
+        Route::get("/open311/v2/tokens/{file}", Action::ReadPublic, MenuEntry::Record, server::handle_get_token),
+        Route::get("/partners", Action::KeepPartners, MenuEntry::Operator, pages::list_partners),
+        Route::get("/partners/{id}", Action::KeepPartners, MenuEntry::Operator, pages::show_partner),
         Route::post("/partners/{id}/key", Action::KeepPartners, forms::issue_partner_api_key),
         Route::post("/partners/{id}/revoke", Action::KeepPartners, forms::revoke_partner_api_key),
         Route::post("/partners/{id}/fallback", Action::KeepPartners, forms::set_fallback_village),

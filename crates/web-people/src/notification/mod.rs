@@ -4,12 +4,17 @@
 mod deliver;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/notifications", Action::DeliverNotifications, deliver::list_paper_notifications),
-        Route::get("/notifications/print", Action::DeliverNotifications, deliver::print_paper_notifications),
+        Route::get("/notifications", Action::DeliverNotifications, MenuEntry::Work, deliver::list_paper_notifications),
+        Route::get(
+            "/notifications/print",
+            Action::DeliverNotifications,
+            MenuEntry::Work,
+            deliver::print_paper_notifications,
+        ),
         Route::post("/notifications", Action::DeliverNotifications, deliver::mark_notifications_delivered),
     ]
 }

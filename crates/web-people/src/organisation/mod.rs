@@ -9,29 +9,57 @@ mod register;
 pub mod work;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(crate) use forms::{PlaceChoices, authorise_chosen_place, load_place_choices};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/organisations", Action::ReadPublic, register::list_organisations).with_page_caching(),
-        Route::get("/organisations/new", Action::KeepOrganisation, forms::show_create_form),
+        Route::get("/organisations", Action::ReadPublic, MenuEntry::Organisations, register::list_organisations)
+            .with_page_caching(),
+        Route::get("/organisations/new", Action::KeepOrganisation, MenuEntry::Organisations, forms::show_create_form),
         Route::post("/organisations/new", Action::KeepOrganisation, forms::new),
-        Route::get("/organisations/{id}", Action::ReadPublic, pages::show_organisation).with_page_caching(),
-        Route::get("/organisations/{id}/keep", Action::KeepOrganisation, forms::show_manage_page),
+        Route::get("/organisations/{id}", Action::ReadPublic, MenuEntry::Organisations, pages::show_organisation)
+            .with_page_caching(),
+        Route::get(
+            "/organisations/{id}/keep",
+            Action::KeepOrganisation,
+            MenuEntry::Organisations,
+            forms::show_manage_page,
+        ),
         Route::post("/organisations/{id}/change", Action::KeepOrganisation, forms::update_organisation),
         Route::post("/organisations/{id}/move", Action::KeepOrganisation, forms::change_organisation_state),
-        Route::get("/organisations/{id}/activity", Action::KeepOrganisation, activities::show_activity_form),
+        Route::get(
+            "/organisations/{id}/activity",
+            Action::KeepOrganisation,
+            MenuEntry::Organisations,
+            activities::show_activity_form,
+        ),
         Route::post("/organisations/{id}/activity", Action::KeepOrganisation, activities::new),
-        Route::get("/activities/{id}", Action::KeepOrganisation, activities::show_manage_activity_page),
+        Route::get(
+            "/activities/{id}",
+            Action::KeepOrganisation,
+            MenuEntry::Organisations,
+            activities::show_manage_activity_page,
+        ),
         Route::post("/activities/{id}/held", Action::KeepOrganisation, activities::record_turnout),
         Route::post("/activities/{id}/strike", Action::KeepOrganisation, activities::cancel_activity),
-        Route::get(web::parts::organisation::WORK_LIST_PATH, Action::ActForOrganisation, work::show_work_list),
-        Route::get("/mine/contact", Action::ActForOrganisation, work::show_contact_form),
+        Route::get(
+            web::parts::organisation::WORK_LIST_PATH,
+            Action::ActForOrganisation,
+            MenuEntry::Work,
+            work::show_work_list,
+        ),
+        Route::get("/mine/contact", Action::ActForOrganisation, MenuEntry::Mine, work::show_contact_form),
         Route::post("/mine/contact", Action::ActForOrganisation, work::update_contact),
-        Route::get("/coverage", Action::ReadPublic, coverage::show_association_coverage).with_page_caching(),
-        Route::get("/coverage/judge", Action::KeepOrganisation, coverage::show_need_assessment_form),
+        Route::get("/coverage", Action::ReadPublic, MenuEntry::Organisations, coverage::show_association_coverage)
+            .with_page_caching(),
+        Route::get(
+            "/coverage/judge",
+            Action::KeepOrganisation,
+            MenuEntry::Organisations,
+            coverage::show_need_assessment_form,
+        ),
         Route::post("/coverage/judge", Action::KeepOrganisation, coverage::record_association_need_assessment),
     ]
 }

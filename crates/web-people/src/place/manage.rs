@@ -14,13 +14,13 @@ use store::Tx;
 use store::people::standing::{self, AppointmentWithHolder};
 use store::people::{household, place};
 use web::parts::place::requested_or_own_place_code;
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/places", Action::ArrangePlaces, list_child_places),
+        Route::get("/places", Action::ArrangePlaces, MenuEntry::Places, list_child_places),
         Route::post("/places", Action::ArrangePlaces, create_place),
-        Route::get("/places/import", Action::ArrangePlaces, import::show_import_form),
+        Route::get("/places/import", Action::ArrangePlaces, MenuEntry::Places, import::show_import_form),
         Route::post("/places/import", Action::ArrangePlaces, import::preview_import).with_table_upload(),
         Route::post("/places/import/take", Action::ArrangePlaces, import::apply_import).with_table_upload(),
         Route::post("/places/{place}/name", Action::ArrangePlaces, rename_place),

@@ -4,15 +4,15 @@ mod forms;
 mod pages;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/bases", Action::ReadPublic, pages::list_bases).with_page_caching(),
-        Route::get("/bases/new", Action::KeepOrganisation, forms::show_create_form),
+        Route::get("/bases", Action::ReadPublic, MenuEntry::Organisations, pages::list_bases).with_page_caching(),
+        Route::get("/bases/new", Action::KeepOrganisation, MenuEntry::Organisations, forms::show_create_form),
         Route::post("/bases/new", Action::KeepOrganisation, forms::new),
-        Route::get("/bases/{id}", Action::ReadPublic, pages::show_base).with_page_caching(),
-        Route::get("/bases/{id}/keep", Action::KeepOrganisation, forms::show_manage_page),
+        Route::get("/bases/{id}", Action::ReadPublic, MenuEntry::Organisations, pages::show_base).with_page_caching(),
+        Route::get("/bases/{id}/keep", Action::KeepOrganisation, MenuEntry::Organisations, forms::show_manage_page),
         Route::post("/bases/{id}/change", Action::KeepOrganisation, forms::update_base),
         Route::post("/bases/{id}/move", Action::KeepOrganisation, forms::change_practice_base_state),
     ]

@@ -8,7 +8,7 @@ mod subject;
 mod view;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(crate) use view::list_organisation_responsibilities;
 
@@ -16,10 +16,11 @@ pub(crate) use view::list_organisation_responsibilities;
 /// project.
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/matrix/{kind}/{key}", Action::ReadPublic, matrix::show_matrix).with_page_caching(),
+        Route::get("/matrix/{kind}/{key}", Action::ReadPublic, MenuEntry::Matters, matrix::show_matrix)
+            .with_page_caching(),
         Route::post("/matrix/{kind}/{key}", Action::KeepMatrix, matrix::create_responsibility),
-        Route::get("/matrix/{kind}/{key}/print", Action::ReadPublic, sheet::print_matrix),
-        Route::get("/responsibilities/{id}", Action::KeepMatrix, line::show_responsibility),
+        Route::get("/matrix/{kind}/{key}/print", Action::ReadPublic, MenuEntry::Matters, sheet::print_matrix),
+        Route::get("/responsibilities/{id}", Action::KeepMatrix, MenuEntry::Matters, line::show_responsibility),
         Route::post("/responsibilities/{id}/hand-over", Action::KeepMatrix, line::hand_over_responsibility),
         Route::post("/responsibilities/{id}/end", Action::KeepMatrix, line::end_responsibility),
     ]

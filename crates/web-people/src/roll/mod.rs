@@ -22,20 +22,22 @@ use civic::time::Day;
 use store::people::household::{self as rows, HOUSEHOLDS_PER_PAGE, HouseholdCursor, HouseholdFilter, SEARCH_CHARS_MAX};
 use store::people::{account, name_request, place};
 use web::parts::place::build_place_header;
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, Route, export_whole_table, redirect_see_other};
+use web::{
+    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_whole_table, redirect_see_other,
+};
 
 /// Maximum number of hamlets loaded per village.
 const HAMLETS_MAX: u32 = 200;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/roll", Action::ReadRoll, list_households),
+        Route::get("/roll", Action::ReadRoll, MenuEntry::Roll, list_households),
         Route::post("/roll/household", Action::KeepRoll, household::create_household),
-        Route::get("/roll/household/{household}", Action::ReadRoll, household::show_household),
+        Route::get("/roll/household/{household}", Action::ReadRoll, MenuEntry::Roll, household::show_household),
         Route::post("/roll/household/{household}/label", Action::KeepRoll, household::relabel_household),
         Route::post("/roll/household/{household}/end", Action::KeepRoll, household::end_household),
         Route::post("/roll/household/{household}/person", Action::KeepRoll, household::add_person),
-        Route::get("/roll/person/{resident}", Action::ReadRoll, person::show_person),
+        Route::get("/roll/person/{resident}", Action::ReadRoll, MenuEntry::Roll, person::show_person),
         Route::post("/roll/person/{resident}/correct", Action::KeepRoll, person::correct_person),
         Route::post("/roll/person/{resident}/since", Action::KeepRoll, person::correct_membership_start_day),
         Route::post("/roll/person/{resident}/leave", Action::KeepRoll, person::record_departure),
@@ -43,15 +45,15 @@ pub fn routes() -> Vec<Route> {
         Route::post("/roll/person/{resident}/phone", Action::KeepRoll, person::set_sign_in_phone),
         Route::post("/roll/person/{resident}/erase", Action::KeepRoll, person::erase_person),
         Route::post("/roll/person/{resident}/card", Action::KeepRoll, card::issue_card),
-        Route::get("/lost-phone", Action::ConfirmLostPhone, lost_phone::show_lost_phone_form),
+        Route::get("/lost-phone", Action::ConfirmLostPhone, MenuEntry::LostPhone, lost_phone::show_lost_phone_form),
         Route::post("/lost-phone", Action::ConfirmLostPhone, lost_phone::detach_lost_phone),
-        Route::get("/roll/import", Action::KeepRoll, import::show_import_form),
+        Route::get("/roll/import", Action::KeepRoll, MenuEntry::Roll, import::show_import_form),
         Route::post("/roll/import", Action::KeepRoll, import::preview_import).with_table_upload(),
         Route::post("/roll/import/take", Action::KeepRoll, import::apply_import).with_table_upload(),
-        Route::get("/roll/members", Action::ReadRoll, members::list_members),
+        Route::get("/roll/members", Action::ReadRoll, MenuEntry::Roll, members::list_members),
         Route::post("/roll/members", Action::KeepRoll, members::add_members),
         Route::post("/roll/members/{membership}/end", Action::KeepRoll, members::end_membership),
-        Route::get("/roll/waiting", Action::KeepRoll, waiting::list_pending_requests),
+        Route::get("/roll/waiting", Action::KeepRoll, MenuEntry::Roll, waiting::list_pending_requests),
         Route::post("/roll/waiting/account", Action::KeepRoll, waiting::decide_registration),
         Route::post("/roll/waiting/name", Action::KeepRoll, waiting::decide_name_change_request),
     ]

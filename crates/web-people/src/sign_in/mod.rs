@@ -31,7 +31,7 @@ use civic::time::Timestamp;
 use store::people::{account, credential, session};
 use store::{Tx, UnauditedWriteReason, limit};
 use web::{
-    FormState, Page, PageLayout, RequestContext, Route, SENT, SubmittedForm, begin_session, end_session,
+    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, SENT, SubmittedForm, begin_session, end_session,
     local_path_or_root, redirect_see_other, render_pending_form, with_session_cookie,
 };
 
@@ -40,7 +40,7 @@ pub(super) use phone::mask_phone;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/sign-in", Action::EnterSite, show_sign_in),
+        Route::get("/sign-in", Action::EnterSite, MenuEntry::Mine, show_sign_in),
         Route::post("/sign-in", Action::EnterSite, show_sign_in_with_pending_form),
         Route::post("/sign-in/phone", Action::EnterSite, phone::send_phone_code),
         Route::post("/sign-in/code", Action::EnterSite, phone::verify_phone_code),
@@ -48,27 +48,32 @@ pub fn routes() -> Vec<Route> {
         Route::post("/sign-in/card", Action::EnterSite, card::sign_in_with_card),
         Route::post("/sign-in/staff", Action::EnterSite, staff::sign_in_with_password),
         Route::post("/sign-in/factor", Action::EnterSite, second_factor::verify_second_factor),
-        Route::get("/sign-in/provider", Action::EnterSite, provider::redirect_to_provider),
-        Route::get("/sign-in/provider/back", Action::EnterSite, provider::handle_callback),
-        Route::get("/sign-in/who", Action::OwnThings, choose_resident::show_resident_choice),
+        Route::get("/sign-in/provider", Action::EnterSite, MenuEntry::Mine, provider::redirect_to_provider),
+        Route::get("/sign-in/provider/back", Action::EnterSite, MenuEntry::Mine, provider::handle_callback),
+        Route::get("/sign-in/who", Action::OwnThings, MenuEntry::Mine, choose_resident::show_resident_choice),
         Route::post("/sign-in/who", Action::OwnThings, choose_resident::select_resident),
         Route::post("/sign-out", Action::EnterSite, sign_out),
-        Route::get("/staff-link/{token}", Action::EnterSite, staff::show_set_password_by_link_form),
+        Route::get("/staff-link/{token}", Action::EnterSite, MenuEntry::Mine, staff::show_set_password_by_link_form),
         Route::post("/staff-link/{token}", Action::EnterSite, staff::set_password_by_link),
-        Route::get("/password", Action::OwnThings, staff::show_password_form),
+        Route::get("/password", Action::OwnThings, MenuEntry::Mine, staff::show_password_form),
         Route::post("/password", Action::OwnThings, staff::change_password),
-        Route::get("/factors", Action::OwnThings, factors::show_factors),
+        Route::get("/factors", Action::OwnThings, MenuEntry::Mine, factors::show_factors),
         Route::post("/factors/confirm", Action::OwnThings, confirm::reauthenticate),
-        Route::get("/factors/app", Action::OwnThings, enrol::show_authenticator_app_form),
+        Route::get("/factors/app", Action::OwnThings, MenuEntry::Mine, enrol::show_authenticator_app_form),
         Route::post("/factors/app", Action::OwnThings, enrol::enrol_authenticator_app),
         Route::post("/factors/passkey", Action::OwnThings, enrol::enrol_passkey),
         Route::post("/factors/recovery", Action::OwnThings, enrol::regenerate_recovery_codes),
         Route::post("/factors/remove", Action::OwnThings, factors::remove_credential),
-        Route::get("/operator/factors", Action::Operate, factor_rule::show_second_factor_policy),
+        Route::get("/operator/factors", Action::Operate, MenuEntry::Operator, factor_rule::show_second_factor_policy),
         Route::post("/operator/factors", Action::Operate, factor_rule::update_second_factor_policy),
-        Route::get("/terms/{id}/factors", Action::KeepOrganisation, term_reset::show_reset_form),
+        Route::get(
+            "/terms/{id}/factors",
+            Action::KeepOrganisation,
+            MenuEntry::Organisations,
+            term_reset::show_reset_form,
+        ),
         Route::post("/terms/{id}/factors", Action::KeepOrganisation, term_reset::reset_term_account_factors),
-        Route::get("/demo", Action::EnterSite, demo::show_demo_page),
+        Route::get("/demo", Action::EnterSite, MenuEntry::Help, demo::show_demo_page),
         Route::post("/demo", Action::EnterSite, demo::sign_in_as_role),
         Route::post("/demo/days", Action::EnterSite, demo::advance_demo_clock),
     ]

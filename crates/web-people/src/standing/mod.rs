@@ -31,8 +31,8 @@ use store::{Tx, UnitOfWork};
 use web::parts::duty::{LegalDutyView, build_legal_duty_views};
 use web::parts::place::requested_or_own_place_code;
 use web::{
-    ExportFormat, FormState, Page, PageLayout, RequestContext, Route, export_list, idempotent_write, query_row_limit,
-    staff_role_label,
+    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, idempotent_write,
+    query_row_limit, staff_role_label,
 };
 
 /// Maximum number of appointments shown per place, including past ones.
@@ -44,13 +44,18 @@ const COMMITTEE_MEMBERS_MAX: usize = 15;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/standings", Action::GrantStanding, list_appointments),
+        Route::get("/standings", Action::GrantStanding, MenuEntry::Appointments, list_appointments),
         Route::post("/standings", Action::GrantStanding, create_appointment),
         Route::post("/standings/change", Action::GrantStanding, replace_committee),
-        Route::get("/standings/links", Action::GrantStanding, links::show_password_links_form),
+        Route::get("/standings/links", Action::GrantStanding, MenuEntry::Appointments, links::show_password_links_form),
         Route::post("/standings/links", Action::GrantStanding, links::print_password_links),
         Route::post("/standings/{standing}/end", Action::GrantStanding, end_appointment),
-        Route::get("/standings/account/{account}", Action::GrantStanding, account::show_staff_account),
+        Route::get(
+            "/standings/account/{account}",
+            Action::GrantStanding,
+            MenuEntry::Appointments,
+            account::show_staff_account,
+        ),
         Route::post("/standings/account/{account}/link", Action::GrantStanding, account::issue_password_link),
         Route::post("/standings/account/{account}/reset", Action::GrantStanding, account::reset_staff_factors),
         Route::post("/standings/account/{account}/close", Action::GrantStanding, account::close_staff_account),

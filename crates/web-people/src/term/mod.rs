@@ -7,13 +7,18 @@ mod page;
 use app::Locale;
 use civic::people::standing::Action;
 use civic::people::term::TermOfOffice;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/organisations/{id}/terms", Action::KeepOrganisation, create::list_account_terms),
+        Route::get(
+            "/organisations/{id}/terms",
+            Action::KeepOrganisation,
+            MenuEntry::Organisations,
+            create::list_account_terms,
+        ),
         Route::post("/organisations/{id}/terms", Action::KeepOrganisation, create::create_account_term),
-        Route::get("/terms/{id}", Action::KeepOrganisation, page::show_account_term),
+        Route::get("/terms/{id}", Action::KeepOrganisation, MenuEntry::Organisations, page::show_account_term),
         Route::post("/terms/{id}/link", Action::KeepOrganisation, page::issue_password_link),
         Route::post("/terms/{id}/until", Action::KeepOrganisation, page::update_term_end_date),
         Route::post("/terms/{id}/hand-over", Action::KeepOrganisation, page::hand_over_account_term),

@@ -13,20 +13,20 @@ use importers::chat_list::{self as law, ChatListPurpose, ChatListRefusal};
 use std::sync::Arc;
 use target::ChatListTarget;
 use uuid::Uuid;
-use web::{FormState, RequestContext, Route, idempotent_write, redirect_see_other};
+use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write, redirect_see_other};
 
 pub(crate) use sums::render_informal_poll_totals;
 
 pub fn routes() -> Vec<Route> {
     let at = [
-        ("/meetings/{id}/chat-list", Action::KeepMeeting),
-        ("/meetings/{id}/motion/{motion}/chat-list", Action::KeepMeeting),
-        ("/m/{number}/chat-list", Action::HoldTalk),
-        ("/projects/{id}/chat-list", Action::KeepBook),
+        ("/meetings/{id}/chat-list", Action::KeepMeeting, MenuEntry::Meetings),
+        ("/meetings/{id}/motion/{motion}/chat-list", Action::KeepMeeting, MenuEntry::Meetings),
+        ("/m/{number}/chat-list", Action::HoldTalk, MenuEntry::Matters),
+        ("/projects/{id}/chat-list", Action::KeepBook, MenuEntry::Works),
     ];
     at.into_iter()
-        .flat_map(|(path, action)| {
-            [Route::get(path, action, show_chat_list_form), Route::post(path, action, preview_or_save_chat_list)]
+        .flat_map(|(path, action, entry)| {
+            [Route::get(path, action, entry, show_chat_list_form), Route::post(path, action, preview_or_save_chat_list)]
         })
         .collect()
 }

@@ -13,20 +13,20 @@ use civic::people::account::{AccountKind, AccountState};
 use civic::people::standing::{Action, Visibility};
 use store::decide::poll_paper;
 use store::people::{account, notification, place};
-use web::{FormState, Page, PageLayout, RequestContext, Route, staff_role_label};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, staff_role_label};
 
 /// Maximum number of notifications on the page. "My data" lists them all.
 const LISTED_NOTIFICATIONS_MAX: u32 = 20;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/mine", Action::OwnThings, show_personal_page),
-        Route::get("/mine/data", Action::OwnThings, data::show_my_data),
-        Route::get("/mine/openings", Action::OwnThings, openings::show_access_log),
+        Route::get("/mine", Action::OwnThings, MenuEntry::Mine, show_personal_page),
+        Route::get("/mine/data", Action::OwnThings, MenuEntry::Mine, data::show_my_data),
+        Route::get("/mine/openings", Action::OwnThings, MenuEntry::Mine, openings::show_access_log),
         Route::post("/mine/name", Action::OwnThings, data::request_name_change),
-        Route::get("/mine/export", Action::OwnThings, data::download_own_data),
+        Route::get("/mine/export", Action::OwnThings, MenuEntry::Mine, data::download_own_data),
         Route::post("/mine/consent", Action::OwnThings, data::withdraw_consent),
-        Route::get("/mine/erase", Action::OwnThings, data::show_erase_form),
+        Route::get("/mine/erase", Action::OwnThings, MenuEntry::Mine, data::show_erase_form),
         Route::post("/mine/erase", Action::OwnThings, data::erase_own_data),
     ]
 }

@@ -10,21 +10,22 @@ mod mine;
 mod request;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(crate) use mine::{MentionView, count_pending_consents, list_mentions};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/mine/texts", Action::OwnThings, mine::show_my_held_texts),
+        Route::get("/mine/texts", Action::OwnThings, MenuEntry::Mine, mine::show_my_held_texts),
         Route::post("/mine/texts/answer", Action::OwnThings, mine::answer_mention_consent_request),
         Route::post("/mine/texts/drop", Action::OwnThings, mine::discard_held_text),
-        Route::get("/clearances/{id}", Action::ClearText, clearance::show_moderation_review),
+        Route::get("/clearances/{id}", Action::ClearText, MenuEntry::Work, clearance::show_moderation_review),
         Route::post("/clearances/{id}", Action::ClearText, clearance::decide_moderation_review),
-        Route::get("/removal", Action::ReadPublic, request::show_removal_request_form).with_browser_history_restore(),
+        Route::get("/removal", Action::ReadPublic, MenuEntry::Needs, request::show_removal_request_form)
+            .with_browser_history_restore(),
         Route::post("/removal", Action::ReadPublic, request::create_removal_request),
-        Route::get("/removal/{code}", Action::ReadPublic, request::show_removal_receipt),
-        Route::get("/removals/{id}", Action::DecideRemoval, decision::show_removal_request),
+        Route::get("/removal/{code}", Action::ReadPublic, MenuEntry::Needs, request::show_removal_receipt),
+        Route::get("/removals/{id}", Action::DecideRemoval, MenuEntry::Work, decision::show_removal_request),
         Route::post("/removals/{id}", Action::DecideRemoval, decision::decide_removal_request),
     ]
 }

@@ -9,7 +9,7 @@ use axum::response::Response;
 use civic::id::JobId;
 use civic::people::standing::Action;
 use store::{UnauditedWriteReason, backup, jobs, record};
-use web::{FormState, Page, PageLayout, RequestContext, Route, redirect_see_other};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, redirect_see_other};
 
 /// Maximum number of failed jobs listed. The others are only counted.
 const LISTED_JOBS_MAX: u32 = 50;
@@ -20,7 +20,7 @@ const LISTED_ROUTES_MAX: usize = 12;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/operator", Action::Operate, show_operator_page),
+        Route::get("/operator", Action::Operate, MenuEntry::Operator, show_operator_page),
         Route::post("/operator/again", Action::Operate, retry_job),
     ]
 }

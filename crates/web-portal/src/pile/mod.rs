@@ -16,13 +16,13 @@ use sha2::{Digest, Sha256};
 use store::{Tx, pile};
 use uuid::Uuid;
 use web::parts::pile::ScanBatchTarget;
-use web::{FormState, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route};
 use web_decide::{meeting, poll};
 
 pub fn routes() -> Vec<Route> {
-    let of = |action, [photos, settle, confirm]: [&'static str; 3]| {
+    let of = |action, entry, [photos, settle, confirm]: [&'static str; 3]| {
         [
-            Route::get(photos, action, page::show_scan_batch),
+            Route::get(photos, action, entry, page::show_scan_batch),
             Route::post(photos, action, upload::upload_photos).with_file_uploads(),
             Route::post(settle, action, review::submit_scan_review_action),
             Route::post(confirm, action, page::confirm_scan_batch),
@@ -36,12 +36,25 @@ pub fn routes() -> Vec<Route> {
     [
         of(
             Action::KeepMeeting,
+            MenuEntry::Meetings,
             ["/meetings/{id}/photos", "/meetings/{id}/photos/settle", "/meetings/{id}/photos/confirm"],
         ),
-        of(Action::KeepMeeting, motion),
-        of(Action::AskLevy, ["/levies/{id}/photos", "/levies/{id}/photos/settle", "/levies/{id}/photos/confirm"]),
-        of(Action::KeepPoll, ["/polls/{id}/photos", "/polls/{id}/photos/settle", "/polls/{id}/photos/confirm"]),
-        of(Action::KeepSurvey, ["/surveys/{id}/photos", "/surveys/{id}/photos/settle", "/surveys/{id}/photos/confirm"]),
+        of(Action::KeepMeeting, MenuEntry::Meetings, motion),
+        of(
+            Action::AskLevy,
+            MenuEntry::Levies,
+            ["/levies/{id}/photos", "/levies/{id}/photos/settle", "/levies/{id}/photos/confirm"],
+        ),
+        of(
+            Action::KeepPoll,
+            MenuEntry::Consultations,
+            ["/polls/{id}/photos", "/polls/{id}/photos/settle", "/polls/{id}/photos/confirm"],
+        ),
+        of(
+            Action::KeepSurvey,
+            MenuEntry::Consultations,
+            ["/surveys/{id}/photos", "/surveys/{id}/photos/settle", "/surveys/{id}/photos/confirm"],
+        ),
     ]
     .into_iter()
     .flatten()

@@ -8,12 +8,14 @@ use civic::people::opening::{ACCESS_LOG_RETENTION_DAYS, AccessedDataKind};
 use civic::people::standing::{Action, StaffRole};
 use civic::token::StrEnum;
 use store::people::opening;
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, Route, export_whole_table, staff_role_label};
+use web::{
+    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_whole_table, staff_role_label,
+};
 
 const DAYS_PER_MONTH: i32 = 30;
 
 pub(super) fn routes() -> Vec<Route> {
-    vec![Route::get("/openings", Action::ReadRecord, show_access_counts)]
+    vec![Route::get("/openings", Action::ReadRecord, MenuEntry::Record, show_access_counts)]
 }
 
 struct AccessCountRow {

@@ -7,13 +7,13 @@ use axum::response::Response;
 use civic::people::standing::{Action, Visibility};
 use std::sync::Arc;
 use store::record::export;
-use web::{Page, PageLayout, RequestContext, Route, stream_download};
+use web::{MenuEntry, Page, PageLayout, RequestContext, Route, stream_download};
 use web_cash::audit_bundle::split_hash_into_hex_groups;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/record", Action::ReadPublic, show_audit_log).with_page_caching(),
-        Route::get("/record/export", Action::ReadRecord, download_audit_log),
+        Route::get("/record", Action::ReadPublic, MenuEntry::Record, show_audit_log).with_page_caching(),
+        Route::get("/record/export", Action::ReadRecord, MenuEntry::Record, download_audit_log),
     ]
 }
 

@@ -8,13 +8,14 @@ use app::Locale;
 use civic::people::standing::Action;
 use civic::record::EntityKind;
 use civic::token::StrEnum;
-use web::Route;
+use web::{MenuEntry, Route};
 
 /// The routes of revisions. `{key}` is the public number of a matter or facility, else the id.
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/history/{kind}/{key}", Action::ReadPublic, history::show_history).with_page_caching(),
-        Route::get("/history/{kind}/{key}/correct", Action::Revise, form::show_correction_form),
+        Route::get("/history/{kind}/{key}", Action::ReadPublic, MenuEntry::Matters, history::show_history)
+            .with_page_caching(),
+        Route::get("/history/{kind}/{key}/correct", Action::Revise, MenuEntry::Matters, form::show_correction_form),
         Route::post("/history/{kind}/{key}/correct", Action::Revise, form::submit_correction).with_file_uploads(),
     ]
 }

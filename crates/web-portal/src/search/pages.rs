@@ -13,14 +13,14 @@ use store::Tx;
 use store::search::{self, HITS_COUNTED_MAX, SearchCursor, SearchQuery, SearchResults, cut as words_of};
 use web::parts::place::read_at_requested_place;
 use web::parts::search_hit::{build_href, display_title};
-use web::{FormState, Page, PageLayout, RequestContext, Route};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 /// Maximum length of a search query, in characters. Longer queries are truncated.
 const QUERY_CHARS_MAX: usize = 60;
 const HITS_PER_PAGE: u32 = 20;
 
 pub fn routes() -> Vec<Route> {
-    vec![Route::get("/search", Action::ReadPublic, show_search).with_page_caching()]
+    vec![Route::get("/search", Action::ReadPublic, MenuEntry::Help, show_search).with_page_caching()]
 }
 
 struct HitView {
@@ -47,6 +47,8 @@ struct SearchPage {
     said: String,
     /// A notice that the search was widened to a larger place than requested.
     widened: Option<String>,
+    /// The matching menu entries and pages of the manual.
+    functions: Vec<web::ListItemLinkView>,
     hits: Vec<HitView>,
     /// The distinct stages among the search results, so that the page includes their icons.
     seals: Vec<&'static str>,
@@ -141,7 +143,9 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
     let mut seals: Vec<&'static str> = hits.rows.iter().filter_map(|hit| hit.stage).map(StrEnum::as_str).collect();
     seals.sort_unstable();
     seals.dedup();
+    let v = PageLayout::for_place(&ctx, &line).with_money_entries(None).await?;
     let page = SearchPage {
+        functions: if after.is_none() { crate::help::search_functions_and_tasks(&v, &q) } else { Vec::new() },
         places: line
             .iter()
             .map(|place| (place.code.to_string(), place.name.clone(), place.code.to_string() == at))
@@ -174,7 +178,7 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
             .map(|(own, wide)| w.t2("search-widened", "place", &own.name, "wider", &wide.name)),
         first: after.map(|_| format!("/search?{}", build_query_string(&here))),
         raise: if line.len() > 1 { format!("/need?at={at}") } else { "/need".to_owned() },
-        v: PageLayout::for_place(&ctx, &line),
+        v,
         q,
         asked,
         said,

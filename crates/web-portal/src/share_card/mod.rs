@@ -23,22 +23,26 @@ use pdf::document::Fonts;
 use store::decide::promise;
 use store::lifecycle::matter;
 use store::people::place;
-use web::{FormState, Page, PageLayout, RequestContext, Route};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 pub use inject::wrap_routes_with_share_markup;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/p/{code}/week/card", Action::ReadPublic, show_card).with_page_caching(),
-        Route::get("/p/{code}/week/card.jpg", Action::ReadPublic, download_card_image).with_page_caching(),
-        Route::get("/m/{number}/card", Action::ReadPublic, show_card).with_page_caching(),
-        Route::get("/m/{number}/card.jpg", Action::ReadPublic, download_card_image).with_page_caching(),
-        Route::get("/talks/{id}/card", Action::ReadPublic, show_card).with_page_caching(),
-        Route::get("/talks/{id}/card.jpg", Action::ReadPublic, download_card_image).with_page_caching(),
-        Route::get("/meetings/{id}/card", Action::ReadPublic, show_card).with_page_caching(),
-        Route::get("/meetings/{id}/card.jpg", Action::ReadPublic, download_card_image).with_page_caching(),
-        Route::get("/card", Action::ReadPublic, show_card).with_page_caching(),
-        Route::get("/card.jpg", Action::ReadPublic, download_card_image).with_page_caching(),
+        Route::get("/p/{code}/week/card", Action::ReadPublic, MenuEntry::Notices, show_card).with_page_caching(),
+        Route::get("/p/{code}/week/card.jpg", Action::ReadPublic, MenuEntry::Notices, download_card_image)
+            .with_page_caching(),
+        Route::get("/m/{number}/card", Action::ReadPublic, MenuEntry::Matters, show_card).with_page_caching(),
+        Route::get("/m/{number}/card.jpg", Action::ReadPublic, MenuEntry::Matters, download_card_image)
+            .with_page_caching(),
+        Route::get("/talks/{id}/card", Action::ReadPublic, MenuEntry::Meetings, show_card).with_page_caching(),
+        Route::get("/talks/{id}/card.jpg", Action::ReadPublic, MenuEntry::Meetings, download_card_image)
+            .with_page_caching(),
+        Route::get("/meetings/{id}/card", Action::ReadPublic, MenuEntry::Meetings, show_card).with_page_caching(),
+        Route::get("/meetings/{id}/card.jpg", Action::ReadPublic, MenuEntry::Meetings, download_card_image)
+            .with_page_caching(),
+        Route::get("/card", Action::ReadPublic, MenuEntry::Help, show_card).with_page_caching(),
+        Route::get("/card.jpg", Action::ReadPublic, MenuEntry::Help, download_card_image).with_page_caching(),
     ]
 }
 

@@ -23,12 +23,12 @@ use store::effect::load_matter_progress;
 use store::lifecycle::matter;
 use store::people::place;
 use store::{Tx, stage as waivers};
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
 use web_intake::need::matter_kind_options;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/stages/{stage}", Action::ReadPublic, show_stage_entry_conditions),
+        Route::get("/m/{number}/stages/{stage}", Action::ReadPublic, MenuEntry::Matters, show_stage_entry_conditions),
         Route::post("/m/{number}/stages/{stage}/open", Action::OpenStage, open_stage),
         Route::post("/m/{number}/stages/{stage}/waive", Action::Waive, waive_condition),
         Route::post("/m/{number}/stages/{stage}/kind", Action::ChangeKind, change_matter_kind),

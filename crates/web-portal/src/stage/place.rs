@@ -21,7 +21,7 @@ use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 use store::manage::{facility, roster};
 use store::people::place;
 use web::parts::place::build_place_header;
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, Route, query_row_limit};
+use web::{ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, query_row_limit};
 
 /// Maximum number of open surveys, polls, panels or conversations linked.
 const OPEN_ACTIVITY_LINKS_MAX: u32 = 10;
@@ -32,7 +32,10 @@ const LINKS_PER_GROUP_MAX: u32 = 5;
 const MATTERS_PER_PAGE: u32 = 20;
 
 pub fn routes() -> Vec<Route> {
-    vec![Route::get("/p/{code}/stages/{stage}", Action::ReadPublic, show_place_stage).with_page_caching()]
+    vec![
+        Route::get("/p/{code}/stages/{stage}", Action::ReadPublic, MenuEntry::Matters, show_place_stage)
+            .with_page_caching(),
+    ]
 }
 
 struct ActionLink {

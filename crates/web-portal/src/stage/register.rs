@@ -12,14 +12,14 @@ use civic::token::StrEnum;
 use store::people::place;
 use store::stage::{self, WaiverFilter, WaiverListRow};
 use web::parts::place::build_place_header;
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, Route, export_list, query_row_limit};
+use web::{ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, query_row_limit};
 
 const WAIVERS_PER_PAGE: u32 = 30;
 /// Maximum number of child places in the place filter.
 const CHILD_PLACES_MAX: u32 = 200;
 
 pub fn routes() -> Vec<Route> {
-    vec![Route::get("/waivers", Action::ReadPublic, list_waivers).with_page_caching()]
+    vec![Route::get("/waivers", Action::ReadPublic, MenuEntry::Matters, list_waivers).with_page_caching()]
 }
 
 struct WaiverRowView {

@@ -7,20 +7,27 @@ mod subscription;
 mod today;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(crate) use news::load_weekly_news;
 
 /// The routes of the weekly news. The weekly share card's routes are in `crate::share_card`.
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/p/{code}/week", Action::ReadPublic, sheet::show_weekly_news_sheet).with_page_caching(),
-        Route::get("/p/{code}/week/loud", Action::ReadPublic, sheet::show_weekly_loudspeaker_script)
+        Route::get("/p/{code}/week", Action::ReadPublic, MenuEntry::Notices, sheet::show_weekly_news_sheet)
             .with_page_caching(),
-        Route::get("/p/{code}/loud", Action::ReadPublic, today::show_daily_loudspeaker_script).with_page_caching(),
-        Route::get("/messages", Action::Subscribe, subscription::show_subscription),
+        Route::get(
+            "/p/{code}/week/loud",
+            Action::ReadPublic,
+            MenuEntry::Notices,
+            sheet::show_weekly_loudspeaker_script,
+        )
+        .with_page_caching(),
+        Route::get("/p/{code}/loud", Action::ReadPublic, MenuEntry::Notices, today::show_daily_loudspeaker_script)
+            .with_page_caching(),
+        Route::get("/messages", Action::Subscribe, MenuEntry::Mine, subscription::show_subscription),
         Route::post("/messages", Action::Subscribe, subscription::update_subscription),
-        Route::get("/stop", Action::EnterSite, subscription::show_unsubscribe_form),
+        Route::get("/stop", Action::EnterSite, MenuEntry::Mine, subscription::show_unsubscribe_form),
         Route::post("/stop", Action::EnterSite, subscription::unsubscribe),
     ]
 }

@@ -11,14 +11,14 @@ use civic::record::AuditVerb;
 use civic::share::benefit::{self as law, BeneficiaryCountsForm};
 use store::share::benefit;
 use web::parts::matter::load_authorised_matter;
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
 
 /// The largest count that the form accepts.
 const BENEFICIARY_COUNT_MAX: u32 = 9_999_999;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/benefit", Action::WriteCase, show_benefit_form),
+        Route::get("/m/{number}/benefit", Action::WriteCase, MenuEntry::Matters, show_benefit_form),
         Route::post("/m/{number}/benefit", Action::WriteCase, publish_benefit),
     ]
 }

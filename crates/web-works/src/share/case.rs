@@ -20,7 +20,8 @@ use store::people::place;
 use store::share::case;
 use web::parts::matter::load_authorised_matter;
 use web::{
-    ExportFormat, FormState, Page, PageLayout, RequestContext, Route, export_list, idempotent_write, query_row_limit,
+    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, idempotent_write,
+    query_row_limit,
 };
 
 /// Maximum number of cases on one page of the library.
@@ -30,11 +31,11 @@ const SEARCH_TEXT_CHARS_MAX: usize = 40;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/case", Action::WriteCase, show_case_study_form),
+        Route::get("/m/{number}/case", Action::WriteCase, MenuEntry::Matters, show_case_study_form),
         Route::post("/m/{number}/case", Action::WriteCase, save_case_study),
         Route::post("/m/{number}/case/publish", Action::WriteCase, publish_case_study),
-        Route::get("/cases", Action::ReadPublic, list_case_studies),
-        Route::get("/cases/{id}", Action::ReadPublic, show_case_study),
+        Route::get("/cases", Action::ReadPublic, MenuEntry::Cases, list_case_studies),
+        Route::get("/cases/{id}", Action::ReadPublic, MenuEntry::Cases, show_case_study),
     ]
 }
 

@@ -21,19 +21,21 @@ use store::{Tx, UnitOfWork};
 use web::parts::matter::load_authorised_matter;
 use web::parts::notification::notify_resident;
 use web::parts::place::build_place_header;
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write, idempotent_write};
+use web::{
+    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write, idempotent_write,
+};
 
 /// Maximum number of honours on one page of a board.
 const HONOURS_PER_PAGE: u32 = 20;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/honour", Action::WriteCase, show_honour_form),
+        Route::get("/m/{number}/honour", Action::WriteCase, MenuEntry::Matters, show_honour_form),
         Route::post("/m/{number}/honour", Action::WriteCase, create_honour),
         Route::post("/m/{number}/honour/{id}/agreed", Action::WriteCase, record_oral_consent),
         Route::post("/m/{number}/honour/{id}/remove", Action::WriteCase, remove_honour),
-        Route::get("/p/{code}/honours", Action::ReadPublic, show_honour_board).with_page_caching(),
-        Route::get("/mine/honours", Action::OwnThings, list_own_honours),
+        Route::get("/p/{code}/honours", Action::ReadPublic, MenuEntry::Cases, show_honour_board).with_page_caching(),
+        Route::get("/mine/honours", Action::OwnThings, MenuEntry::Mine, list_own_honours),
         Route::post("/mine/honours/allow", Action::OwnThings, end_own_honour_cooldown),
         Route::post("/mine/honours/{id}/agree", Action::OwnThings, consent_to_own_honour),
         Route::post("/mine/honours/{id}/remove", Action::OwnThings, remove_own_honour),

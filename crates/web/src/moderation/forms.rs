@@ -210,7 +210,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
-        routes: "/m/{number}/resolve /r/{id}/post /postings/{id}/correct",
+        routes: "/meetings/{id}/resolve /m/{number}/resolve /r/{id}/post /postings/{id}/correct",
         pages: "decide/resolution/ decide/posting/",
         public: "text who_acts hangs_at reason",
         ..EMPTY_MODERATION_SPEC

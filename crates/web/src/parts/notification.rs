@@ -106,9 +106,9 @@ fn notify_phone_owner(
     Ok(())
 }
 
-/// Tells a resident who has a phone that their card was used, at most once a day for each route.
+/// Tells a resident who has a phone that their card was used, at most once a day for each thing that it acts on.
 pub fn notify_card_use(tx: &mut Tx<'_>, ctx: &RequestContext, who: ResidentId) -> Result<()> {
-    notify_phone_owner(tx, &ctx.to_anonymous(), who, ActionOnBehalfKind::CardUsed, &ctx.route)
+    notify_phone_owner(tx, &ctx.to_anonymous(), who, ActionOnBehalfKind::CardUsed, &ctx.path)
 }
 
 /// Tells the household's members who have a phone that staff entered its signature. The others have the signed sheet.
@@ -138,16 +138,19 @@ pub fn notify_online_signature(
     Ok(())
 }
 
-/// Tells each resident with a phone whose place on the roll this write ended or moved. Their name is erased a month
-/// after they leave, so they need the time to object.
-pub(crate) fn notify_ended_memberships(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext) -> Result<()> {
-    let ended = uow
-        .written_audit_entries()
-        .iter()
-        .filter(|(kind, verb, _)| (*kind, *verb) == (EntityKind::Membership, AuditVerb::End));
-    for id in ended.map(|(.., id)| MembershipId::from(*id)).collect::<Vec<_>>() {
-        let who = uow.get(id)?.resident;
-        notify_phone_owner(uow.tx, ctx, who, ActionOnBehalfKind::RollChanged, "")?;
+/// Tells each resident with a phone whose entry on the roll this write ended, moved or corrected. Each can cost them their
+/// vote, and their name is erased a month after they leave.
+pub(crate) fn notify_roll_changes(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext) -> Result<()> {
+    let written = uow.written_audit_entries().to_vec();
+    for (kind, verb, id) in written {
+        let who = match (kind, verb) {
+            (EntityKind::Membership, AuditVerb::End | AuditVerb::Correct) => uow.get(MembershipId::from(id))?.resident,
+            (EntityKind::Resident, AuditVerb::Correct) => ResidentId::from(id),
+            _ => continue,
+        };
+        let deed =
+            if verb == AuditVerb::End { ActionOnBehalfKind::RollChanged } else { ActionOnBehalfKind::RollCorrected };
+        notify_phone_owner(uow.tx, ctx, who, deed, "")?;
     }
     Ok(())
 }

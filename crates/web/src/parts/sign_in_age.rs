@@ -1,13 +1,15 @@
 //! Decides whether a resident's sign-in (card or phone) can have written a row of their data. The committee issues cards
 //! and attaches phones, so any other sign-in may be in the committee's hands.
 
-use crate::SignedInUser;
-use app::Result;
+use crate::{RequestContext, SignedInUser};
+use app::error::RefusalMessage;
+use app::{Error, Result};
 use civic::id::ResidentId;
 use civic::intake::need::Need;
 use civic::people::account::AccountKind;
 use civic::record::EntityKind;
-use civic::time::Day;
+use civic::refusal::RefusalKind;
+use civic::time::{Day, Timestamp};
 use store::Tx;
 use store::people::{account, card};
 use store::record::entry;
@@ -67,4 +69,29 @@ impl SignInMethodLinkedSince {
     pub fn may_open_need(&self, need: &Need) -> bool {
         self.may_have_written_row(need.id.uuid(), need.raised)
     }
+}
+
+/// Refuses to change a resident's row through a sign-in that cannot have written it. A helper passes, because the resident
+/// consented and is told. That is also the way for somebody who has lost their phone or card.
+pub fn check_sign_in_may_change(tx: &mut Tx<'_>, ctx: &RequestContext, row: Uuid) -> Result<()> {
+    let signed = ctx.signed.as_deref().ok_or(Error::SignIn)?;
+    let Some(resident) = signed.resident.as_ref().filter(|one| one.own) else { return Ok(()) };
+    if SignInMethodLinkedSince::load(tx, signed, resident.id)?.may_have_written_row(row, read_creation_day(row, ctx)) {
+        return Ok(());
+    }
+    let key = "refusal-other-sign-in";
+    Err(Error::Refused(Box::new(RefusalMessage {
+        kind: RefusalKind::Invalid,
+        key,
+        values: Vec::new(),
+        field: None,
+        rule: None,
+    })))
+}
+
+/// An id begins with its day (decision 0155). One of the first release is a UUIDv7, and begins with its millisecond.
+fn read_creation_day(id: Uuid, ctx: &RequestContext) -> Day {
+    let high = id.as_u64_pair().0;
+    let millis = if id.get_version_num() == 7 { high >> 16 } else { (high >> 48) * 86_400_000 };
+    ctx.zone.local_day_of(Timestamp::from_millis(i64::try_from(millis).unwrap_or_default()))
 }

@@ -142,8 +142,7 @@ fn whoever_finds_an_account_wrong_objects_and_nothing_goes_on_before_a_right_one
         assert!(!share().forms().iter().any(|form| form.action.ends_with("/open")), "there is no account that holds");
 
         form(&who, &project).set("quantity-4", "20方").send().is(303);
-        // The choices of the filter name it once; no line does.
-        assert_eq!(who.get("/work").ok().text().matches("重写决算").count(), 1);
+        who.get("/work?tab=soon").ok().hides("重写决算");
         supervision.get(&page).ok().form_ending("/check").send().is(303);
         anybody.get(&page).ok().says("已有新的决算").hides("要重写一份");
         // A slip that lay in the box in time is entered when the box is emptied; what came later is refused with its day.

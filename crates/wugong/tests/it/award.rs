@@ -255,8 +255,7 @@ fn where_a_scheme_asks_for_two_offices_the_township_looks_first_and_the_county_d
         assert!(asks(&township, "/refuse") && asks(&county, "/refuse"));
         township.get(&claim).ok().form_ending("/review").set("note", "现场看过，账实相符").send().is(303);
         anybody.get(&claim).ok().says("乡镇看过了，等县里审定").says("现场看过，账实相符");
-        // The choices of the filter name it once; no line does.
-        assert_eq!(township.get("/work").ok().text().matches("初审奖补申报").count(), 1);
+        township.get("/work?tab=soon").ok().hides("初审奖补申报");
         county.get("/work").ok().says("审定奖补申报");
         assert!(!asks(&township, "/approve") && !asks(&township, "/refuse"));
         county.get(&claim).ok().form_ending("/approve").send().is(303);
@@ -314,8 +313,7 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
             town.read(move |tx| store::cash::purse::find_fund_by_earmark(tx, book.id, earmark)).unwrap().id
         };
         crate::bill::paid(town, book.id, &format!("project={id}&line=混凝土"), purse(FundPurpose::Gifts(id)), "75000");
-        // The choices of the filter name each kind of work once.
-        let listed = |one: &Visitor, work: &str| one.get("/work").ok().text().matches(work).count() > 1;
+        let listed = |one: &Visitor, work: &str| one.get("/work?tab=soon").ok().text().contains(work);
         assert!(listed(&officer, "清算奖补"));
         let settle = officer.get(&claim).ok().says("按今天的数，奖补是73,000.50元").form_ending("/settle");
         settle.send().is(303).follow().ok().says("清算后是73,000.50元");

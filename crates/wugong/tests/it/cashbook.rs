@@ -32,7 +32,7 @@ fn close_month(town: &Town, cash: Cash) {
 fn a_committee_opens_its_book_types_money_in_and_reverses_a_mistake() {
     on_both(|town| {
         let (who, anybody) = (town.staff(StaffRole::Committee, town.village), town.visitor());
-        anybody.get("/p/429990101201").ok().click("村里的钱").ok().says("还没有在这里建账").hides("建一本账");
+        anybody.get("/p/429990101201").ok().menu(&["公开", "村里的钱"]).ok().says("还没有在这里建账").hides("建一本账");
         let open = who.get("/cashbooks?at=429990101201-H01").ok().click("建一本账").ok().form_ending("/cashbook");
         let open =
             open.set("body", "committee").set("name", "农商银行").set("digits", "６６８８").set("amount", "4.4万");

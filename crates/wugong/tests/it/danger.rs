@@ -149,7 +149,11 @@ fn a_danger_stands_on_top_of_every_list_and_climbs_when_its_hours_run_out() {
         ];
         for (who, list) in &lists {
             let html = who.get(list).ok().says("电线，竹溪村，柳塆").says("还有2小时").html();
-            assert!(html.find("id=\"dangers\"").unwrap() < html.find("class=\"tabs\"").unwrap(), "{list}");
+            assert!(
+                html.find("id=\"dangers\"").unwrap()
+                    < html.find("id=\"today\"").or(html.find("class=\"tabs\"")).unwrap(),
+                "{list}"
+            );
         }
         township.get("/work").hides(WORDS).click("电线").ok().says(WORDS).hides("葛长山");
         town.staff(StaffRole::Committee, town.village_2).get("/work").ok().hides("有危险，先办");
@@ -231,7 +235,8 @@ fn a_prankster_neither_runs_up_the_bill_nor_silences_a_real_danger() {
         let got = sent(town);
         assert_eq!((got.len(), got[0].parameters["n"].as_str()), (1, "4"));
         slip(town, &real).says("给村委会的值班电话发了短信");
-        let first = committee(town).get("/work").ok();
+        assert_eq!(committee(town).get("/work").ok().links("电线，").len(), 14, "the desk cuts no danger off");
+        let first = committee(town).get("/work?tab=soon").ok();
         assert_eq!((first.links("电线，").len(), first.click("还有别的危险").ok().links("电线，").len()), (5, 9));
     });
 }
@@ -321,7 +326,7 @@ fn a_duty_phone_is_set_by_its_body_and_by_those_above() {
         let (id, office) = power(town);
         let own = format!("/duty-phones?at=429990101000&office={id}");
         let township = town.staff(StaffRole::Township, town.township);
-        let list = township.get("/work").click("值班电话").ok();
+        let list = township.get("/work").menu(&["设置", "找谁", "值班电话"]).ok();
         list.click("供电所").ok().form("/duty-phones").set("phone", POWER).send().is(303);
         list.click("竹溪村").ok().form("/duty-phones").set("phone", VILLAGE).tick("public", "1").send().is(303);
         town.visitor().get(PAGE).ok().says(VILLAGE).hides(POWER);

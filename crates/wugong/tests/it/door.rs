@@ -31,7 +31,7 @@ fn no_form_of_residents_opens_after_its_last_day() {
             (format!("{}/answer", conversation::made(&keeper, &number)), "正等着数"),
             (format!("{}/answer", survey::made(town, &keeper, &number)), "正等着数"),
             (panel::made(&keeper, &number), "正等着抽签"),
-            (format!("{}/object", post(&keeper, &resolution, "2026-04-12")), "反映一件事"),
+            (format!("{}/object", post(&keeper, &resolution, "2026-04-12")), "说一件事"),
             (manage::roster(town, &keeper, &facility, "2"), "没有"),
         ];
         let reader = town.resident(person);

@@ -55,7 +55,7 @@ fn the_readme_leads_from_a_list_of_places_to_the_first_answer() {
         let preview = go(&officer, "待办 → 看建议的时限").form("/overlays/clocks").send().ok();
         preview.form("/overlays/clocks").press("step", "adopt").is(303);
 
-        let township = || go(&officer, "任职").click("官桥镇").ok();
+        let township = || go(&officer, "设置").click("官桥镇").ok();
         let form = township().click("竹溪村").ok().form("/standings");
         form.set("post", "committee").set("name", "王芳").set("document", "换届选举结果公告").send().is(303);
         let slips = township().click("打印设密码的纸条").ok().form("/standings/links").send().ok().says("王芳");
@@ -68,15 +68,15 @@ fn the_readme_leads_from_a_list_of_places_to_the_first_answer() {
         let form = go(&committee, "户册 → 导入户册").form("/roll/import");
         let preview = form.upload("file", "名册.xlsx", "application/octet-stream", &register()).send().ok();
         preview.form("/roll/import/take").send().is(303);
-        go(&committee, "户册").says("在册725户，2900人");
+        go(&committee, "名册").says("在册725户，2900人");
 
         let resident = visitor();
         let village = resident.get("/").ok().click("官桥镇").ok().click("竹溪村").ok();
-        let form = village.click("反映第一件事").ok().click("想请村里办").ok().form("/need");
+        let form = village.click("说一件事").ok().click("想请村里办").ok().form("/need");
         let sent = form.set("what", "桥头的路灯不亮了").set("where", "桥头").send().is(303);
         sent.follow().ok().says("0715-6312345").hides("换灯泡");
         // Before a long holiday, the deadline lies beyond the first tab.
-        let need = go(&committee, "待办").click("全部").ok().says("路灯不亮").click("去办").ok();
+        let need = go(&committee, "待办").click("全部").ok().says("路灯不亮").click("受理").ok();
         let form = need.form_ending("/sort").set("sorting", "project").set("title", "桥头路灯");
         let sorted = form.set("public_text", "桥头路灯不亮。").tick("category", "light").send().is(303).follow().ok();
         sorted.form_ending("/answer").set("adoption", "adopted").set("reply", "明天换灯泡。").send().is(303);

@@ -94,17 +94,16 @@ fn a_number_outlives_the_answer_only_by_consent_and_gets_one_question() {
 #[test]
 fn a_no_puts_the_need_back_before_its_office_and_nobody_asks_again() {
     on_both(|town| {
-        let she = person(town, "李秀英");
-        let code = sorted(town, filled(&town.resident(she), "路灯不亮", "村口"));
+        let own = town.resident(person(town, "李秀英"));
+        let code = sorted(town, filled(&own, "路灯不亮", "村口"));
         let (office, about) = (town.office("供电所", town.township).0, TicketId::Need(row(town, code).id));
         town.deed(move |deed| {
             Ok(referral::forward_ticket(deed, about, HandlingParty::COMMITTEE, Some(office), "")?.unwrap())
         });
-        town.resident(she).get("/mine").ok().says("在供电所那里，等答复");
+        own.get("/mine").ok().says("在供电所那里，等答复");
         done(town, code);
-        town.resident(she).get("/mine").ok().says("照办，灯泡换了");
+        own.get("/mine").ok().says("照办，灯泡换了");
         asked_on(town, "2026-04-26");
-        let own = town.resident(she);
         own.get("/").ok().says("请您说说好了没有");
         let stale = slip(town, code).form_ending("/mended");
         own.get("/mine").click(ASKS).ok().form_ending("/mended").press("is", "not").is(303).follow().says("退回去再办");
@@ -167,7 +166,8 @@ fn a_promise_is_followed_up_from_the_day_it_is_kept_and_a_mere_plan_is_not() {
 fn a_fault_that_is_not_mended_opens_again() {
     on_both(|town| {
         let ((who, facility), she) = (manage::old(town), person(town, "李秀英"));
-        let form = town.resident(she).get(&format!("{facility}/report")).ok().form_ending("/report");
+        let own = town.resident(she);
+        let form = own.get(&format!("{facility}/report")).ok().form_ending("/report");
         form.set("finding", "defect").set("words", "盖板松了").tick("named", "1").send().is(303);
         let fault = manage::fault(&who, &facility);
         who.get(&fault)
@@ -176,17 +176,10 @@ fn a_fault_that_is_not_mended_opens_again() {
             .set("day", &town.today().to_string())
             .send()
             .is(303);
-        town.resident(she).get("/mine").says("盖板松了").says("修好了");
+        own.get("/mine").says("盖板松了").says("修好了");
         town.visitor().get("/p/429990101201/week/loud").ok().says("修好了").hides("盖板松了");
         asked_on(town, &town.today().plus_days(14).to_string());
-        town.resident(she)
-            .get("/mine")
-            .click(ASKS)
-            .form_ending("/mended")
-            .press("is", "not")
-            .is(303)
-            .follow()
-            .says("等答复");
+        own.get("/mine").click(ASKS).form_ending("/mended").press("is", "not").is(303).follow().says("等答复");
         committee(town).get(&fault).ok().says("反映的人说还没好").form_ending("/mend");
         assert_eq!(town.verify().problems, []);
     });
@@ -195,13 +188,11 @@ fn a_fault_that_is_not_mended_opens_again() {
 #[test]
 fn erasure_takes_the_number_and_the_question_along() {
     on_both(|town| {
-        let she = person(town, "李秀英");
-        let [asked, waiting] =
-            ["路灯不亮", "灯杆歪了"].map(|what| sorted(town, filled(&town.resident(she), what, "村口")));
+        let own = town.resident(person(town, "李秀英"));
+        let [asked, waiting] = ["路灯不亮", "灯杆歪了"].map(|what| sorted(town, filled(&own, what, "村口")));
         slip(town, waiting).form_ending("/ask-me").set("phone", PHONE).send().is(303);
         done(town, asked);
         asked_on(town, "2026-04-26");
-        let own = town.resident(she);
         own.get("/messages").form("/messages").set("phone", PHONE).send().is(303);
         own.get("/mine/erase").form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
         assert_eq!(town.tables_with(PHONE), [""; 0]);

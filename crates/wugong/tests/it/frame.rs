@@ -6,7 +6,7 @@ use app::Result;
 use axum::body::Body;
 use axum::http::Request;
 use civic::people::standing::{Action, StaffRole, Visibility};
-use web::{FormState, RequestContext, Route, SESSION_COOKIE, assemble_router, assemble_router_with_timeout};
+use web::{FormState, MenuEntry, RequestContext, Route, SESSION_COOKIE, assemble_router, assemble_router_with_timeout};
 
 #[test]
 fn the_program_says_that_it_is_well_under_any_name() {
@@ -118,9 +118,9 @@ fn only_a_page_that_asked_and_is_for_everybody_is_kept() {
     }
     on_both(|town| {
         let routes = vec![
-            Route::get("/forgetful", Action::ReadPublic, forgetful).with_page_caching(),
-            Route::get("/cookie", Action::ReadPublic, cookie).with_page_caching(),
-            Route::get("/public", Action::ReadPublic, public).with_page_caching(),
+            Route::get("/forgetful", Action::ReadPublic, MenuEntry::Help, forgetful).with_page_caching(),
+            Route::get("/cookie", Action::ReadPublic, MenuEntry::Help, cookie).with_page_caching(),
+            Route::get("/public", Action::ReadPublic, MenuEntry::Help, public).with_page_caching(),
         ];
         let visitor = Visitor::new(assemble_router(town.app.clone(), routes), town.runtime.clone(), HOST);
         visitor.get("/public").ok();
@@ -204,11 +204,11 @@ fn with_routes(town: &Town) -> Visitor {
         Ok("mine")
     }
     let routes = vec![
-        Route::get("/forgetful", Action::ReadPublic, forgetful),
+        Route::get("/forgetful", Action::ReadPublic, MenuEntry::Help, forgetful),
         Route::post("/forgetful", Action::EnterSite, forgetful_form),
         Route::post("/form", Action::HandleNeeds, form),
-        Route::get("/own", Action::OwnThings, own),
-        Route::get("/api/own", Action::OwnThings, own),
+        Route::get("/own", Action::OwnThings, MenuEntry::Help, own),
+        Route::get("/api/own", Action::OwnThings, MenuEntry::Help, own),
     ];
     Visitor::new(assemble_router(town.app.clone(), routes), town.runtime.clone(), HOST)
 }
@@ -332,8 +332,10 @@ fn what_goes_wrong_in_a_handler_is_answered_with_a_page() {
         Ok("at last")
     }
     on_both(|town| {
-        let routes =
-            vec![Route::get("/broken", Action::ReadPublic, broken), Route::get("/slow", Action::ReadPublic, slow)];
+        let routes = vec![
+            Route::get("/broken", Action::ReadPublic, MenuEntry::Help, broken),
+            Route::get("/slow", Action::ReadPublic, MenuEntry::Help, slow),
+        ];
         let patience = std::time::Duration::from_millis(50);
         let router = assemble_router_with_timeout(town.app.clone(), routes, patience);
         let visitor = Visitor::new(router, town.runtime.clone(), HOST);

@@ -62,6 +62,8 @@ fn with_post(town: &Town, account: AccountId, post: StaffRole, place: PlaceId, e
 /// Every list and count on which a need could show.
 fn lists(town: &Town, who: &Visitor) -> Vec<String> {
     crate::opening::write_down(town);
+    // A browser drops this cookie after ten seconds.
+    who.set_cookie("saved", "");
     let paths = "/needs /needs?tab=answered /needs?as=csv /needs/answers /needs/answers/print /work?tab=all /work.csv?tab=all \
         /complaints /notifications /openings /mine /p/429990101201 /p/429990101201/matters /p/429990101201/feed.atom /api/v1/matters \
         /search?q=%E9%B1%BC%E5%A1%98";

@@ -359,3 +359,34 @@ fn a_household_without_a_phone_is_told_on_paper_that_a_card_signed_for_it() {
         assert_eq!(notes.says("喻红霞").says("喻宇航").text().matches("替全家").count(), 2);
     });
 }
+
+#[test]
+fn a_new_card_changes_no_pledge_or_turn_and_reads_no_fault_report() {
+    on_both(|town| {
+        let (keeper, _, project) = crate::project::building(town);
+        let facility = crate::manage::old(town).1;
+        let roster = crate::manage::roster(town, &keeper, &facility, "2");
+        let elder = town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), NAME);
+        let own = town.session(town.phone(PHONE, &[elder]), Some(elder));
+        own.get(&format!("{project}/pledge?kind=cash")).ok().form_ending("/pledge").set("amount", "10").send().is(303);
+        own.get(&roster).ok().form_ending("/take").send().is(303);
+        let report = own.get(&format!("{facility}/report")).ok().form_ending("/report");
+        report.set("words", "盖板裂了").tick("named", "1").send().is(303);
+        own.get("/mine/data").ok().says("盖板裂了");
+        let card = sign_in_by_card(town, &town.card(elder));
+        card.get("/mine/data").ok().hides("盖板裂了");
+        for (path, end) in [("/mine/gifts", "/name"), ("/mine/gifts", "/take-back"), (&roster, "/leave")] {
+            card.get(path).ok().form_ending(end).forge("named", "1").send().is(422).says("不能用现在这个登录改");
+            own.get(path).ok().form_ending(end).forge("named", "1").send().is(303);
+        }
+    });
+}
+
+#[test]
+fn a_resident_is_told_when_staff_correct_his_entry_on_the_roll() {
+    on_both(|town| {
+        let forms = Target::new(town).roll_page(town).forms();
+        forms.into_iter().find(|form| form.value("name") == Some(NAME)).unwrap().set("name", "王五").send().is(303);
+        assert!(town.messages().iter().any(|one| one.to == PHONE && one.text.contains("改了户册上您的姓名")));
+    });
+}

@@ -199,6 +199,9 @@ fn a_name_as_it_sounds_and_the_townships_staff_stop_the_form_too() {
             row(town, code_of(&filled(&town.visitor(), "柳村官收礼", "").set("desk", "township").send().is(303)));
         let page = officer.get(&format!("/complaints/{}", named.id)).ok().says("写到了您本人").hides("收礼");
         assert!(page.forms().iter().all(|form| !form.action.ends_with("/answer")));
+        page.form_ending("/pass");
+        let by_title = send_old_form(town, &town.visitor(), "柳主任拿了两条烟", &[("reply", "slip")]);
+        officer.get(&format!("/complaints/{}", by_title.id)).hides("两条烟");
         let (key, csrf) = (town.id::<()>().to_string(), officer.csrf());
         officer
             .post(&format!("/complaints/{}/answer", named.id), &[("form", &key), ("csrf", &csrf), ("reply", "没有")])

@@ -58,8 +58,8 @@ fn every_way_to_take_part_reaches_home_the_matter_and_my_things() {
 fn a_vote_is_one_tap_away_and_stops_waiting_for_the_household_that_voted() {
     on_both(|town| {
         let (people, number, vote) = voting(town);
-        for path in ["/".to_owned(), format!("/m/{number}")] {
-            assert_eq!(people[0].get(&path).ok().links("去选"), [format!("{vote}/ballot")]);
+        for (path, words) in [("/".to_owned(), VOTE), (format!("/m/{number}"), "去选")] {
+            assert_eq!(people[0].get(&path).ok().links(words), [format!("{vote}/ballot")]);
         }
         poll::vote(&people[0], &vote, &[1]).is(303);
         people[0].get("/").ok().says("现在没有等您的事");
@@ -67,7 +67,7 @@ fn a_vote_is_one_tap_away_and_stops_waiting_for_the_household_that_voted() {
         assert!(section(&people[0].get("/mine").ok(), "answered").contains(VOTE));
         people[1].get("/").ok().says(VOTE).hides("现在没有等您的事");
         // The sheet for the board tells nothing about the person who prints it.
-        people[0].get("/").click("打印这一周").ok().says(VOTE).hides("参加过了").leads(HOME);
+        people[0].get("/").menu(&["公开", "通知", "打印这一周"]).ok().says(VOTE).hides("参加过了").leads(HOME);
     });
 }
 
@@ -78,7 +78,7 @@ fn a_late_count_is_owed_in_public() {
         town.wait_minutes(40 * 24 * 60);
         let home = town.visitor().get(HOME).ok().says("现在没有等您的事");
         assert!(section(&home, "owed").contains("已超"));
-        home.click("打印这一周").ok().says("村里该办的事").says("数票");
+        home.menu(&["公开", "通知", "打印这一周"]).ok().says("村里该办的事").says("数票");
     });
 }
 

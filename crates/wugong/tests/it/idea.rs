@@ -17,7 +17,7 @@ fn give(town: &Town, form: &Page, words: &str) -> Need {
 }
 
 fn door(who: &Visitor) -> Page {
-    who.get("/p/429990101201-H01").click("出个主意").ok()
+    who.get("/p/429990101201-H01").menu(&["说事", "我有个主意"]).ok()
 }
 
 /// The page on which a new idea becomes an option.
@@ -107,7 +107,7 @@ fn no_difference_between_the_counts_of_what_was_heard_reveals_a_small_one() {
         raise(town.hamlet, Category::Road, 3);
         raise(town.village_2, Category::Road, 2);
         raise(town.hamlet, Category::Waste, 4);
-        let county = town.staff(StaffRole::County, town.root).get("/work").click("大家反映了什么").ok();
+        let county = town.staff(StaffRole::County, town.root).get("/work").menu(&["事情", "反映"]).ok();
         let township = county.says("用水：6件").says("道路：5件").hides("垃圾").hides("7件").click("官桥镇：6件").ok();
         township.says("竹溪村：6件").says("没单列的地方合起来：5件").hides("梨园村").hides("7件");
         committee(town).get("/heard?at=429990101201-H01").ok().says("用水：6件").hides("道路");

@@ -99,6 +99,7 @@ mod messages;
 mod minutes;
 mod month_end;
 mod months;
+mod navigation;
 mod need;
 mod need_count;
 mod need_work;

@@ -118,6 +118,14 @@ const TABLE: &[Row] = &[
     get("/messages", Who::SignedIn),
     post("/messages", Who::SignedIn),
     get("/p/{code}/overview", Who::Anybody),
+    // The menu's own lists, and the manual
+    get("/p/{code}/public", Who::Anybody),
+    get("/surveys", Who::Anybody),
+    get("/levies", Who::Anybody),
+    get("/help", Who::Anybody),
+    get("/help/{task}", Who::Anybody),
+    get("/help/pictures/{name}", Who::Anybody),
+    get("/p/{code}/leaflet", Who::Anybody),
     // The cash book
     get("/cashbooks", Who::Anybody),
     get("/cashbooks/{id}", Who::Anybody),
@@ -970,6 +978,8 @@ const TABLE: &[Row] = &[
     get("/resolutions", Who::Anybody),
     get("/r/{id}", Who::Anybody),
     get("/r/{id}/scan/{n}", Who::Here(&[StaffRole::Committee, StaffRole::Facilitator])),
+    get("/meetings/{id}/resolve", Who::Here(&[StaffRole::Committee])),
+    post("/meetings/{id}/resolve", Who::Here(&[StaffRole::Committee])),
     get("/m/{number}/resolve", Who::Here(&[StaffRole::Committee])),
     post("/m/{number}/resolve", Who::Here(&[StaffRole::Committee])),
     get("/r/{id}/certify", Who::Here(&[StaffRole::Committee, StaffRole::Facilitator])),
@@ -1515,7 +1525,11 @@ impl Scene {
             ("/meetings/{id}/motion/{motion}/chat-list", false) => format!("{}/chat-list", self.motion),
             ("/p/{code}/map", false) => "/p/429990101201/map".to_owned(),
             ("/m/{number}/point", false) => format!("/m/{}/point", self.topic_number),
-            ("/p/{code}/overview", false) => "/p/429990101201/overview".to_owned(),
+            ("/p/{code}/overview" | "/p/{code}/public" | "/p/{code}/leaflet", false) => {
+                path.replace("{code}", "429990101201")
+            }
+            ("/help/{task}", false) => "/help/find-your-way".to_owned(),
+            ("/help/pictures/{name}", false) => "/help/pictures/home.jpg".to_owned(),
             ("/m/{number}", false) => format!("/m/{}", self.number),
             ("/m/{number}/option/{id}/withdraw", false) => self.option.clone(),
             (gate, false) if gate.starts_with("/m/{number}/stages/{stage}") => {

@@ -73,7 +73,7 @@ fn the_form_of_somebody_without_a_session_may_come_back_from_the_device_and_noth
 fn anybody_raises_something_without_account_or_script_and_sees_it_by_the_slip() {
     on_both(|town| {
         let visitor = town.visitor();
-        let form = visitor.get("/p/429990101201-H01").ok().click("反映第一件事").ok().click("想请村里办").ok();
+        let form = visitor.get("/p/429990101201-H01").ok().click("说一件事").ok().click("想请村里办").ok();
         form.clone().says("4月17日前答复").says("只用来办这件事");
         let asked = form.form("/need").asks().join(" ");
         assert_eq!(
@@ -471,7 +471,8 @@ fn a_helper_asks_for_five_things_and_is_done_within_twelve_taps() {
         taps.0 += 1;
         let links = page.links("");
         let raise = links.iter().find(|to| to.starts_with("/need?at=")).unwrap();
-        let page = helper.get(raise).is(303).follow().ok();
+        let page = helper.get(raise).is(303).follow().ok().click("想请村里办").ok();
+        taps.0 += 1;
         let form = page.form("/need/help");
         let things: std::collections::BTreeSet<&str> = form
             .asks()

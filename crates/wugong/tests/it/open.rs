@@ -180,6 +180,8 @@ const ALONE: &[(&str, &[&str])] = &[
             "/open311/v2/tokens/{file}",
         ],
     ),
+    ("links to other pages", &["/p/{code}/public", "/surveys", "/levies"]),
+    ("the manual", &["/help", "/help/{task}", "/help/pictures/{name}", "/p/{code}/leaflet"]),
     ("says how programs read", &["/open"]),
     ("notices about the site itself", &["/retirements"]),
     ("looks through what the lists have", &["/search"]),

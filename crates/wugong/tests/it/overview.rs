@@ -31,7 +31,7 @@ fn matters_and_what_offices_owe_are_summed_by_place_in_the_order_of_codes() {
         village.says("少于5件").hides("陈秀英");
         // A hamlet is part of its village.
         anybody.get("/p/429990101201-H01/overview").is(303).follow().ok().says("竹溪村情况一览");
-        anybody.get("/p/429990101201").ok().click("情况一览").ok();
+        anybody.get("/p/429990101201").ok().click("情况").ok();
         anybody.get("/p/429990101999/overview").is(404);
 
         // What waits is the office's: the resolution of the motion that passed.

@@ -189,6 +189,17 @@ impl Page {
         let to = links.first().unwrap_or_else(|| panic!("{} has no link {words}:\n{}", self.shown(), self.text()));
         self.visitor.get(to)
     }
+    /// Follows the menu's links with these words, one after the other, and any redirect.
+    #[track_caller]
+    pub fn menu(&self, taps: &[&str]) -> Self {
+        let html = self.html();
+        let mut page =
+            self.visitor.get(&html::find_links(html.split_once("<nav class=\"menu\"").unwrap().1, taps[0])[0]);
+        for words in &taps[1..] {
+            page = if page.status.is_redirection() { page.follow() } else { page }.click(words);
+        }
+        page
+    }
     /// The form that sends to `action` (with or without its query).
     #[track_caller]
     pub fn form(&self, action: &str) -> Form {

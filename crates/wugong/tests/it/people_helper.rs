@@ -139,6 +139,7 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         let elder = town.villager(town.hamlet, home, "葛长山");
         let account = town.staff_account(StaffRole::Facilitator, town.village);
         let helper = town.signed_in(account);
+        let own = with_card(town, elder);
         let ask = format!("/helper/{elder}");
         helper
             .get(&ask)
@@ -160,8 +161,7 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         assert_eq!((need.resident, need.helper, need.consent), (Some(elder), Some(account), Some(given[0].consent.id)));
         helper.get("/mine").ok().says("您正在替葛长山办事").hides("一下雨巷子就淹");
 
-        // While the helper is still at it, the person signs in alone and sees it.
-        let own = with_card(town, elder);
+        // While the helper is still at it, the person's own sign-in sees it.
         own.get("/mine").ok().says("一下雨巷子就淹").hides("您正在替");
         let committee = town.staff(StaffRole::Committee, town.village);
         crate::need_work::sort(&committee, &row(town, code), "西巷积水", "西巷口雨天积水。").is(303);

@@ -108,7 +108,7 @@ fn staff_in_office_keeps_its_account() {
         staff.get("/mine").ok().says("竹溪村 村（居）委会").says("改密码").hides("说的");
         let data = staff.get("/mine/data").ok().says("柳村官").hides("/mine/erase");
         staff.get("/mine/erase").ok().says("您还在任");
-        let csrf = data.form("/sign-out").value("csrf").unwrap().to_owned();
+        let csrf = data.click("我的").form("/sign-out").value("csrf").unwrap().to_owned();
         let key = town.id::<()>().to_string();
         let fields = [("csrf", csrf.as_str()), ("form", key.as_str()), ("what", "account"), ("sure", "1")];
         staff.post("/mine/erase", &fields).is(409).says("您还在任");

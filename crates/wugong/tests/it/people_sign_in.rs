@@ -47,7 +47,7 @@ fn a_phone_that_the_village_knows_signs_in_by_a_code_typed_in_any_digits() {
         let twice = other.post("/sign-in/code", &[("phone", PHONE), ("code", &town.code())]).is(422);
         twice.says("过期了或者用过了");
         assert_eq!(other.cookie(SESSION_COOKIE), None);
-        let out = visitor.get("/").form("/sign-out").send().is(303);
+        let out = visitor.get("/mine").form("/sign-out").send().is(303);
         assert_eq!(out.location(), "/");
         assert_eq!(visitor.cookie(SESSION_COOKIE), None);
         assert!(town.verify().problems.is_empty());
@@ -166,7 +166,7 @@ fn who_registers_alone_waits_for_the_villages_word() {
         let sent = form.send().is(303);
         assert_eq!(sent.location(), "/mine");
         // Sent twice, it registers once.
-        form.forge("csrf", visitor.get("/").form("/sign-out").value("csrf").unwrap()).send().is(303);
+        form.forge("csrf", visitor.get("/mine").form("/sign-out").value("csrf").unwrap()).send().is(303);
         let waiting = town.read({
             let village = town.village;
             move |tx| store::people::account::list_unconfirmed_registrations(tx, village, None, 10)

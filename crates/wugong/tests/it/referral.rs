@@ -301,7 +301,7 @@ fn an_empty_or_dissolved_office_loses_nothing() {
         assign(town, town.root, Category::Water, empty);
         let ((need, _), (answered, number)) = (referred(town), referred(town));
         crate::need_work::answer(&committee(town), &answered, "打电话问了，明天来修。").is(303);
-        committee(town).get("/work").ok().says("坡上停水").says("水利局");
+        committee(town).get("/work?tab=soon").ok().says("坡上停水").says("水利局");
         assert_eq!(climbs_on(town, "04-18"), 1);
         slip(town, &need).says("水利局到期没办，报到县里");
         dissolve(town, empty);

@@ -33,7 +33,7 @@ fn a_matter_is_found_by_words_of_its_title_and_of_its_text_and_leads_to_its_page
     on_both(|town| {
         let number = raised(town, "我家门口的水没过脚背", "西巷口下雨积水", "西巷口一下雨就积水，老人出不了门。");
         let visitor = town.visitor();
-        let home = visitor.get("/p/429990101201").ok();
+        let home = visitor.get("/p/429990101201").ok().click("查找");
         let form = home.form("/search").set("q", "积水 老人");
         let found = form.send().ok().says("共1条").says("西巷口下雨积水").says(&number);
         assert!(found.html().contains("<mark>积水</mark>") && found.html().contains("<mark>老人</mark>"));

@@ -66,7 +66,7 @@ fn every_kind_of_public_page_has_a_card_that_is_the_same_for_all_and_opens_a_lig
                 wrong.push(format!("{route} tells something else to an officer"));
             }
             assert!(anybody.weight(path_of(&to)) <= 14 * 1024, "{to}");
-            if !route.ends_with("/card") && route != "/p/{code}/week" {
+            if !route.ends_with("/card") && !["/", "/p/{code}", "/p/{code}/week"].contains(&route) {
                 let card =
                     anybody.get(&page.links("发到群里").pop().unwrap_or_else(|| panic!("{route} has no button"))).ok();
                 assert!(card.html().contains(&format!("src=\"{}\"", path_of(&picture))), "{route}");

@@ -19,7 +19,7 @@ fn stage(who: &Visitor, stage: &str) -> Page {
 #[test]
 fn in_the_first_stage_anybody_says_what_troubles_them() {
     on_both(|town| {
-        let form = stage(&town.visitor(), "decide").click("反映一件事").ok().click("想请村里办").ok().form("/need");
+        let form = stage(&town.visitor(), "decide").click("说一件事").ok().click("想请村里办").ok().form("/need");
         form.set("what", "路灯不亮").set("where", "村口").send().is(303);
     });
 }
@@ -27,7 +27,7 @@ fn in_the_first_stage_anybody_says_what_troubles_them() {
 #[test]
 fn in_the_second_a_neighbour_promises_something_to_what_is_being_built() {
     on_both(|town| {
-        stage(&town.visitor(), "build").click("反映一件事").ok().click("想请村里办").ok().form("/need");
+        stage(&town.visitor(), "build").click("说一件事").ok().click("想请村里办").ok().form("/need");
         let (_, _, project) = crate::project::building(town);
         let kinds = stage(&neighbour(town), "build").click("给“西巷水泥路”出一份").ok();
         kinds.click("出钱").ok().form_ending("/pledge").set("amount", "300").send().is(303);
@@ -38,7 +38,7 @@ fn in_the_second_a_neighbour_promises_something_to_what_is_being_built() {
 #[test]
 fn in_the_third_anybody_says_what_is_broken_and_a_neighbour_takes_a_turn() {
     on_both(|town| {
-        stage(&town.visitor(), "manage").click("反映一件事").ok().click("想请村里办").ok().form("/need");
+        stage(&town.visitor(), "manage").click("说一件事").ok().click("想请村里办").ok().form("/need");
         let (keeper, facility) = crate::manage::old(town);
         let report = stage(&town.visitor(), "manage").click("“西巷水泥路”好不好用").ok().form_ending("/report");
         report.set("finding", "defect").set("words", "盖板断了").send().is(303);

@@ -211,7 +211,8 @@ fn a_resident_calls_and_keeps_a_talk_unnamed_and_cannot_promise_for_the_committe
     on_both(|town| {
         let (she, he) = (town.resident(person(town, "李秀英")), town.resident(person(town, "葛长山")));
         let committee = town.staff(StaffRole::Committee, town.village);
-        let form = she.get("/").click("约一次屋场会").ok().form("/talks/call").set("venue", "晒谷场");
+        let form =
+            she.get("/").menu(&["事情", "开会"]).click("约一次屋场会").ok().form("/talks/call").set("venue", "晒谷场");
         form.clone().set("subject", "说说葛长山占路的事").send().is(422);
         let talk = page_of(form.set("subject", "说说垃圾桶").send());
         he.get(&format!("{talk}/note")).is(403);

@@ -197,7 +197,7 @@ fn a_place_lists_posts_and_offices_and_no_person() {
                 Some(station),
             )
         });
-        let read = || town.visitor().get("/p/429990101201-H01").ok().click("有事找谁").ok();
+        let read = || town.visitor().get("/p/429990101201-H01").ok().menu(&["说事", "找谁"]).ok();
         read().hides("竹溪村网格员");
         let helper = town.staff_account(StaffRole::Facilitator, town.village);
         let name = town.read(move |tx| tx.get(helper)).name.unwrap();

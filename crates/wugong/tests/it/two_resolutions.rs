@@ -65,3 +65,27 @@ fn the_standing_resolution_is_disclosed_and_no_project_rests_on_the_fallen_one()
         form.set("resolution", second.resolution.trim_start_matches("/r/")).send().is(303);
     });
 }
+
+#[test]
+fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
+    on_both(|town| {
+        town.at("2026-04-12 21:00");
+        let passed = town.passed(civic::rules::DecisionBody::GroupMeeting, "2026-04-12", 35);
+        town.passed_too(&passed);
+        let (who, matter) = (crate::resolution::committee(town), passed.matter);
+        let resolutions = || town.read(move |tx| store::decide::resolution::list_by_matter(tx, matter));
+        let form = who.get(&format!("/meetings/{}/resolve", passed.meeting.id)).ok().form_ending("/resolve");
+        form.send().is(422).says("至少给一条");
+        let form = form.set("who_acts0", "村委会").set("who_acts1", "理事会").set("hangs_at", "村部公开栏");
+        let form = form.upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1));
+        for (name, wrong) in [("who_acts1", "村委会，每户交一百元"), ("deadline1", "2020-01-01")] {
+            assert!(form.clone().set(name, wrong).send().is(422).html().contains(&format!("href=\"#f-{name}\"")));
+            assert_eq!(resolutions().len(), 0);
+        }
+        form.send().is(303);
+        assert_eq!(form.send().is(303).follow().ok().html().matches("/print").count(), 2);
+        assert_eq!(resolutions().iter().map(|one| one.scans.len()).collect::<Vec<_>>(), [1, 1]);
+        assert_eq!(plan(town, &passed), DecisionStageState::Posted);
+        assert_eq!(town.verify().problems, []);
+    });
+}

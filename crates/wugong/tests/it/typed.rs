@@ -136,7 +136,7 @@ fn a_form_waits_while_its_sender_signs_in_again() {
         let signed = town.resident(old);
         let form = signed.get("/mine/data").form("/mine/name").set("name", "葛常山");
         // Two months later, or signed out in another window.
-        signed.get("/").form("/sign-out").send().is(303);
+        signed.get("/mine").form("/sign-out").send().is(303);
         let page = form.send().is(401).says("葛常山");
         let page = page.form("/sign-in").send().ok().says("还没交").hides("?carried");
         // Another way to sign in, and back; what was typed goes along.

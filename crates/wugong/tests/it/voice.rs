@@ -100,7 +100,7 @@ fn a_question_is_a_recording_alone_and_its_slip_takes_it_back() {
 #[test]
 fn the_announcer_finds_what_to_read_today_on_one_page() {
     on_both(|town| {
-        let today = || town.visitor().get("/p/429990101201-H01").ok().click("今天喇叭念什么").ok();
+        let today = || town.visitor().get("/p/429990101201-H01").ok().menu(&["公开", "通知", "今天喇叭念什么"]).ok();
         today().says("今天没有要念的");
         let (who, ..) = resolved_and_posted(town);
         crate::announcement::announce(&who, "429990101201", "停水一天");

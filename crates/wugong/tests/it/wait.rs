@@ -75,7 +75,7 @@ fn finished_works_pass_from_list_to_list_until_their_account_is_due() {
         assert!(own(&who, "project_accept").len() == 1 && own(&who, "matter_build").is_empty());
         acceptance::laid(town, &project);
         assert!(own(&who, "project_accept").is_empty());
-        who.get("/work?kind=defect_mend").ok().says("盖板").click("去办").ok().form_ending("/mended").send().is(303);
+        who.get("/work?kind=defect_mend").ok().says("盖板").click("记结果").ok().form_ending("/mended").send().is(303);
         second.get("/work?kind=defect_recheck").ok().click("去确认").ok().form_ending("/rechecked").send().is(303);
         assert_eq!(own(&who, "account_write").len(), 1);
         assert_eq!(town.verify().problems, []);
@@ -97,7 +97,7 @@ fn statements_panels_surveys_and_rectifications_reach_the_committee() {
             .set("text", "从后山绕一条沟")
             .send()
             .is(303);
-        who.get("/work?tab=all&kind=statement_look").ok().hides("后山").click("去办").ok().says("从后山绕一条沟");
+        who.get("/work?tab=all&kind=statement_look").ok().hides("后山").click("审核").ok().says("从后山绕一条沟");
         panel::made(&who, &number);
         panel::listed(town, &who, &number);
         survey::made(town, &who, &number);
@@ -107,7 +107,9 @@ fn statements_panels_surveys_and_rectifications_reach_the_committee() {
         let who = committee(town);
         for kind in ["panel_list", "panel_draw", "survey_count", "rectify"] {
             assert_eq!(own(&who, kind).len(), 1, "{kind}");
-            who.get(&format!("/work?tab=all&kind={kind}")).ok().click("去办").ok();
+            let row = rows(&who.get(&format!("/work?tab=all&kind={kind}")).ok()).remove(0);
+            assert!(!row.contains("看看"), "{row}");
+            who.get(row.split("href=\"").nth(1).unwrap().split('"').next().unwrap()).ok();
         }
         assert_eq!(town.verify().problems, []);
     });
@@ -129,7 +131,7 @@ fn an_urgent_need_comes_first_and_only_handlers_read_a_raisers_words() {
             .set("sorting", "project")
             .set("title", "村口断线");
         form.set("public_text", "村口断线").tick("category", "drainage").tick("pressing", "urgent").send().is(303);
-        assert!(rows(&who.get("/work").ok())[0].contains("村口断线"));
+        assert!(rows(&who.get("/work?tab=soon").ok())[0].contains("村口断线"));
     });
 }
 
@@ -187,7 +189,7 @@ fn the_digest_goes_once_a_week_by_day_and_only_to_the_post_that_owes() {
         town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
         let account = town.staff_account(StaffRole::Committee, town.village);
         let set = |who: Visitor, phone: &str| {
-            who.get("/work").ok().click("短信提醒").ok().form("/work/digest").set("phone", phone).send()
+            who.get("/mine").ok().click("短信提醒").ok().form("/work/digest").set("phone", phone).send()
         };
         set(town.signed_in(account), "139").is(422).says("11位");
         set(town.signed_in(account), "13900001234").is(303);

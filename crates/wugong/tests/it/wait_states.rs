@@ -116,7 +116,7 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
         ("organisation", 0) => ask(&(), |one: &mut Organisation| one.state = token(state)),
         ("panel", 0) => ask(&(), |one: &mut Panel| one.state = token(state)),
         ("poll", 0) => ask(&false, |one: &mut Poll| one.state = token(state)),
-        ("posting", 0) => ask(&false, |one: &mut PublicNotice| one.state = token(state)),
+        ("posting", 0) => ask(&Default::default(), |one: &mut PublicNotice| one.state = token(state)),
         ("practice_base", 0) => ask(&(), |one: &mut PracticeBase| one.state = token(state)),
         ("programme", 0) => ask(&(), |one: &mut Programme| one.state = token(state)),
         ("project", 0) => ask(&false, |one: &mut Project| one.state = token(state)),

@@ -44,6 +44,8 @@ fn breaches(path: &str, source: &str, committed: &[&str]) -> Vec<String> {
                 _ if piece.text.contains("CARGO_MANIFEST_") => {
                     breach("reads the checkout, which an installation lacks")
                 }
+                // The manual is also read in the repository, so it lives with the documents.
+                Some(None) if piece.text == "../../docs/manual/" => {}
                 Some(None) => breach("embeds a file outside its crate"),
                 Some(Some(target)) if !committed.iter().any(|file| file.starts_with(target.as_str())) => {
                     breach("embeds a file that a fresh clone lacks");

@@ -19,6 +19,7 @@ mod forbidden;
 mod layers;
 mod limits;
 mod links;
+mod manual;
 mod migrations;
 mod persons;
 mod prose;

@@ -204,7 +204,13 @@ fn asked() -> Asked {
 /// Every enum of stored words in the program.
 fn enums() -> Vec<(String, Vec<String>)> {
     let sources = tree::texts(&["rs"]).filter(|(file, _)| {
-        file.in_any(&["crates/civic/src/", "crates/db/src/", "crates/importers/src/", "crates/store/src/"])
+        file.in_any(&[
+            "crates/civic/src/",
+            "crates/db/src/",
+            "crates/importers/src/",
+            "crates/store/src/",
+            "crates/web/src/menu/",
+        ])
     });
     // The file that defines the macro shows an example of it.
     sources.filter(|(file, _)| !file.path.ends_with("token.rs")).flat_map(|(_, text)| tokens(text)).collect()

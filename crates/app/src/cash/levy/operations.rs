@@ -234,6 +234,7 @@ pub fn save_signature(
     signature: Option<HouseholdSignature>,
 ) -> Result<civic::cash::levy::HouseholdLevyDue> {
     let before = due::get_by_household(uow.tx, one.id, household)?;
+    check_signature_is_not_frozen(uow.tx, one, &before)?;
     Ok(uow.update(&before.set_signature(one, signature, uow.today).refuse()?, AuditVerb::Change)?)
 }
 
@@ -391,6 +392,24 @@ pub fn confirm_receipt(uow: &mut UnitOfWork<'_, '_>, id: ReceiptId) -> Result<()
             MovementDraft { reference: Some(number), ..line },
         );
         store::cash::book_voucher(uow, &voucher)?.refuse()?;
+    }
+    Ok(())
+}
+
+/// Refuses to change a signature on which a meeting has relied. The committee links the resolution to the plan only later,
+/// so any motion on the matter counts that passed after the posting period. A first signature may still be entered.
+pub fn check_signature_is_not_frozen(
+    tx: &mut store::Tx<'_>,
+    levy: &Levy,
+    due: &civic::cash::levy::HouseholdLevyDue,
+) -> Result<()> {
+    let (Some(signature), Some((_, posted_until))) = (&due.signature, levy.posted) else { return Ok(()) };
+    for motion in store::decide::motion::list_by_matter(tx, levy.matter)? {
+        let Some(count) = motion.count.filter(|_| motion.needs_resolution()) else { continue };
+        let voted_on = tx.get(count)?.counted_on;
+        if voted_on > posted_until && signature.on <= voted_on {
+            return Err(civic::cash::levy::LevyRefusal::SignatureFrozen).refuse();
+        }
     }
     Ok(())
 }

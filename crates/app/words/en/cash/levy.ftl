@@ -377,3 +377,4 @@ refusal-levy-rest-resolution = The rest needs a resolution of its own, made afte
 refusal-closing-levy-open = The levy still collects. Close it first.
 refusal-closing-levy-rest = { $money } of the levy is left. A meeting must decide on it, and the committee must enter that on the levy's page.
 levy-signed-by-card = with a sign-in card that the committee issued
+refusal-levy-signature-frozen = The meeting has voted, so a signature can no longer change. If it is wrong, tell the supervision committee.

@@ -120,3 +120,4 @@ correct-recounted-void = (Correction { $n }: the motion failed on a recount, so 
 post-hangs-at-only = Name only the places. A sum or a duty belongs in the words that are voted on.
 posting-voted-words = The words that were voted on: { $text } (Corrected because: { $reason })
 posting-say-void = The resolution on this posting is void.
+posting-object-recount = If you think that the recount is wrong, say so by { $day }

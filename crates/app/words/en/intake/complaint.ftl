@@ -1,5 +1,3 @@
-nav-complaints = Complaints
-nav-lost-phone = Lost phone
 desk-village = village committee
 desk-township = township
 desk-county = county

@@ -323,3 +323,7 @@ need-asks-reader-back = See or change what you wrote
 need-names-township-post = You mention “{ $post }”. In the village or the township that person may read it. If it goes to the county, they cannot. Please choose.
 need-raised-paper = On which day did the note arrive? The days for the answer count from then.
 need-voice-came = The recording has arrived.
+needs-answer-now = Answer now
+needs-sort-elsewhere = If it goes elsewhere, say to whom
+needs-sort-details = Place, kind, urgency
+needs-reply-referred = The office answers what you refer to it. Clear the answer, or do not refer.

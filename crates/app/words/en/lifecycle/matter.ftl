@@ -112,3 +112,7 @@ option-benefits = Who benefits
 option-pays = Who pays
 option-upkeep = Who keeps it up
 option-feasibility = Can it be done
+matter-about = Where, who acts, who decides
+matter-more-actions = Ideas, sharing and more
+matter-outcome-decided = The meeting decided: { $text }
+matter-outcome-answered = The answer: { $text }

@@ -57,7 +57,6 @@ announcement-end-reason = Why it ends
 announcement-end-reason-hint = Everybody sees this.
 announcement-end-go = End it
 announcement-stamp = News
-announcement-all = All announcements
 announcement-qr = QR code of the announcement
 announcement-sheet = Announcement
 announcement-sheet-ended = This is no longer in force.

@@ -377,3 +377,4 @@ refusal-levy-rest-resolution = 剩下的钱要另有一条决议，在完工（{
 refusal-closing-levy-open = 筹资筹劳还在收。请先结束它。
 refusal-closing-levy-rest = 筹的钱还剩{ $money }。开会定了怎么用，在筹资筹劳那一页记上，才能公布决算。
 levy-signed-by-card = 用的是村里发的登录卡
+refusal-levy-signature-frozen = 会上已经表决了，签过的字不能再改。记错了，请找监委会。

@@ -1,5 +1,3 @@
-nav-complaints = 投诉
-nav-lost-phone = 手机挂失
 desk-village = 村委会
 desk-township = 乡镇
 desk-county = 县里

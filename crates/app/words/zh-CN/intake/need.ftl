@@ -317,3 +317,7 @@ need-asks-reader-back = 看看、改改刚才写的
 need-names-township-post = 您写到了“{ $post }”。交给村里或乡镇，被写到的人可能看得到；交给县里，村里和乡镇都看不到。请选一个。
 need-raised-paper = 纸条是哪天收到的？答复的天数从那天算。
 need-voice-came = 录音收到了。
+needs-answer-now = 现在就答复
+needs-sort-elsewhere = 转给别处的，写明转给谁
+needs-sort-details = 地方、种类、急不急
+needs-reply-referred = 转给了单位，就由单位答复。请清空答复再交，或者不转。

@@ -112,3 +112,7 @@ option-benefits = 谁得好处
 option-pays = 谁出钱
 option-upkeep = 以后谁管
 option-feasibility = 行不行得通
+matter-about = 在哪里，谁来办，由谁定
+matter-more-actions = 出主意、转发和别的
+matter-outcome-decided = 会上定的：{ $text }
+matter-outcome-answered = 答复：{ $text }

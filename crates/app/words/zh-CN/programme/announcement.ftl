@@ -51,7 +51,6 @@ announcement-end-reason = 为什么停
 announcement-end-reason-hint = 大家都看得到。
 announcement-end-go = 停掉
 announcement-stamp = 通知
-announcement-all = 全部通知
 announcement-qr = 通知页面的二维码
 announcement-sheet = 通知
 announcement-sheet-ended = 这条通知停了。

@@ -68,6 +68,7 @@ refusals! {
         Day { from: Day, until: Day } => Invalid("refusal-levy-day").field("day").values(from, until),
         /// The household signed online itself, and only the household can change that signature.
         SignedOwn => Conflict("refusal-levy-signed-own"),
+        SignatureFrozen => Conflict("refusal-levy-signature-frozen"),
         /// The resident is not an adult member of a household in this levy.
         NotAsked => Forbidden("refusal-levy-not-asked"),
         /// The list of labourers cannot change once the plan is posted.

@@ -214,3 +214,21 @@ pub fn is_collection_running(tx: &mut Tx<'_>, village: civic::id::PlaceId) -> Re
     )?;
     Ok(found == 1)
 }
+
+/// Lists the levies at and below a place whose plan was made public, newest first, each with its place's name.
+pub fn list_public_within_place(
+    tx: &mut Tx<'_>,
+    place: civic::id::PlaceId,
+    before: Option<civic::id::LevyId>,
+    rows_max: u32,
+) -> Result<Vec<crate::RowWithExtraColumn<Levy, String>>> {
+    tx.fetch_all(
+        sql!(
+            Levy,
+            "SELECT {l}, p.name FROM levy l JOIN place p ON p.county_id = l.county_id AND p.id = l.place_id
+             WHERE l.county_id = $1 AND l.id < $3 AND l.posted_on IS NOT NULL
+               AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2) ORDER BY l.id DESC LIMIT $4"
+        ),
+        args![place, before.map_or(uuid::Uuid::max(), |id| id.uuid()), rows_max],
+    )
+}

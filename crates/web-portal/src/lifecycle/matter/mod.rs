@@ -1,5 +1,6 @@
 //! Lists of matters, and a matter's page with its whole timeline.
 
+mod actions;
 mod next_steps;
 mod pages;
 pub mod timeline;

@@ -13,6 +13,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::build::final_account::do_all_projects_have_final_account;
 use civic::decide::objection::Objection;
+use civic::decide::resolution::ResolutionState;
 use civic::id::MatterId;
 use civic::intake::need::ReplyDeadlineStatus;
 use civic::lifecycle::code::PublicNumber;
@@ -29,15 +30,16 @@ use store::people::place;
 use web::parts::place::build_place_header;
 use web::parts::revision::{self, HistoryLink};
 use web::{
-    ExportFormat, FormState, Page, PageLayout, RequestContext, Route, export_list, query_row_limit, redirect_see_other,
+    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, query_row_limit,
+    redirect_see_other,
 };
 
 const MATTER_ROWS_PER_PAGE: u32 = 20;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/p/{code}/matters", Action::ReadPublic, list_matters).with_page_caching(),
-        Route::get("/m/{number}", Action::ReadPublic, show_matter).with_page_caching(),
+        Route::get("/p/{code}/matters", Action::ReadPublic, MenuEntry::Matters, list_matters).with_page_caching(),
+        Route::get("/m/{number}", Action::ReadPublic, MenuEntry::Matters, show_matter).with_page_caching(),
     ]
 }
 
@@ -213,7 +215,6 @@ struct MatterPage {
     tags: String,
     /// The before and after photos, as rendered HTML.
     pictures: Option<String>,
-    add_picture: Option<String>,
     /// The "we too" support button, as rendered HTML.
     we_too: String,
     /// The section with the totals of lists pasted from a group chat, as rendered HTML.
@@ -227,16 +228,11 @@ struct MatterPage {
     matrix: String,
     ideas: String,
     trail: String,
-    prepare: Option<String>,
-    project: Option<String>,
-    /// Further actions for the committee, as (URL, label).
-    later: Vec<(String, String)>,
-    /// Whether the matter can have a levy, which requires a construction matter in a village.
-    levies: bool,
-    /// Links to schedule an informal meeting or to record a past one.
-    talks: Vec<(String, String)>,
-    /// Link to the matter's exported archive (dossier), for users who may read the audit log.
-    dossier: Option<String>,
+    /// What was last decided, or else answered.
+    outcome: Option<String>,
+    /// URLs with their labels.
+    usual_actions: Vec<(String, String)>,
+    other_actions: Vec<(String, String)>,
 }
 
 /// Shows a matter's page with its whole timeline.
@@ -300,6 +296,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         &loaded.line,
     )
     .await?;
+    let (usual_actions, other_actions) = super::actions::list_actions(&ctx, &loaded, &number).await?;
     let own_page = format!("/m/{number}");
     let page = MatterPage {
         tags: crate::share_card::render_og_tags(
@@ -312,7 +309,6 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         lead,
         pictures: pictured.first().map(|pair| pair.render_html(&w, ctx.today)).transpose()?,
         map,
-        add_picture: ctx.is_allowed(Action::HandleNeeds, &path).then(|| format!("/m/{number}/pictures")),
         ideas: web_intake::idea::render_matter_ideas(&ctx, &loaded.matter, &loaded.line).await?,
         chat: crate::chat_list::render_informal_poll_totals(&ctx, &loaded.matter, &loaded.options, &path).await?,
         steps: NextStepsView::from_pending_tasks(&waits, &number, &ctx),
@@ -324,23 +320,10 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
             "matter-next-{}",
             choose_next_step_message_key(&loaded.matter, &loaded.built, &loaded.after.objections)
         )),
-        prepare: ctx.is_allowed(Action::PrepareTopic, &path).then(|| format!("/m/{number}/prepare")),
         kind: w.t1("kind-is", "kind", w.enum_label(loaded.matter.kind)),
-        project: (loaded.matter.kind == MatterKind::Works
-            && ctx.is_allowed(Action::PlanProject, &path)
-            && !loaded.after.resolutions.is_empty())
-        .then(|| format!("/m/{number}/project")),
-        talks: match DISCUSSION_STATES.contains(&loaded.matter.plan) || ctx.is_allowed(Action::HoldTalk, &path) {
-            true => web_decide::talk::build_new_meeting_links(&ctx, &loaded.line, &format!("matter={number}")),
-            false => Vec::new(),
-        },
-        dossier: ctx.is_allowed(Action::ReadRecord, &path).then(|| format!("/m/{number}/dossier")),
-        levies: loaded.matter.kind == MatterKind::Works
-            && loaded.line.iter().any(|one| one.kind == civic::people::place::PlaceKind::Village),
-        later: list_committee_actions(&loaded.matter, &number, &w, |action| ctx.is_allowed(action, &path))
-            .into_iter()
-            .filter(|(href, _)| ctx.is_link_target_active(href))
-            .collect(),
+        outcome: describe_outcome(&loaded, &w),
+        usual_actions,
+        other_actions,
         merged_note,
         we_too,
         matrix,
@@ -374,35 +357,19 @@ fn choose_next_step_message_key(
     }
 }
 
-/// Lists links to further committee actions: consulting residents while the matter is open, and the actions of the last
-/// three stages once they have begun.
-fn list_committee_actions(
-    matter: &Matter,
-    number: &str,
-    w: &Locale,
-    could: impl Fn(Action) -> bool,
-) -> Vec<(String, String)> {
-    let begun = |stage| matter.stages.get(stage) != StageState::Ahead;
-    let mut ways = Vec::new();
-    if matter.plan != DecisionStageState::Closed && could(Action::KeepPoll) {
-        ways.push((format!("/m/{number}/conversation"), w.t("conversation-make")));
-        ways.push((format!("/m/{number}/poll"), w.t("poll-make")));
-        ways.push((format!("/m/{number}/panel"), w.t("panel-make")));
+fn describe_outcome(loaded: &MatterPageData, w: &Locale) -> Option<String> {
+    // Once there are works, the page begins with their progress.
+    if loaded.built.projects.iter().any(|project| project.is_public()) {
+        return None;
     }
-    let registered = matches!(matter.kind, MatterKind::Works | MatterKind::Service);
-    if registered && matter.stages.manage == StageState::Open && could(Action::KeepFacility) {
-        ways.push((format!("/m/{number}/facility"), w.t("facility-enter")));
+    // A matter that an objection sent back to a meeting keeps its old resolution, but is no longer decided.
+    if DECIDED_STATES.contains(&loaded.matter.plan) {
+        let resolution = loaded.after.resolutions.iter().rfind(|one| one.state != ResolutionState::Void)?;
+        return Some(w.t1("matter-outcome-decided", "text", &resolution.text));
     }
-    if begun(Stage::Evaluate) && could(Action::KeepSurvey) {
-        ways.push((format!("/m/{number}/survey"), w.t("survey-make")));
-        ways.push((format!("/m/{number}/rectify"), w.t("rectification-make")));
-    }
-    if begun(Stage::Share) && could(Action::WriteCase) {
-        ways.push((format!("/m/{number}/benefit"), w.t("benefit-title")));
-        ways.push((format!("/m/{number}/case"), w.t("case-write")));
-        ways.push((format!("/m/{number}/honour"), w.t("honour-title")));
-    }
-    ways
+    let answered = loaded.needs.iter().rfind(|need| need.is_public() && !need.is_open() && need.reply.is_some());
+    let reply = answered.filter(|_| loaded.matter.plan == DecisionStageState::Answered)?.reply.as_ref()?;
+    Some(w.t1("matter-outcome-answered", "text", reply))
 }
 
 fn build_stage_view(loaded: &MatterPageData, stage: Stage, number: &str, said: TimelineFormatContext<'_>) -> StageView {
@@ -431,7 +398,7 @@ fn build_stage_view(loaded: &MatterPageData, stage: Stage, number: &str, said: T
     // A stage that has not begun links to the page that lists its preconditions and opens it.
     let ahead = stage != Stage::Decide && (events.is_empty() || own == StageState::Ahead);
     let href = if ahead { stages::entry_conditions_href(number, stage) } else { format!("#{key}") };
-    let finished = state == "done" && present.is_some_and(|present| present != stage);
+    let finished = present.is_some_and(|present| present != stage);
     let folded = take_collapsed_events(&mut events, finished);
     let summary = match folded.last().filter(|_| finished) {
         None => w.t1("matter-fold-earlier", "n", folded.len()),

@@ -5,16 +5,16 @@ mod publish;
 mod upload;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use pair::{PhotoPair, load_photo_pairs};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/photo/{n}", Action::ReadPublic, upload::download_photo),
-        Route::get("/m/{number}/pictures", Action::HandleNeeds, upload::show_picture_form),
+        Route::get("/m/{number}/photo/{n}", Action::ReadPublic, MenuEntry::Matters, upload::download_photo),
+        Route::get("/m/{number}/pictures", Action::HandleNeeds, MenuEntry::Matters, upload::show_picture_form),
         Route::post("/m/{number}/pictures", Action::HandleNeeds, upload::upload_picture).with_file_uploads(),
-        Route::get("/needs/{id}/publish", Action::HandleNeeds, publish::show_publish_form),
+        Route::get("/needs/{id}/publish", Action::HandleNeeds, MenuEntry::Needs, publish::show_publish_form),
         Route::post("/needs/{id}/publish", Action::HandleNeeds, publish::publish_need_photo_and_location)
             .with_file_uploads(),
     ]

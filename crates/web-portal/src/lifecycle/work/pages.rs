@@ -23,6 +23,8 @@ use web::parts::place::parse_place_code_param;
 use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
 
 const TASKS_PER_PAGE: u32 = 20;
+/// Without any of these, `/work` shows the desk.
+const LIST_PARAMS: [&str; 7] = ["tab", "sort", "at", "kind", "q", "who", "after"];
 const SEARCH_CHARS_MAX: usize = 40;
 /// Maximum number of places offered in the filter.
 const FILTER_PLACES_MAX: u32 = 200;
@@ -51,7 +53,9 @@ impl WorkListParams {
             only_mine: asked.has_value("who", "me"),
             tab: TaskListTab::parse(asked.value("tab")).unwrap_or(TaskListTab::Soon),
             sort: TaskListSortOrder::parse(asked.value("sort")).unwrap_or(TaskListSortOrder::Due),
-            after: parse_cursor(asked.value("after")),
+            after: parse_cursor(asked.value("after")).or_else(|| {
+                asked.has_value("who", "others").then(|| TaskListCursor { others: true, ..TaskListCursor::default() })
+            }),
         })
     }
 
@@ -88,15 +92,15 @@ fn parse_cursor(text: &str) -> Option<TaskListCursor> {
     })
 }
 
-struct WorkListData {
+pub(super) struct WorkListData {
     /// The list's place and its ancestors.
-    line: Vec<Place>,
+    pub(super) line: Vec<Place>,
     /// The place of the current user's appointment; the filter offers it and its children.
     top: Place,
     places: Vec<Place>,
     counts: TaskListTabCounts,
-    holders: Vec<StaffMemberWithRole>,
-    lines: Vec<TaskListRow>,
+    pub(super) holders: Vec<StaffMemberWithRole>,
+    pub(super) lines: Vec<TaskListRow>,
 }
 
 /// The places of the current user's appointments that allow reading a work list, oldest appointment first.
@@ -150,6 +154,12 @@ async fn load_work_list(ctx: &RequestContext, wanted: &WorkListParams, rows_max:
     Ok(loaded)
 }
 
+/// Loads the user's own tasks, without those that are due in the far future.
+pub(super) async fn load_own_tasks(ctx: &RequestContext, rows_max: u32) -> Result<WorkListData> {
+    let wanted = WorkListParams { only_mine: true, ..WorkListParams::from_query(&FormState::default())? };
+    load_work_list(ctx, &wanted, rows_max).await
+}
+
 struct TabView {
     href: String,
     text: String,
@@ -168,23 +178,16 @@ struct SortHeaderView {
 #[template(path = "lifecycle/work/work.html")]
 struct WorkPage {
     v: PageLayout,
-    lacks_clocks: bool,
-    calendar_reminders: Vec<crate::record::MissingCalendarReminder>,
-    lacks_factor_rule: bool,
     /// HTML of the list of unresolved danger reports.
     dangers: String,
-    kit: String,
-    sets_duty: bool,
-    /// Whether the current user may enter villages' phone numbers.
-    sets_phone: bool,
     caption: String,
-    talks: Vec<(String, String)>,
     moment: String,
     tabs: Vec<TabView>,
     tab: String,
     sort: String,
     places: Vec<(String, String, bool)>,
-    kinds: Vec<(String, String, bool)>,
+    /// The kind of task that a link from the desk chose, with its label.
+    kind: Option<(&'static str, String)>,
     said: String,
     heads: [SortHeaderView; 3],
     /// The link that turns "only mine" on or off.
@@ -203,9 +206,9 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
     if let Some(own) = web_people::organisation::work::redirect_organisation_account(&ctx).await? {
         return Ok(own);
     }
-    let lacks_clocks = crate::record::needs_deadline_setup(&ctx).await?;
-    let calendar_reminders = crate::record::list_calendar_reminders(&ctx).await?;
-    let lacks_factor_rule = web_people::needs_second_factor_policy(&ctx).await?;
+    if !asked.pairs().iter().any(|(name, _)| LIST_PARAMS.contains(&name.as_str())) {
+        return super::desk::show_desk(&ctx, &asked).await;
+    }
     let wanted = WorkListParams::from_query(&asked)?;
     let mut loaded = load_work_list(&ctx, &wanted, TASKS_PER_PAGE + 1).await?;
     let w = ctx.locale();
@@ -231,26 +234,15 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
         here: sort == wanted.sort,
     };
     let (hour, minute) = ctx.zone.hour_minute(ctx.now);
-    let read: Vec<&TaskListRow> =
-        loaded.lines.iter().filter(|line| WorkRowView::visible_original_text(line, &ctx).is_some()).collect();
-    if let Some(first) = read.first() {
-        ctx.log_staff_access_to_names(Action::ReadNeeds, &first.wait.path, read.iter().map(|line| line.wait.id));
-    }
+    super::row::log_quoted_needs(&ctx, loaded.lines.iter());
     let parts = [(false, "work-part-mine"), (true, "work-part-others")].map(|(others, heading)| {
         let lines = loaded.lines.iter().filter(|line| line.key.others == others);
         (w.t(heading), lines.map(|line| WorkRowView::new(line, &loaded.holders, &ctx)).collect::<Vec<_>>())
     });
     let toggled = WorkListParams { only_mine: !wanted.only_mine, ..wanted.clone() };
     let page = WorkPage {
-        lacks_clocks,
-        calendar_reminders,
-        lacks_factor_rule,
         dangers: web::parts::danger::list::render_danger_banner(&ctx, &loaded.line).await?,
-        kit: web_decide::kit_shell::render_unscheduled_kit_offer(&ctx, None)?,
-        sets_duty: ctx.is_allowed(Action::StepIn, &[loaded.top.id]),
-        sets_phone: ctx.principal().standings.iter().any(|one| ctx.is_allowed(Action::ArrangePlaces, &[one.place])),
         caption: w.t2("work-caption", "tab", w.enum_label(wanted.tab), "n", format_capped_count(n)),
-        talks: web_decide::talk::build_new_meeting_links(&ctx, &loaded.line, &format!("at={}", loaded.top.code)),
         moment: w.t3(
             "work-moment",
             "day",
@@ -271,11 +263,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
                 (p.code.to_string(), name, p.code.to_string() == code)
             })
             .collect(),
-        kinds: PendingTaskKind::ALL
-            .iter()
-            .filter(|kind| kind.is_staff_duty())
-            .map(|kind| (kind.as_str().to_owned(), w.enum_label(*kind), wanted.kind == Some(*kind)))
-            .collect(),
+        kind: wanted.kind.map(|kind| (kind.as_str(), w.enum_label(kind))),
         said: wanted.said.clone(),
         heads: [head(TaskListSortOrder::Due), head(TaskListSortOrder::Place), head(TaskListSortOrder::Kind)],
         first: wanted.after.is_some().then(|| here.clone()),

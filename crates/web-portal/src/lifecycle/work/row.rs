@@ -31,7 +31,11 @@ pub(super) struct WorkRowView {
 impl WorkRowView {
     /// The resident's original text, if the current user may read it.
     pub(super) fn visible_original_text<'l>(line: &'l TaskListRow, ctx: &RequestContext) -> Option<&'l str> {
-        line.words.as_deref().filter(|_| !line.key.others && ctx.is_allowed(Action::ReadNeeds, &line.wait.path))
+        // A list lies open on the desk, so a private case shows its words only on its own page.
+        let is_private = line.wait.audience == civic::wait::PendingTaskVisibility::Committee;
+        line.words
+            .as_deref()
+            .filter(|_| !is_private && !line.key.others && ctx.is_allowed(Action::ReadNeeds, &line.wait.path))
     }
 
     /// Builds the row. `holders` are the staff members who may be named as the confirming second person.
@@ -70,6 +74,14 @@ impl WorkRowView {
                 if mine { w.t("work-who-me") } else { app::pending_task::format_responsible_body(one, &w) }
             }),
         }
+    }
+}
+
+/// Tells the access log whose words these rows quote.
+pub(super) fn log_quoted_needs<'l>(ctx: &RequestContext, lines: impl Iterator<Item = &'l TaskListRow>) {
+    let quoted: Vec<_> = lines.filter(|line| WorkRowView::visible_original_text(line, ctx).is_some()).collect();
+    if let Some(first) = quoted.first() {
+        ctx.log_staff_access_to_names(Action::ReadNeeds, &first.wait.path, quoted.iter().map(|line| line.wait.id));
     }
 }
 

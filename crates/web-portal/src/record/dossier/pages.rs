@@ -16,7 +16,7 @@ use civic::record::dossier::{AttachmentKind, Dossier, DossierRefusal};
 use store::lifecycle::matter;
 use store::people::place;
 use store::record::dossier;
-use web::{FormState, Page, PageLayout, RequestContext, Route, idempotent_write, redirect_see_other};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write, redirect_see_other};
 
 /// Maximum number of dossiers listed for a matter.
 const DOSSIERS_LISTED_MAX: u32 = 20;
@@ -25,9 +25,9 @@ const ARCHIVE_DOWNLOAD_DAYS: i32 = 6;
 
 pub(crate) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/dossier", Action::ReadRecord, show_dossiers),
+        Route::get("/m/{number}/dossier", Action::ReadRecord, MenuEntry::Matters, show_dossiers),
         Route::post("/m/{number}/dossier", Action::ReadRecord, create_dossier),
-        Route::get("/dossiers/{id}", Action::ReadRecord, download_dossier),
+        Route::get("/dossiers/{id}", Action::ReadRecord, MenuEntry::Record, download_dossier),
     ]
 }
 

@@ -5,28 +5,33 @@ mod overlay;
 mod pages;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(crate) use overlay::calendar::{MissingCalendarReminder, list_calendar_reminders};
 pub(crate) use overlay::needs_deadline_setup;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/rules", Action::ReadPublic, pages::list_rules).with_page_caching(),
-        Route::get("/rules/{pack}", Action::ReadPublic, pages::show_rule_pack).with_page_caching(),
+        Route::get("/rules", Action::ReadPublic, MenuEntry::Rules, pages::list_rules).with_page_caching(),
+        Route::get("/rules/{pack}", Action::ReadPublic, MenuEntry::Rules, pages::show_rule_pack).with_page_caching(),
         Route::post("/rules/{pack}", Action::ActivateRules, forms::activate_rule_pack),
         Route::post("/rules/{pack}/end", Action::ActivateRules, forms::end_rule_pack_activation),
-        Route::get("/overlays/clocks", Action::ActivateRules, overlay::show_deadlines_form),
+        Route::get("/overlays/clocks", Action::ActivateRules, MenuEntry::Places, overlay::show_deadlines_form),
         Route::post("/overlays/clocks", Action::ActivateRules, overlay::submit_deadlines_form),
-        Route::get("/overlays/spending", Action::ActivateRules, overlay::show_spending_form),
+        Route::get("/overlays/spending", Action::ActivateRules, MenuEntry::Places, overlay::show_spending_form),
         Route::post("/overlays/spending", Action::ActivateRules, overlay::submit_spending_form),
-        Route::get("/overlays/levy", Action::ActivateRules, overlay::levy::show_levy_form),
+        Route::get("/overlays/levy", Action::ActivateRules, MenuEntry::Places, overlay::levy::show_levy_form),
         Route::post("/overlays/levy", Action::ActivateRules, overlay::levy::submit_levy_form),
-        Route::get("/overlays/award", Action::ActivateRules, overlay::show_award_form),
+        Route::get("/overlays/award", Action::ActivateRules, MenuEntry::Places, overlay::show_award_form),
         Route::post("/overlays/award", Action::ActivateRules, overlay::submit_award_form),
-        Route::get("/overlays/thresholds", Action::ActivateRules, overlay::show_thresholds_form),
+        Route::get("/overlays/thresholds", Action::ActivateRules, MenuEntry::Places, overlay::show_thresholds_form),
         Route::post("/overlays/thresholds", Action::ActivateRules, overlay::submit_thresholds_form),
-        Route::get("/overlays/calendar", Action::ActivateRules, overlay::calendar::show_calendar_form),
+        Route::get(
+            "/overlays/calendar",
+            Action::ActivateRules,
+            MenuEntry::Places,
+            overlay::calendar::show_calendar_form,
+        ),
         Route::post("/overlays/calendar", Action::ActivateRules, overlay::calendar::submit_calendar_form),
     ]
 }

@@ -12,25 +12,25 @@ mod settle;
 mod sources;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use settle::{describe_amount_to_raise, describe_award_changes, recalculate_project_claims};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/awards", Action::ReadPublic, pages::list_award_schemes),
-        Route::get("/projects/{id}/award", Action::ReadPublic, pages::show_project_awards),
-        Route::get("/projects/{id}/award/claim", Action::ClaimAward, apply::show_claim_form),
+        Route::get("/awards", Action::ReadPublic, MenuEntry::Awards, pages::list_award_schemes),
+        Route::get("/projects/{id}/award", Action::ReadPublic, MenuEntry::Works, pages::show_project_awards),
+        Route::get("/projects/{id}/award/claim", Action::ClaimAward, MenuEntry::Works, apply::show_claim_form),
         Route::post("/projects/{id}/award/claim", Action::ClaimAward, apply::create_claim),
-        Route::get("/projects/{id}/bridge", Action::KeepCash, bridge::show_bridge_loan_form),
+        Route::get("/projects/{id}/bridge", Action::KeepCash, MenuEntry::Works, bridge::show_bridge_loan_form),
         Route::post("/projects/{id}/bridge", Action::KeepCash, bridge::create_bridge_loan),
         Route::post("/projects/{id}/bridge/repay", Action::KeepCash, bridge::repay_bridge_loan),
-        Route::get("/claims/{id}", Action::ReadPublic, claim::show_claim),
+        Route::get("/claims/{id}", Action::ReadPublic, MenuEntry::Awards, claim::show_claim),
         Route::post("/claims/{id}/review", Action::ReviewAward, claim::endorse_claim_as_township),
         Route::post("/claims/{id}/approve", Action::DecideAward, claim::approve_claim),
         Route::post("/claims/{id}/refuse", Action::DecideAward, claim::refuse_claim),
         Route::post("/claims/{id}/settle", Action::DecideAward, settle::recalculate_award_claim),
-        Route::get("/claims/{id}/pay", Action::DecideAward, pay::show_payment_form),
+        Route::get("/claims/{id}/pay", Action::DecideAward, MenuEntry::Awards, pay::show_payment_form),
         Route::post("/claims/{id}/pay", Action::DecideAward, pay::record_payment),
         Route::post("/claims/{id}/confirm", Action::ConfirmAward, pay::confirm_payment),
         Route::post("/claims/{id}/dispute", Action::ConfirmAward, pay::dispute_payment),

@@ -280,7 +280,7 @@ pub(super) async fn list_award_schemes(ctx: RequestContext, mut asked: FormState
         schemes: schemes.iter().map(|one| build_scheme_view(&w, &rules, one, &known)).collect(),
         reckoned,
         f: asked,
-        v: PageLayout::for_place(&ctx, &line),
+        v: PageLayout::for_place(&ctx, &line).with_money_entries(None).await?,
     };
     Page(page).render_ok()
 }

@@ -13,6 +13,7 @@ use civic::record::AuditVerb;
 use store::build::contribution;
 use store::lifecycle::matter;
 use store::{RowWithExtraColumn, Tx};
+use web::parts::sign_in_age::check_sign_in_may_change;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
 
 const OWN_CONTRIBUTIONS_MAX: u32 = 100;
@@ -109,6 +110,7 @@ where
     ctx.authorise(&[], Visibility::Public)?;
     let who = ctx.signed_in_resident_id()?.ok_or(Error::NotFound)?;
     let id = ContributionId::parse(id).ok_or(Error::NotFound)?;
+    let writer = ctx.clone();
     let written = idempotent_write(ctx, None, &f, move |uow| {
         let before = uow.get(id)?;
         // Return 404, so that the existence of another person's contribution is not revealed.
@@ -116,6 +118,10 @@ where
             return Err(Error::NotFound);
         }
         let after = move_on(&before)?;
+        // Consent to show a name can be withdrawn at any time (PIPL art. 15).
+        if after.named || after.state != before.state {
+            check_sign_in_may_change(uow.tx, &writer, id.uuid())?;
+        }
         uow.update(&after, verb)?;
         matter::touch_last_activity_by_resident(uow.tx, after.matter, uow.now)?;
         Ok("/mine/gifts".to_owned())

@@ -12,7 +12,7 @@ mod pledge;
 mod statement;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use import::list_all_entries;
 pub use labels::describe_contribution;
@@ -21,25 +21,26 @@ pub use mine::build_own_contribution_items;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/projects/{id}/book", Action::ReadPublic, book::show_contribution_book).with_page_caching(),
-        Route::get("/projects/{id}/pledge", Action::Contribute, pledge::show_pledge_form),
+        Route::get("/projects/{id}/book", Action::ReadPublic, MenuEntry::Works, book::show_contribution_book)
+            .with_page_caching(),
+        Route::get("/projects/{id}/pledge", Action::Contribute, MenuEntry::Works, pledge::show_pledge_form),
         Route::post("/projects/{id}/pledge", Action::Contribute, pledge::create_pledge),
-        Route::get("/projects/{id}/pledge/print", Action::ReadPublic, pledge::print_pledge_sheet),
-        Route::get("/projects/{id}/gifts", Action::KeepBook, manage::list_pending_contributions),
-        Route::get("/projects/{id}/gifts/new", Action::KeepBook, manage::show_entry_form),
+        Route::get("/projects/{id}/pledge/print", Action::ReadPublic, MenuEntry::Works, pledge::print_pledge_sheet),
+        Route::get("/projects/{id}/gifts", Action::KeepBook, MenuEntry::Works, manage::list_pending_contributions),
+        Route::get("/projects/{id}/gifts/new", Action::KeepBook, MenuEntry::Works, manage::show_entry_form),
         Route::post("/projects/{id}/gifts/new", Action::KeepBook, manage::create_contribution),
-        Route::get("/projects/{id}/gifts/import", Action::KeepBook, import::show_import_form),
+        Route::get("/projects/{id}/gifts/import", Action::KeepBook, MenuEntry::Works, import::show_import_form),
         Route::post("/projects/{id}/gifts/import", Action::KeepBook, import::submit_import).with_table_upload(),
-        Route::get("/projects/{id}/statement", Action::KeepBook, statement::show_bank_statement_form),
+        Route::get("/projects/{id}/statement", Action::KeepBook, MenuEntry::Works, statement::show_bank_statement_form),
         Route::post("/projects/{id}/statement", Action::KeepBook, statement::reconcile_bank_statement)
             .with_table_upload(),
-        Route::get("/gifts/{id}", Action::KeepBook, manage::show_contribution),
+        Route::get("/gifts/{id}", Action::KeepBook, MenuEntry::Works, manage::show_contribution),
         Route::post("/gifts/{id}/receive", Action::KeepBook, manage::record_pledge_delivery),
         Route::post("/gifts/{id}/confirm", Action::ConfirmContribution, manage::confirm_contribution),
         Route::post("/gifts/{id}/strike", Action::KeepBook, manage::cancel_contribution),
         Route::post("/gifts/{id}/return", Action::KeepBook, manage::return_contribution),
         Route::post("/gifts/{id}/unname", Action::KeepBook, manage::hide_giver_name),
-        Route::get("/mine/gifts", Action::OwnThings, mine::list_own_contributions),
+        Route::get("/mine/gifts", Action::OwnThings, MenuEntry::Mine, mine::list_own_contributions),
         Route::post("/mine/gifts/{id}/take-back", Action::OwnThings, mine::withdraw_own_pledge),
         Route::post("/mine/gifts/{id}/name", Action::OwnThings, mine::set_name_visibility),
     ]

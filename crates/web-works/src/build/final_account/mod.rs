@@ -6,18 +6,18 @@ mod import;
 mod pages;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use pages::income_label;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/projects/{id}/account", Action::ReadPublic, pages::list_final_accounts),
-        Route::get("/projects/{id}/account/new", Action::KeepAccount, forms::show_final_account_form),
+        Route::get("/projects/{id}/account", Action::ReadPublic, MenuEntry::Works, pages::list_final_accounts),
+        Route::get("/projects/{id}/account/new", Action::KeepAccount, MenuEntry::Works, forms::show_final_account_form),
         Route::post("/projects/{id}/account/new", Action::KeepAccount, forms::create_final_account),
-        Route::get("/projects/{id}/account/import", Action::KeepAccount, import::show_import_form),
+        Route::get("/projects/{id}/account/import", Action::KeepAccount, MenuEntry::Works, import::show_import_form),
         Route::post("/projects/{id}/account/import", Action::KeepAccount, import::preview_import).with_table_upload(),
-        Route::get("/final-accounts/{id}/print", Action::ReadPublic, pages::print_final_account),
+        Route::get("/final-accounts/{id}/print", Action::ReadPublic, MenuEntry::Works, pages::print_final_account),
         Route::post("/final-accounts/{id}/check", Action::CheckAccount, forms::approve_final_account),
         Route::post("/final-accounts/{id}/refuse", Action::CheckAccount, forms::reject_final_account),
     ]

@@ -5,16 +5,17 @@ mod forms;
 mod page;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/projects/{id}/milestones", Action::ReadPublic, page::list_milestones).with_page_caching(),
+        Route::get("/projects/{id}/milestones", Action::ReadPublic, MenuEntry::Works, page::list_milestones)
+            .with_page_caching(),
         Route::post("/projects/{id}/milestones", Action::KeepWorks, page::create_milestone),
-        Route::get("/milestones/{id}", Action::KeepWorks, forms::show_milestone),
+        Route::get("/milestones/{id}", Action::KeepWorks, MenuEntry::Works, forms::show_milestone),
         Route::post("/milestones/{id}/move", Action::KeepWorks, forms::reschedule_milestone),
         Route::post("/milestones/{id}/drop", Action::KeepWorks, forms::cancel_milestone),
-        Route::get("/milestones/{id}/check", Action::ConfirmWorks, forms::show_milestone),
+        Route::get("/milestones/{id}/check", Action::ConfirmWorks, MenuEntry::Works, forms::show_milestone),
         Route::post("/milestones/{id}/check", Action::ConfirmWorks, forms::inspect_milestone),
     ]
 }

@@ -8,7 +8,7 @@ mod outlook;
 mod page;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(super) use labels::{describe_step_states, format_project_splitting_warning};
 pub(crate) use load::load_procurement_thresholds;
@@ -16,7 +16,8 @@ pub(super) use outlook::render_procedure_preview;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/projects/{id}/procedure", Action::ReadPublic, page::show_procedure).with_page_caching(),
+        Route::get("/projects/{id}/procedure", Action::ReadPublic, MenuEntry::Works, page::show_procedure)
+            .with_page_caching(),
         Route::post("/projects/{id}/appraisal", Action::PlanProject, forms::request_appraisal),
         Route::post("/projects/{id}/review", Action::ReviewProject, forms::answer_appraisal_request),
         Route::post("/projects/{id}/approve", Action::ApproveProject, forms::answer_appraisal_request),

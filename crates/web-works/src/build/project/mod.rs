@@ -9,32 +9,42 @@ mod rows;
 mod transitions;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use load::load_authorised_project;
 pub use pages::{LedgerRow, amount_to_bar_length, source_label};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/project", Action::PlanProject, forms::show_new_project_form),
+        Route::get("/m/{number}/project", Action::PlanProject, MenuEntry::Matters, forms::show_new_project_form),
         Route::post("/m/{number}/project", Action::PlanProject, forms::create_project),
-        Route::get("/projects", Action::ReadPublic, list::list_projects).with_page_caching(),
-        Route::get("/projects/{id}", Action::ReadPublic, pages::show_project).with_page_caching(),
-        Route::get("/projects/{id}/edit", Action::PlanProject, forms::show_edit_form),
+        Route::get("/projects", Action::ReadPublic, MenuEntry::Works, list::list_projects).with_page_caching(),
+        Route::get("/projects/{id}", Action::ReadPublic, MenuEntry::Works, pages::show_project).with_page_caching(),
+        Route::get("/projects/{id}/edit", Action::PlanProject, MenuEntry::Works, forms::show_edit_form),
         Route::post("/projects/{id}/edit", Action::PlanProject, forms::update_project_draft),
         Route::post("/projects/{id}/publish", Action::PlanProject, transitions::publish_project),
-        Route::get("/projects/{id}/change", Action::PlanProject, forms::show_change_order_form),
+        Route::get("/projects/{id}/change", Action::PlanProject, MenuEntry::Works, forms::show_change_order_form),
         Route::post("/projects/{id}/change", Action::PlanProject, forms::create_change_order),
-        Route::get("/m/{number}/project/import", Action::PlanProject, import::show_new_project_import),
+        Route::get(
+            "/m/{number}/project/import",
+            Action::PlanProject,
+            MenuEntry::Matters,
+            import::show_new_project_import,
+        ),
         Route::post("/m/{number}/project/import", Action::PlanProject, import::preview_new_project_import)
             .with_table_upload(),
-        Route::get("/projects/{id}/budget/import", Action::PlanProject, import::show_budget_import),
+        Route::get("/projects/{id}/budget/import", Action::PlanProject, MenuEntry::Works, import::show_budget_import),
         Route::post("/projects/{id}/budget/import", Action::PlanProject, import::preview_budget_import)
             .with_table_upload(),
-        Route::get("/projects/{id}/change/import", Action::PlanProject, import::show_budget_changes_import),
+        Route::get(
+            "/projects/{id}/change/import",
+            Action::PlanProject,
+            MenuEntry::Works,
+            import::show_budget_changes_import,
+        ),
         Route::post("/projects/{id}/change/import", Action::PlanProject, import::preview_budget_changes_import)
             .with_table_upload(),
-        Route::get("/projects/{id}/state", Action::PlanProject, transitions::show_state_form),
+        Route::get("/projects/{id}/state", Action::PlanProject, MenuEntry::Works, transitions::show_state_form),
         Route::post("/projects/{id}/begin", Action::PlanProject, transitions::begin_works),
         Route::post("/projects/{id}/built", Action::PlanProject, transitions::finish_works),
         Route::post("/projects/{id}/stop", Action::PlanProject, transitions::stop_project),

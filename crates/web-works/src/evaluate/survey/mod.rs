@@ -27,18 +27,19 @@ use web::parts::matter::parse_date_fields;
 use web::parts::pile::{QuestionnaireScanTarget, ScanBatchKind, ScanBatchTarget, print};
 use web::small_counts::{PolledAudienceNotice, load_matter_with_audience};
 use web::{
-    ExportFormat, FormState, Page, PageLayout, RequestContext, Route, export_list, idempotent_write, redirect_see_other,
+    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, idempotent_write,
+    redirect_see_other,
 };
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/survey", Action::KeepSurvey, show_new_form),
+        Route::get("/m/{number}/survey", Action::KeepSurvey, MenuEntry::Matters, show_new_form),
         Route::post("/m/{number}/survey", Action::KeepSurvey, create_survey),
-        Route::get("/surveys/{id}", Action::ReadPublic, show_survey),
-        Route::get("/surveys/{id}/sheet", Action::ReadPublic, print_questionnaire),
-        Route::get("/surveys/{id}/answer", Action::AnswerSurvey, show_answer_form),
+        Route::get("/surveys/{id}", Action::ReadPublic, MenuEntry::Consultations, show_survey),
+        Route::get("/surveys/{id}/sheet", Action::ReadPublic, MenuEntry::Consultations, print_questionnaire),
+        Route::get("/surveys/{id}/answer", Action::AnswerSurvey, MenuEntry::Consultations, show_answer_form),
         Route::post("/surveys/{id}/answer", Action::AnswerSurvey, submit_answer),
-        Route::get("/surveys/{id}/keep", Action::KeepSurvey, manage::show_manage_page),
+        Route::get("/surveys/{id}/keep", Action::KeepSurvey, MenuEntry::Consultations, manage::show_manage_page),
         Route::post("/surveys/{id}/paper", Action::KeepSurvey, manage::enter_paper_questionnaires),
         Route::post("/surveys/{id}/hand-out", Action::KeepSurvey, manage::record_questionnaire_handout),
         Route::post("/surveys/{id}/close", Action::KeepSurvey, manage::close_survey),

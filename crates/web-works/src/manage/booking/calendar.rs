@@ -19,6 +19,7 @@ use store::{RowWithExtraColumn, Tx, UnauditedWriteReason, limit};
 use web::parts::facility::FacilityData;
 use web::parts::matrix_permissions;
 use web::parts::meeting::parse_time_of_day;
+use web::parts::sign_in_age::check_sign_in_may_change;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_unaudited_write};
 
 /// Days on one page of the calendar.
@@ -241,10 +242,12 @@ pub(super) async fn withdraw_booking(ctx: RequestContext, Path(id): Path<String>
     let me = current_resident_id(&ctx).ok_or(BookingRefusal::NoResident).refuse()?;
     let (own, after) =
         (BookingId::parse(f.value("booking")).ok_or(Error::Malformed)?, ctx.zone.start_of_day(ctx.today));
+    let writer = ctx.clone();
     idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Booking, move |tx| {
         let one =
             list_upcoming_bookings(tx, id, after)?.into_iter().find(|one| one.id == own && one.resident == Some(me));
         one.ok_or(Error::NotFound)?.check_can_withdraw().refuse()?;
+        check_sign_in_may_change(tx, &writer, own.uuid())?;
         booking::delete(tx, own)?;
         Ok(format!("/bookables/{id}?done=left"))
     })

@@ -5,18 +5,19 @@ mod forms;
 mod pages;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/f/{number}/convention", Action::KeepFacility, forms::show_new_form),
+        Route::get("/f/{number}/convention", Action::KeepFacility, MenuEntry::Facilities, forms::show_new_form),
         Route::post("/f/{number}/convention", Action::KeepFacility, forms::create_convention),
-        Route::get("/conventions/{id}", Action::ReadPublic, pages::show_convention).with_page_caching(),
-        Route::get("/conventions/{id}/print", Action::ReadPublic, pages::print_convention),
-        Route::get("/conventions/{id}/edit", Action::KeepFacility, forms::show_edit_form),
+        Route::get("/conventions/{id}", Action::ReadPublic, MenuEntry::Facilities, pages::show_convention)
+            .with_page_caching(),
+        Route::get("/conventions/{id}/print", Action::ReadPublic, MenuEntry::Facilities, pages::print_convention),
+        Route::get("/conventions/{id}/edit", Action::KeepFacility, MenuEntry::Facilities, forms::show_edit_form),
         Route::post("/conventions/{id}/edit", Action::KeepFacility, forms::update_draft),
         Route::post("/conventions/{id}/force", Action::KeepFacility, forms::activate_convention),
-        Route::get("/conventions/{id}/end", Action::KeepFacility, forms::show_end_form),
+        Route::get("/conventions/{id}/end", Action::KeepFacility, MenuEntry::Facilities, forms::show_end_form),
         Route::post("/conventions/{id}/end", Action::KeepFacility, forms::end_convention),
     ]
 }

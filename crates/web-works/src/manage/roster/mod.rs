@@ -7,19 +7,24 @@ mod pages;
 mod turns;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/f/{number}/roster", Action::KeepFacility, forms::show_facility_roster_form),
+        Route::get("/f/{number}/roster", Action::KeepFacility, MenuEntry::Facilities, forms::show_facility_roster_form),
         Route::post("/f/{number}/roster", Action::KeepFacility, forms::create_for_facility),
-        Route::get("/projects/{id}/roster", Action::PlanProject, forms::show_project_roster_form),
+        Route::get("/projects/{id}/roster", Action::PlanProject, MenuEntry::Works, forms::show_project_roster_form),
         Route::post("/projects/{id}/roster", Action::PlanProject, forms::create_for_works),
-        Route::get("/rosters/{id}/worked", Action::Contribute, contribute::show_shift_contribution_form),
+        Route::get(
+            "/rosters/{id}/worked",
+            Action::Contribute,
+            MenuEntry::Facilities,
+            contribute::show_shift_contribution_form,
+        ),
         Route::post("/rosters/{id}/worked", Action::Contribute, contribute::record_shift_as_contribution),
-        Route::get("/rosters/{id}", Action::ReadPublic, pages::show_roster).with_page_caching(),
-        Route::get("/rosters/{id}/print", Action::KeepFacility, pages::print_roster),
-        Route::get("/rosters/{id}/slots", Action::KeepFacility, forms::show_add_shifts_form),
+        Route::get("/rosters/{id}", Action::ReadPublic, MenuEntry::Facilities, pages::show_roster).with_page_caching(),
+        Route::get("/rosters/{id}/print", Action::KeepFacility, MenuEntry::Facilities, pages::print_roster),
+        Route::get("/rosters/{id}/slots", Action::KeepFacility, MenuEntry::Facilities, forms::show_add_shifts_form),
         Route::post("/rosters/{id}/slots", Action::KeepFacility, forms::add_shifts),
         Route::post("/rosters/{id}/close", Action::KeepFacility, forms::close_roster),
         Route::post("/rosters/{id}/slots/{slot}/off", Action::KeepFacility, forms::cancel_shift),

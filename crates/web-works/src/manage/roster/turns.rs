@@ -12,6 +12,7 @@ use civic::people::standing::Visibility;
 use civic::time::{CountyTimeZone, Timestamp};
 use store::manage::roster;
 use store::{Tx, UnauditedWriteReason, limit};
+use web::parts::sign_in_age::check_sign_in_may_change;
 use web::{FormState, RequestContext, idempotent_unaudited_write};
 
 /// Rate limit: maximum number of sign-ups, offers and withdrawals by one account per day.
@@ -161,8 +162,10 @@ pub(super) async fn set_shift_offered_to_others(
     ctx.authorise(&[], Visibility::Public)?;
     let me = current_resident_id(&ctx).ok_or(law::RosterRefusal::NoResident).refuse()?;
     let offered = !f.has_value("keep", "1");
+    let writer = ctx.clone();
     apply_shift_change(&ctx, (&id, &slot), f, if offered { "offered" } else { "kept" }, move |tx, _, _, taken, _| {
         let own = law::find_own_sign_up(taken, me).refuse()?;
+        check_sign_in_may_change(tx, &writer, own.id.uuid())?;
         roster::update_takeover_offer(tx, &own.with_offered_for_takeover(offered))?;
         Ok(())
     })
@@ -177,8 +180,10 @@ pub(super) async fn withdraw_from_shift(
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let me = current_resident_id(&ctx).ok_or(law::RosterRefusal::NoResident).refuse()?;
+    let writer = ctx.clone();
     apply_shift_change(&ctx, (&id, &slot), f, "left", move |tx, _, _, taken, _| {
         let own = law::find_own_sign_up(taken, me).refuse()?;
+        check_sign_in_may_change(tx, &writer, own.id.uuid())?;
         roster::delete_sign_up(tx, own.id)?;
         Ok(())
     })

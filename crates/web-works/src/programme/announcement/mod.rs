@@ -9,38 +9,52 @@ mod sheets;
 mod subject;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub use list::{AnnouncementItemView, list_home_announcements};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/announcements", Action::ReadPublic, list::list_announcements).with_page_caching(),
-        Route::get("/announcements/new", Action::Announce, forms::show_create_form),
+        Route::get("/announcements", Action::ReadPublic, MenuEntry::Notices, list::list_announcements)
+            .with_page_caching(),
+        Route::get("/announcements/new", Action::Announce, MenuEntry::Notices, forms::show_create_form),
         Route::post("/announcements/new", Action::Announce, forms::new),
-        Route::get("/announcements/{id}", Action::ReadPublic, pages::show_announcement).with_page_caching(),
-        Route::get("/announcements/{id}/print", Action::ReadPublic, sheets::print_board_sheet).with_page_caching(),
-        Route::get("/announcements/{id}/loud", Action::ReadPublic, sheets::print_loudspeaker_text).with_page_caching(),
-        Route::get("/announcements/{id}/correct", Action::Announce, forms::show_correction_form),
+        Route::get("/announcements/{id}", Action::ReadPublic, MenuEntry::Notices, pages::show_announcement)
+            .with_page_caching(),
+        Route::get("/announcements/{id}/print", Action::ReadPublic, MenuEntry::Notices, sheets::print_board_sheet)
+            .with_page_caching(),
+        Route::get("/announcements/{id}/loud", Action::ReadPublic, MenuEntry::Notices, sheets::print_loudspeaker_text)
+            .with_page_caching(),
+        Route::get("/announcements/{id}/correct", Action::Announce, MenuEntry::Notices, forms::show_correction_form),
         Route::post("/announcements/{id}/correct", Action::Announce, forms::correct_announcement),
-        Route::get("/announcements/{id}/end", Action::Announce, forms::show_end_announcement_form),
+        Route::get("/announcements/{id}/end", Action::Announce, MenuEntry::Notices, forms::show_end_announcement_form),
         Route::post("/announcements/{id}/end", Action::Announce, forms::end_announcement),
-        Route::get("/announcements/{id}/ask", Action::AskQuestion, question::show_question_form)
+        Route::get("/announcements/{id}/ask", Action::AskQuestion, MenuEntry::Notices, question::show_question_form)
             .with_browser_history_restore(),
         Route::post("/announcements/{id}/ask", Action::AskQuestion, question::create_question).with_file_uploads(),
-        Route::get("/announcements/{id}/ask-for", Action::RecordQuestion, question::show_record_question_form),
+        Route::get(
+            "/announcements/{id}/ask-for",
+            Action::RecordQuestion,
+            MenuEntry::Notices,
+            question::show_record_question_form,
+        ),
         Route::post("/announcements/{id}/ask-for", Action::RecordQuestion, question::record_question),
-        Route::get("/movements/{id}/ask", Action::AskQuestion, question::show_question_form)
+        Route::get("/movements/{id}/ask", Action::AskQuestion, MenuEntry::Cash, question::show_question_form)
             .with_browser_history_restore(),
         Route::post("/movements/{id}/ask", Action::AskQuestion, question::create_question).with_file_uploads(),
-        Route::get("/movements/{id}/ask-for", Action::RecordQuestion, question::show_record_question_form),
+        Route::get(
+            "/movements/{id}/ask-for",
+            Action::RecordQuestion,
+            MenuEntry::Cash,
+            question::show_record_question_form,
+        ),
         Route::post("/movements/{id}/ask-for", Action::RecordQuestion, question::record_question),
-        Route::get("/questions/{id}", Action::Announce, question::show_answer_form),
+        Route::get("/questions/{id}", Action::Announce, MenuEntry::Notices, question::show_answer_form),
         Route::post("/questions/{id}", Action::Announce, question::publish_answer),
-        Route::get("/questions/{id}/voice", Action::Announce, question::download_voice_note),
+        Route::get("/questions/{id}/voice", Action::Announce, MenuEntry::Notices, question::download_voice_note),
         Route::post("/questions/{id}/transcript", Action::Announce, question::save_transcript),
         Route::post("/questions/{id}/told", Action::Announce, question::record_answer_given_by_phone),
-        Route::get("/q/{code}", Action::ReadPublic, question::show_question_receipt),
+        Route::get("/q/{code}", Action::ReadPublic, MenuEntry::Notices, question::show_question_receipt),
         Route::post("/q/{code}/withdraw", Action::AskQuestion, question::withdraw_question),
     ]
 }

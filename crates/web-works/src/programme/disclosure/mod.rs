@@ -7,12 +7,18 @@ mod list;
 use app::{Error, Result};
 use civic::id::DisclosureId;
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/disclosures", Action::ReadPublic, list::list_disclosures).with_page_caching(),
-        Route::get("/disclosures/{id}/hang-out", Action::Post, forms::show_publish_disclosure_form),
+        Route::get("/disclosures", Action::ReadPublic, MenuEntry::Disclosures, list::list_disclosures)
+            .with_page_caching(),
+        Route::get(
+            "/disclosures/{id}/hang-out",
+            Action::Post,
+            MenuEntry::Disclosures,
+            forms::show_publish_disclosure_form,
+        ),
         Route::post("/disclosures/{id}/hang-out", Action::Post, forms::publish_disclosure),
     ]
 }

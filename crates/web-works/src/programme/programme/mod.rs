@@ -5,20 +5,22 @@ mod forms;
 mod pages;
 
 use civic::people::standing::Action;
-use web::Route;
+use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/programmes", Action::ReadPublic, pages::list_programmes).with_page_caching(),
-        Route::get("/programmes/new", Action::KeepProgramme, forms::show_create_form),
+        Route::get("/programmes", Action::ReadPublic, MenuEntry::Programmes, pages::list_programmes)
+            .with_page_caching(),
+        Route::get("/programmes/new", Action::KeepProgramme, MenuEntry::Programmes, forms::show_create_form),
         Route::post("/programmes/new", Action::KeepProgramme, forms::new),
-        Route::get("/programmes/{id}", Action::ReadPublic, pages::show_programme).with_page_caching(),
-        Route::get("/programmes/{id}/keep", Action::KeepProgramme, forms::show_manage_page),
+        Route::get("/programmes/{id}", Action::ReadPublic, MenuEntry::Programmes, pages::show_programme)
+            .with_page_caching(),
+        Route::get("/programmes/{id}/keep", Action::KeepProgramme, MenuEntry::Programmes, forms::show_manage_page),
         Route::post("/programmes/{id}/join", Action::KeepProgramme, forms::add_participating_place),
         Route::post("/programmes/{id}/close", Action::KeepProgramme, forms::close_programme),
-        Route::get("/programmes/{id}/task", Action::KeepProgramme, forms::show_task_form),
+        Route::get("/programmes/{id}/task", Action::KeepProgramme, MenuEntry::Programmes, forms::show_task_form),
         Route::post("/programmes/{id}/task", Action::KeepProgramme, forms::create_task),
-        Route::get("/tasks/{id}", Action::KeepProgramme, forms::show_manage_task_page),
+        Route::get("/tasks/{id}", Action::KeepProgramme, MenuEntry::Programmes, forms::show_manage_task_page),
         Route::post("/tasks/{id}/show", Action::KeepProgramme, forms::record_task_evidence),
         Route::post("/tasks/{id}/drop", Action::KeepProgramme, forms::cancel_programme_task),
     ]

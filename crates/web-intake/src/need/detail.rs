@@ -1,0 +1,481 @@
+//! The staff page of one need: the resident's own words, and the committee's forms to triage, merge and answer it.
+
+use super::filing;
+use super::look_alikes::{SimilarMatterSearch, SimilarMatterView};
+use super::slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view, describe_deadline_rule};
+use crate::complaint::hand_over;
+use crate::complaint::pass::{self, HandlingLevelOptionView};
+use crate::need::matter_kind_options;
+use app::intake::need::is_account_named;
+use app::intake::referral::trail::ReferralHistory;
+use app::{Error, Locale, Result};
+use askama::Template;
+use axum::extract::Path;
+use axum::http::{HeaderMap, StatusCode};
+use axum::response::Response;
+use civic::id::{AccountId, NeedId, PlaceId};
+use civic::intake::answer::AnswerDelivery;
+use civic::intake::need::{AdoptionDecision, Need, NeedEntryPoint, NeedState, PriorityReason, TriageDecision};
+use civic::lifecycle::matter::{Category, DecisionStageState, Matter};
+use civic::people::organisation::Organisation;
+use civic::people::place::{Place, find_village, format_full_place_name};
+use civic::people::standing::{Action, StaffRole, Visibility};
+use civic::stage::MatterKind;
+use civic::time::Day;
+use civic::token::StrEnum;
+use store::intake::referral::TicketId;
+use store::intake::{answer, need};
+use store::lifecycle::matter;
+use store::people::place;
+use store::{Tx, files};
+use web::parts::{referral, voice_note};
+use web::{FormState, Page, PageLayout, RequestContext};
+
+pub(super) struct NeedData {
+    pub(super) need: Need,
+    own: Matter,
+    living: Matter,
+    pub(super) line: Vec<Place>,
+    /// The places that can be assigned to the matter during triage.
+    pub(super) places: Vec<Place>,
+    trail: ReferralHistory,
+    danger: web::parts::danger::clock::DangerDeadlineCountdown,
+    /// The organisations to which the need can be referred.
+    pub(super) offices: Vec<Organisation>,
+    answer: Option<AnswerDelivery>,
+    media_type: Option<String>,
+    helper: Option<String>,
+    owner: Option<String>,
+    same: Option<Matter>,
+    alikes: Vec<Matter>,
+    /// The number of needs that an answer submitted on this page will be sent to.
+    together: usize,
+    /// Whether the need names the user, who may then only pass it up.
+    names_user: bool,
+    /// The location map, as rendered HTML.
+    map: String,
+}
+
+impl NeedData {
+    fn place_path(&self) -> Vec<PlaceId> {
+        self.line.iter().map(|place| place.id).collect()
+    }
+}
+
+/// The account's name; `None` for a closed account.
+fn find_account_name(tx: &mut Tx<'_>, id: Option<AccountId>) -> Result<Option<String>> {
+    match id {
+        Some(id) => Ok(tx.get(id)?.name),
+        None => Ok(None),
+    }
+}
+
+/// Lists the needs that also receive an answer to `need`: all unanswered needs of the same matter.
+fn list_answer_recipients(tx: &mut Tx<'_>, need: &Need, living: &Matter) -> Result<Vec<Need>> {
+    if !living.is_public() {
+        return Ok(vec![need.clone()]);
+    }
+    let all = need::list_by_matter(tx, living.id)?;
+    let waiting = |n: &Need| matches!(n.state, NeedState::Sorted | NeedState::Merged);
+    Ok(all.into_iter().filter(|n| n.id == need.id || waiting(n)).collect())
+}
+
+pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedData> {
+    let (today, user) = (ctx.today, ctx.account().ok());
+    let loaded = ctx
+        .read_transaction(move |tx| {
+            let need = need::get_excluding_complaints(tx, id)?;
+            let own = tx.get(need.matter)?;
+            let living = matter::get_following_merge(tx, need.matter)?;
+            let line = place::ancestors(tx, need.place)?;
+            let media_type = match need.audio {
+                Some(audio) => Some(files::get(tx, audio)?.media_type),
+                None => None,
+            };
+            let same = match need.same_as {
+                Some(same) => Some(tx.get(same)?),
+                None => None,
+            };
+            let mut alikes = if can_merge(&own) {
+                SimilarMatterSearch::from_need(&need, &own).find_matches(tx, &line)?
+            } else {
+                Vec::new()
+            };
+            alikes.retain(|one| one.id != living.id && same.as_ref().is_none_or(|same| same.id != one.id));
+            Ok(NeedData {
+                answer: answer::find_by_need(tx, need.id)?,
+                names_user: user.map(|user| is_account_named(tx, user, &need, today)).transpose()?.unwrap_or_default(),
+                helper: find_account_name(tx, need.helper)?,
+                owner: find_account_name(tx, need.owner)?,
+                together: list_answer_recipients(tx, &need, &living)?.len(),
+                places: filing::list_candidate_places(tx, &line, today)?,
+                trail: ReferralHistory::load_for_need(tx, &need, &living)?,
+                danger: web::parts::danger::clock::DangerDeadlineCountdown::load(tx, TicketId::Need(id))?,
+                offices: store::intake::remit::list_referable_offices(
+                    tx,
+                    &line.iter().map(|place| place.id).collect::<Vec<_>>(),
+                )?,
+                media_type,
+                same,
+                alikes,
+                need,
+                own,
+                living,
+                line,
+                map: String::new(),
+            })
+        })
+        .await?;
+    Ok(NeedData { map: web::map::figure::render_small_map(ctx, loaded.need.point).await?, ..loaded })
+}
+
+/// Whether the matter can still be merged into another.
+fn can_merge(own: &Matter) -> bool {
+    own.merged_into.is_none()
+        && !own.is_private()
+        && matches!(
+            own.plan,
+            DecisionStageState::Raised
+                | DecisionStageState::Sorted
+                | DecisionStageState::Answered
+                | DecisionStageState::Topic
+        )
+}
+
+/// Authorises access for the staff of the need's place. A private need is visible only to the committee.
+pub(super) fn authorise_need(ctx: &RequestContext, loaded: &NeedData) -> Result<Option<StaffRole>> {
+    let path = loaded.place_path();
+    let post = ctx.authorise(&path, Visibility::Draft)?;
+    if loaded.need.is_private() && !ctx.is_allowed(Action::HandleNeeds, &path) {
+        return Err(Error::NotFound);
+    }
+    Ok(post)
+}
+
+struct VoiceNoteView {
+    href: String,
+    plays: bool,
+}
+
+struct NeedMatterView {
+    href: String,
+    number: String,
+    title: String,
+    state: String,
+    prepare: Option<String>,
+}
+
+#[derive(Template)]
+#[template(path = "intake/need/need.html")]
+struct NeedPage {
+    v: PageLayout,
+    note: Option<String>,
+    href: String,
+    back: String,
+    title: String,
+    state: String,
+    clock: Option<DeadlineView>,
+    rule: Option<String>,
+    facts: Vec<(String, String)>,
+    what: Option<String>,
+    voice: Option<VoiceNoteView>,
+    gone: bool,
+    map: String,
+    pictured: bool,
+    /// Whether the user may transcribe the voice note.
+    transcribes: bool,
+    /// Whether the user may publish the photo or map point.
+    publishes: bool,
+    public_text: Option<String>,
+    matter: Option<NeedMatterView>,
+    merged: bool,
+    private: bool,
+    answer: Option<AnswerView>,
+    arrival: Option<String>,
+    same: Option<SimilarMatterView>,
+    alikes: Vec<SimilarMatterView>,
+    sort: Option<FormState>,
+    merge: Option<FormState>,
+    reply: Option<FormState>,
+    asks_adoption: bool,
+    together: usize,
+    arrive: Option<FormState>,
+    phone: Option<String>,
+    pass: FormState,
+    desks: Vec<HandlingLevelOptionView>,
+    hand: Option<FormState>,
+    handed: Option<String>,
+    prints: bool,
+    ways: Vec<(String, String)>,
+    places: Vec<(String, String)>,
+    trail: String,
+    /// Rendered HTML: a danger's deadline countdown, and an idea's links.
+    danger: String,
+    idea: String,
+    marks: Option<String>,
+    /// Link to the page for referring the need to an office.
+    refer: Option<String>,
+    offices: Vec<(String, String)>,
+    /// The place, kind and categories that the folded part of the triage form holds.
+    presets: String,
+    kinds: Vec<(String, String)>,
+    sortings: Vec<(String, String)>,
+    categories: Vec<(&'static str, String)>,
+    pressings: Vec<(&'static str, String)>,
+    adoptions: Vec<(String, String)>,
+}
+
+/// Identifies one of the page's forms, to show it again with errors.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum NeedFormKind {
+    Sort,
+    Merge,
+    Reply,
+    Arrive,
+    Pass,
+    Hand,
+}
+
+fn list_checkbox_options<T: StrEnum>(w: &Locale) -> Vec<(&'static str, String)> {
+    T::ALL.iter().map(|token| (token.as_str(), w.enum_label(*token))).collect()
+}
+
+/// Lists the need's details as (label, value).
+fn build_detail_rows(loaded: &NeedData, w: &Locale, today: Day) -> Vec<(String, String)> {
+    let need = &loaded.need;
+    let mut facts = Vec::new();
+    let mut add = |key: &str, value: Option<String>| {
+        if let Some(value) = value {
+            facts.push((w.t(&format!("needs-{key}")), value));
+        }
+    };
+    add("spot", need.spot.clone());
+    add("place", Some(format_full_place_name(&loaded.line)));
+    add("who", Some(need.name.clone().unwrap_or_else(|| w.enum_label(need.who))));
+    add("helper", loaded.helper.clone());
+    add("raised", Some(w.join_list(&[&w.format_day(&need.raised, &today), &w.enum_label(need.via)])));
+    add(
+        "channel",
+        (need.via != civic::intake::need::SubmissionChannel::Partner).then(|| w.enum_label(need.reply_channel)),
+    );
+    add("affected", need.affected.map(|a| w.enum_label(a)));
+    add("surname", need.show_surname.then(|| w.t("needs-surname-yes")));
+    let about: Vec<String> = loaded.own.categories.iter().map(|c| w.enum_label(*c)).collect();
+    let about: Vec<&str> = about.iter().map(String::as_str).collect();
+    add("about", (!about.is_empty()).then(|| w.join_list(&about)));
+    add("sorting", need.sorting.map(|s| w.enum_label(s)));
+    let pressing: Vec<String> = need.pressing.iter().map(|p| w.enum_label(*p)).collect();
+    let pressing: Vec<&str> = pressing.iter().map(String::as_str).collect();
+    add("pressing", (!pressing.is_empty()).then(|| w.join_list(&pressing)));
+    add("referred", need.referred_to.clone());
+    add("owner", loaded.owner.clone());
+    facts
+}
+
+/// The first clause of the resident's words. A title is public, so a clause that speaks of its author or has a number, such
+/// as a house's, gives none.
+fn suggest_title(words: &str) -> &str {
+    let clause = words.split(['，', '。', '；', '！', '？', ',', '\n']).next().unwrap_or_default().trim();
+    let is_personal = clause.contains(['我', '俺', '家']) || clause.contains(char::is_numeric);
+    if is_personal || !(4..=20).contains(&clause.chars().count()) { "" } else { clause }
+}
+
+fn build_need_page(
+    ctx: &RequestContext,
+    loaded: &NeedData,
+    shown: Option<(NeedFormKind, FormState)>,
+    note: Option<String>,
+) -> Result<Page<NeedPage>> {
+    let (w, today) = (ctx.locale(), ctx.today);
+    let NeedData { need, own, living, line, .. } = loaded;
+    let path = loaded.place_path();
+    let handles = ctx.is_allowed(Action::HandleNeeds, &path) && !loaded.names_user;
+    let note = note.or_else(|| (loaded.names_user && need.is_open()).then(|| w.t("refusal-need-handler-named")));
+    let fresh = || {
+        FormState::empty(&ctx.app)
+            .with_value("day", today.to_string())
+            .with_value("kind", MatterKind::Works.as_str())
+            .with_value("title", suggest_title(need.what.as_deref().unwrap_or_default()))
+    };
+    let fresh = || match loaded.trail.proposed_office() {
+        Some(office) => fresh()
+            .with_value("sorting", TriageDecision::Government.as_str())
+            .with_value("office", office.id.to_string()),
+        None => fresh(),
+    };
+    let offices = loaded.offices.iter().map(|one| (one.id.to_string(), one.name.clone()));
+    let part = |part: NeedFormKind, there: bool| {
+        (handles && there).then(|| match &shown {
+            Some((one, f)) if *one == part => f.clone(),
+            _ => own.categories.iter().fold(fresh(), |f, category| f.with_value("category", category.as_str())),
+        })
+    };
+    let private = need.is_private();
+    let matter = living.number.as_ref().map(|number| NeedMatterView {
+        href: format!("/m/{number}"),
+        title: living.title.clone().unwrap_or_default(),
+        state: app::lifecycle::matter::format_state_label(living.plan, living.stages, &w),
+        prepare: ctx.is_allowed(Action::PrepareTopic, &path).then(|| format!("/m/{number}/prepare")),
+        number: number.to_string(),
+    });
+    let waits = loaded.answer.as_ref().filter(|one| !one.is_delivered());
+    let alike = |matter: &Matter| SimilarMatterView::new(matter, &w, false);
+    let village = find_village(line).map(|p| p.code.to_string());
+    let presets = line.first().map(|place| place.name.clone()).into_iter().chain([w.enum_label(MatterKind::Works)]);
+    let presets: Vec<String> = presets.chain(own.categories.iter().map(|category| w.enum_label(*category))).collect();
+    Ok(Page(NeedPage {
+        presets: if shown.is_none() {
+            w.join_list(&presets.iter().map(String::as_str).collect::<Vec<_>>())
+        } else {
+            String::new()
+        },
+        note,
+        href: format!("/needs/{}", need.id),
+        back: format!("/needs?v={}", village.unwrap_or_default()),
+        title: own.title.clone().unwrap_or_else(|| match need.door {
+            NeedEntryPoint::Need => w.t("needs-one"),
+            door => w.enum_label(door),
+        }),
+        clock: build_deadline_view(need, &w, today)
+            .filter(|_| !loaded.danger.is_danger_open())
+            .map(|clock| clock.with_responsible_office(need, &loaded.trail, &w, today)),
+        state: if need.is_reopened() { w.t("follow-up-is-back") } else { w.enum_label(need.state) },
+        rule: None,
+        facts: build_detail_rows(loaded, &w, today),
+        what: need.what.clone(),
+        voice: loaded.media_type.as_deref().map(|media_type| VoiceNoteView {
+            href: format!("/needs/{}/voice", need.id),
+            plays: voice_note::is_playable_in_browser(media_type),
+        }),
+        gone: need.what.is_none() && need.audio.is_none() && need.photo.is_none(),
+        map: loaded.map.clone(),
+        pictured: need.photo.is_some(),
+        transcribes: handles && need.audio.is_some(),
+        publishes: handles && living.can_publish_media_of_need(need) && (need.photo.is_some() || need.point.is_some()),
+        public_text: need.public_text.clone(),
+        merged: own.merged_into.is_some(),
+        matter,
+        private,
+        answer: build_answer_view(need, loaded.answer.as_ref(), &w, today),
+        arrival: loaded.answer.as_ref().map(|one| w.join_list(&[&w.enum_label(one.channel), &w.enum_label(one.state)])),
+        same: loaded.same.as_ref().filter(|_| can_merge(own)).and_then(|m| SimilarMatterView::new(m, &w, true)),
+        alikes: loaded.alikes.iter().filter_map(alike).collect(),
+        sort: part(NeedFormKind::Sort, need.state == NeedState::Raised),
+        merge: part(NeedFormKind::Merge, can_merge(own)),
+        reply: part(
+            NeedFormKind::Reply,
+            loaded.danger.is_danger_open() || matches!(need.state, NeedState::Sorted | NeedState::Merged),
+        ),
+        asks_adoption: !private,
+        together: loaded.together,
+        arrive: part(NeedFormKind::Arrive, waits.is_some()),
+        phone: waits.and_then(|one| one.number_to_call(need)).filter(|_| handles).map(str::to_owned),
+        // Anyone who can read the need may escalate it to a higher office, because it may be about the person who
+        // handles it.
+        pass: match &shown {
+            Some((NeedFormKind::Pass, f)) => f.clone(),
+            _ => FormState::empty(&ctx.app),
+        },
+        desks: pass::build_handling_level_options(need.escalation_targets(), line, &w),
+        hand: part(NeedFormKind::Hand, private),
+        handed: hand_over::describe_hand_over(need, &w, today),
+        prints: need.handed.is_some(),
+        ways: hand_over::list_hand_over_options(&w),
+        places: filing::build_place_options(ctx, &loaded.places, line),
+        trail: loaded.trail.render_html(&w, today)?,
+        danger: loaded.danger.render_html(ctx)?,
+        idea: String::new(),
+        marks: (handles && need.is_open() && !private).then(|| format!("/referrals/{}#danger", need.id)),
+        refer: (handles && need.is_open() && !private && !loaded.offices.is_empty())
+            .then(|| format!("/referrals/{}", need.id)),
+        offices: std::iter::once((String::new(), w.t("referral-sort-table"))).chain(offices).collect(),
+        kinds: matter_kind_options(&w),
+        sortings: w.enum_select_options(TriageDecision::ALL),
+        categories: list_checkbox_options::<Category>(&w),
+        pressings: list_checkbox_options::<PriorityReason>(&w),
+        adoptions: w.enum_select_options(AdoptionDecision::ALL),
+        v: PageLayout::for_place(ctx, line),
+    }))
+}
+
+pub(super) async fn render_need_page(
+    ctx: &RequestContext,
+    loaded: &NeedData,
+    shown: Option<(NeedFormKind, FormState)>,
+    note: Option<String>,
+    status: StatusCode,
+) -> Result<Response> {
+    let mut page = build_need_page(ctx, loaded, shown, note)?;
+    page.0.idea = crate::idea::render_idea_links_for_need(
+        ctx,
+        &loaded.need,
+        ctx.is_allowed(Action::PrepareTopic, &loaded.place_path()),
+    )
+    .await?;
+    if page.0.clock.is_some() {
+        let rules = ctx.app.rules(ctx.county.id).await?;
+        page.0.rule = describe_deadline_rule(&loaded.need, &rules, &ctx.locale());
+    }
+    page.render_with_status(status)
+}
+
+pub(super) fn parse_need_id(id: &str) -> Result<NeedId> {
+    NeedId::parse(id).ok_or(Error::NotFound)
+}
+
+pub(super) async fn show_need(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
+    let loaded = load_need(&ctx, parse_need_id(&id)?).await?;
+    if let Err(refused) = authorise_need(&ctx, &loaded) {
+        return referral::redirect_office_user_to_referral(&ctx, &id, refused).await;
+    }
+    let done = ["sorted", "merged", "answered", "arrived", "handed", "option"]
+        .into_iter()
+        .find(|word| *word == fields.value("done"));
+    let note = done.map(|word| ctx.locale().t(&format!("needs-done-{word}")));
+    render_need_page(&ctx, &loaded, None, note, StatusCode::OK).await
+}
+
+/// Serves the voice note to users who may read the need.
+pub(super) async fn download_voice_note(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<Response> {
+    let loaded = load_need(&ctx, parse_need_id(&id)?).await?;
+    authorise_need(&ctx, &loaded)?;
+    voice_note::serve_voice_note(&ctx, loaded.need.audio, &headers).await
+}
+
+/// Serves the photo to users who may read the need.
+pub(super) async fn download_photo(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
+    let loaded = load_need(&ctx, parse_need_id(&id)?).await?;
+    authorise_need(&ctx, &loaded)?;
+    web::serve_private_photo(&ctx, loaded.need.photo, &asked).await
+}
+
+/// Shows the page again with the form's errors, or returns the error if the page would not show that form.
+pub(super) async fn show_form_errors(
+    ctx: &RequestContext,
+    id: NeedId,
+    part: NeedFormKind,
+    fields: &FormState,
+    error: Error,
+) -> Result<Response> {
+    let loaded = load_need(ctx, id).await?;
+    authorise_need(ctx, &loaded)?;
+    let mut f = fields.clone();
+    f.attach_refusal_or_propagate(error.clone(), "form", &ctx.locale(), &ctx.today)?;
+    let page = build_need_page(ctx, &loaded, Some((part, f.clone())), None)?;
+    let there = match part {
+        NeedFormKind::Sort => page.0.sort.is_some(),
+        NeedFormKind::Merge => page.0.merge.is_some(),
+        NeedFormKind::Reply => page.0.reply.is_some(),
+        NeedFormKind::Arrive => page.0.arrive.is_some(),
+        NeedFormKind::Pass => !page.0.desks.is_empty(),
+        NeedFormKind::Hand => page.0.hand.is_some(),
+    };
+    if !there {
+        return Err(error);
+    }
+    render_need_page(ctx, &loaded, Some((part, f)), None, error.status()).await
+}

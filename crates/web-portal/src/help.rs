@@ -1,0 +1,103 @@
+//! Serves the manual and the villagers' leaflet, and finds functions and tasks for the search page.
+
+use app::{Error, Result};
+use askama::Template;
+use axum::extract::Path;
+use axum::http::header;
+use axum::response::{IntoResponse, Response};
+use civic::people::standing::{Action, Visibility};
+use civic::token::StrEnum;
+use web::manual::{self, ManualPage};
+use web::parts::place::read_at_requested_place;
+use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route};
+
+/// How many menu entries, and how many tasks, stand above the search results.
+const SEARCH_HITS_MAX: usize = 3;
+const RELATED_TASKS_MAX: usize = 6;
+
+pub fn routes() -> Vec<Route> {
+    vec![
+        Route::get("/help", Action::EnterSite, MenuEntry::Help, show_contents).with_page_caching(),
+        Route::get("/help/{task}", Action::EnterSite, MenuEntry::Help, show_task).with_page_caching(),
+        Route::get("/help/pictures/{name}", Action::EnterSite, MenuEntry::Help, serve_picture),
+        Route::get("/p/{code}/leaflet", Action::EnterSite, MenuEntry::Help, print_leaflet).with_page_caching(),
+    ]
+}
+
+#[derive(Template)]
+#[template(path = "help/page.html")]
+struct HelpPage {
+    v: PageLayout,
+    title: String,
+    html: String,
+    is_contents: bool,
+    /// The menu entry at which the task begins.
+    start: Option<ListItemLinkView>,
+    related: Vec<&'static ManualPage>,
+}
+
+async fn build_layout(ctx: &RequestContext, query: &FormState) -> Result<PageLayout> {
+    ctx.authorise(&[], Visibility::Public)?;
+    let (line, ()) = read_at_requested_place(ctx, query, |_, _, _| Ok(())).await?;
+    PageLayout::for_place(ctx, &line).with_money_entries(None).await
+}
+
+async fn show_contents(ctx: RequestContext, query: FormState) -> Result<Response> {
+    let (v, html) = (build_layout(&ctx, &query).await?, manual::render_contents());
+    Page(HelpPage { title: v.t("help-title"), html, is_contents: true, start: None, related: Vec::new(), v })
+        .render_ok()
+}
+
+async fn show_task(ctx: RequestContext, Path(slug): Path<String>, query: FormState) -> Result<Response> {
+    let v = build_layout(&ctx, &query).await?;
+    let task = manual::list_pages().iter().find(|page| page.slug == slug).ok_or(Error::NotFound)?;
+    let (entry, staff) = (task.entries.first().copied().unwrap_or(MenuEntry::Help), v.menu.is_for_staff());
+    let related = manual::list_pages()
+        .iter()
+        .filter(|page| page.slug != slug && page.entries.contains(&entry) && page.is_written_for(staff));
+    Page(HelpPage {
+        title: task.title.clone(),
+        html: task.render_html(),
+        is_contents: false,
+        start: v.menu.describe_entry(entry).filter(|_| entry != MenuEntry::Help && task.is_written_for(staff)),
+        related: related.take(RELATED_TASKS_MAX).collect(),
+        v,
+    })
+    .render_ok()
+}
+
+async fn serve_picture(ctx: RequestContext, Path(name): Path<String>) -> Result<Response> {
+    ctx.authorise(&[], Visibility::Public)?;
+    let bytes = manual::find_picture(&name).ok_or(Error::NotFound)?;
+    Ok(([(header::CONTENT_TYPE, "image/jpeg"), (header::CACHE_CONTROL, "public, max-age=86400")], bytes)
+        .into_response())
+}
+
+#[derive(Template)]
+#[template(path = "help/leaflet.html")]
+struct LeafletPage {
+    v: PageLayout,
+    qr: String,
+}
+
+async fn print_leaflet(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
+    let line = crate::menu_lists::load_public_place(&ctx, &code).await?;
+    let v = PageLayout::for_place(&ctx, &line).with_print_style("sheet");
+    let qr = paper::qr::render_svg(&ctx.absolute_url_for(&v.home), &v.t("week-qr"));
+    Page(LeafletPage { qr: qr.map_err(|error| Error::Internal(error.to_string()))?, v }).render_ok()
+}
+
+/// Finds the user's menu entries and the manual's tasks that match a query.
+pub(crate) fn search_functions_and_tasks(v: &PageLayout, query: &str) -> Vec<ListItemLinkView> {
+    let query = query.to_lowercase();
+    // A single character stands in most titles.
+    if query.chars().count() < 2 {
+        return Vec::new();
+    }
+    let entries = MenuEntry::ALL.iter().filter_map(|entry| v.menu.describe_entry(*entry));
+    let entries = entries.filter(|link| format!("{} {}", link.name, link.text).to_lowercase().contains(&query));
+    let tasks = manual::search_tasks(&query, v.menu.is_for_staff()).into_iter();
+    let tasks =
+        tasks.map(|page| ListItemLinkView { href: page.href(), name: page.title.clone(), text: v.t("help-title") });
+    entries.take(SEARCH_HITS_MAX).chain(tasks.take(SEARCH_HITS_MAX)).collect()
+}

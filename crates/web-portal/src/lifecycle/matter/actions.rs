@@ -1,0 +1,67 @@
+//! What the user can begin on a matter's page.
+
+use app::Result;
+use app::lifecycle::matter::timeline::MatterPageData;
+use civic::lifecycle::matter::{DISCUSSION_STATES, DecisionStageState};
+use civic::people::place::PlaceKind;
+use civic::people::standing::Action;
+use civic::stage::{MatterKind, Stage, StageState};
+use web::RequestContext;
+
+const USUAL_ACTIONS_MAX: usize = 3;
+
+/// URLs with their labels.
+type Links = Vec<(String, String)>;
+
+/// Returns the actions that staff usually take at the matter's stage, and all the others.
+pub(super) async fn list_actions(
+    ctx: &RequestContext,
+    loaded: &MatterPageData,
+    number: &str,
+) -> Result<(Links, Links)> {
+    let (matter, id, w) = (&loaded.matter, loaded.matter.id, ctx.locale());
+    let levies = ctx.read_transaction(move |tx| Ok(store::cash::levy::list_by_matter(tx, id)?)).await?;
+    let path: Vec<_> = loaded.line.iter().map(|place| place.id).collect();
+    let may = |action| ctx.is_allowed(action, &path);
+    let has_begun = |stage| matter.stages.get(stage) != StageState::Ahead;
+    let (is_works, is_discussed) = (matter.kind == MatterKind::Works, DISCUSSION_STATES.contains(&matter.plan));
+    let shares = has_begun(Stage::Share) && may(Action::WriteCase);
+    let evaluates = has_begun(Stage::Evaluate) && may(Action::KeepSurvey);
+    let manages = (is_works || matter.kind == MatterKind::Service) && matter.stages.manage == StageState::Open;
+    let plans = is_works && may(Action::PlanProject) && !loaded.after.resolutions.is_empty();
+    let consults = matter.plan != DecisionStageState::Closed && may(Action::KeepPoll);
+    let has_levy = levies.iter().any(|levy| levy.is_public());
+    let may_levy = is_works && may(Action::KeepLevy) && loaded.line.iter().any(|one| one.kind == PlaceKind::Village);
+    // The page, its label, whether it is offered, and whether it is usual now. Later stages come first.
+    let pages = [
+        ("benefit", "benefit-title", shares, true),
+        ("case", "case-write", shares, true),
+        ("honour", "honour-title", shares, true),
+        ("survey", "survey-make", evaluates, true),
+        ("rectify", "rectification-make", evaluates, true),
+        ("facility", "facility-enter", manages && may(Action::KeepFacility), true),
+        ("project", "project-make", plans, loaded.built.projects.is_empty()),
+        ("prepare", "matter-prepare", may(Action::PrepareTopic), is_discussed),
+        ("levies", "levy-title", has_levy || may_levy, has_levy),
+        ("card", "share-card-title", true, false),
+        ("conversation", "conversation-make", consults, false),
+        ("poll", "poll-make", consults, false),
+        ("panel", "panel-make", consults, false),
+        ("pictures", "picture-add", may(Action::HandleNeeds), false),
+        ("point", "map-set", may(Action::HandleNeeds), false),
+        ("dossier", "dossier-read", may(Action::ReadRecord), true),
+    ];
+    let offered = pages.into_iter().filter(|(_, _, is_offered, _)| *is_offered);
+    let mut links: Vec<_> =
+        offered.map(|(page, key, _, is_usual)| ((format!("/m/{number}/{page}"), w.t(key)), is_usual)).collect();
+    links.retain(|((href, _), _)| ctx.is_link_target_active(href));
+    if is_discussed || may(Action::HoldTalk) {
+        let talks = web_decide::talk::build_new_meeting_links(ctx, &loaded.line, &format!("matter={number}"));
+        links.extend(talks.into_iter().map(|link| (link, is_discussed && may(Action::HoldTalk))));
+    }
+    let (mut usual, mut others) = (Vec::new(), Vec::new());
+    for (link, is_usual) in links {
+        if is_usual && usual.len() < USUAL_ACTIONS_MAX { usual.push(link) } else { others.push(link) }
+    }
+    Ok((usual, others))
+}

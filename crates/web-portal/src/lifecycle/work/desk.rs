@@ -1,0 +1,167 @@
+//! The desk: the user's own tasks with one row for each matter, and the most pressing rows first.
+
+use super::pages::load_own_tasks;
+use super::row::{WorkRowView, log_quoted_needs};
+use app::list_limits::truncate_to_page;
+use app::{Error, Result};
+use askama::Template;
+use axum::response::Response;
+use civic::people::standing::Action;
+use civic::time::Day;
+use civic::token::StrEnum;
+use civic::wait::PendingTaskKind;
+use std::cmp::Reverse;
+use store::intake::danger;
+use store::lifecycle::work::TaskListRow;
+use store::wait::ListedPendingTask;
+use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, pending_task, redirect_see_other};
+
+/// The desk chooses among this many tasks: the urgent ones and those that are due first.
+const TASKS_MAX: u32 = 200;
+const DANGERS_MAX: u32 = 50;
+const TODAY_ROWS: usize = 5;
+const LATER_ROWS: usize = 6;
+const SIMILAR_KINDS_MAX: usize = 3;
+
+struct DeskRowView {
+    first: WorkRowView,
+    /// The matter's further tasks.
+    others: Vec<WorkRowView>,
+}
+
+#[derive(Template)]
+#[template(path = "lifecycle/work/desk.html")]
+struct DeskPage {
+    v: PageLayout,
+    /// The URLs and labels of what the user begins most often.
+    shortcuts: Vec<(String, String)>,
+    /// The HTML of the open dangers.
+    dangers: String,
+    lacks_clocks: bool,
+    calendar_reminders: Vec<crate::record::MissingCalendarReminder>,
+    lacks_factor_rule: bool,
+    setup: Option<ListItemLinkView>,
+    today: Vec<DeskRowView>,
+    later: Vec<DeskRowView>,
+    /// How many rows follow today's, with a plus if the count was cut off.
+    later_count: String,
+    meetings: Vec<ListItemLinkView>,
+    similar: Vec<ListItemLinkView>,
+    /// The HTML of the offer to take the offline kit.
+    kit: String,
+}
+
+/// Urgent tasks come first, then late unsorted needs, what is due today, late answers, and the oldest of the rest.
+fn compute_priority(task: &ListedPendingTask, today: Day) -> (u8, bool, Option<Day>) {
+    let class = match task.kind {
+        _ if task.urgent => 0,
+        PendingTaskKind::NeedSort if task.is_overdue(today) => 1,
+        // A held text has no deadline, but may announce something for tomorrow.
+        PendingTaskKind::TextClear | PendingTaskKind::TextSend => 1,
+        _ if task.due == Some(today) => 2,
+        kind if kind.owes_an_answer() && task.is_overdue(today) => 3,
+        _ => 4,
+    };
+    (class, task.due.is_none(), task.due.or(task.since))
+}
+
+/// Groups tasks by their matter, or by their page if they have no public matter. Keeps their order.
+fn group_by_matter(lines: &[TaskListRow]) -> Vec<Vec<&TaskListRow>> {
+    let mut groups: Vec<Vec<&TaskListRow>> = Vec::new();
+    for line in lines {
+        let is_same = |other: &&TaskListRow| {
+            other.wait.number == line.wait.number && (line.wait.number.is_some() || other.wait.of == line.wait.of)
+        };
+        match groups.iter_mut().find(|group| group.first().is_some_and(is_same)) {
+            Some(group) => group.push(line),
+            None => groups.push(vec![line]),
+        }
+    }
+    groups
+}
+
+/// Links to the kinds of task that occur most often, so that the user can do one kind after the other.
+fn list_similar_work(lines: &[TaskListRow], ctx: &RequestContext) -> Vec<ListItemLinkView> {
+    let count = |kind: &PendingTaskKind| (*kind, lines.iter().filter(|line| line.wait.kind == *kind).count());
+    let mut counts: Vec<_> = PendingTaskKind::ALL.iter().map(count).filter(|(_, n)| *n > 1).collect();
+    counts.sort_by_key(|(kind, n)| (*kind != PendingTaskKind::NeedSort, Reverse(*n)));
+    let w = ctx.locale();
+    let link = |(kind, n): (PendingTaskKind, usize)| ListItemLinkView {
+        href: format!("/work?who=me&kind={}", kind.as_str()),
+        name: w.enum_label(kind),
+        text: w.t1("stage-n", "n", n),
+    };
+    counts.into_iter().take(SIMILAR_KINDS_MAX).map(link).collect()
+}
+
+/// Shows the desk. With `next=1`, opens its first task instead.
+pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result<Response> {
+    let (mut loaded, w) = (load_own_tasks(ctx, TASKS_MAX + 1).await?, ctx.locale());
+    let is_cut_off = truncate_to_page(&mut loaded.lines, TASKS_MAX);
+    let place = loaded.line.first().ok_or(Error::NotFound)?;
+    let similar = list_similar_work(&loaded.lines, ctx);
+    // An older or a partner's need was never asked whether it is a danger.
+    for line in loaded.lines.iter_mut().filter(|line| line.wait.kind == PendingTaskKind::NeedSort) {
+        line.wait.urgent |= line.words.as_deref().and_then(app::intake::need::find_danger_words).is_some();
+    }
+    loaded.lines.sort_by_key(|line| compute_priority(&line.wait, ctx.today));
+    let (meetings, mut lines): (Vec<_>, Vec<_>) = std::mem::take(&mut loaded.lines)
+        .into_iter()
+        .partition(|line| line.wait.kind == PendingTaskKind::MeetingKeep && line.wait.due == Some(ctx.today));
+    if query.has_value("next", "1")
+        && let Some(href) = lines.iter().find_map(|line| pending_task::href_for_user(&line.wait, ctx))
+    {
+        return Ok(redirect_see_other(&href));
+    }
+    // A danger stands above the rows, and not among them again.
+    let id = place.id.uuid();
+    let dangers =
+        ctx.read_transaction(move |tx| Ok(danger::list_open_by_place_or_office(tx, id, None, DANGERS_MAX)?)).await?;
+    lines.retain(|line| dangers.iter().all(|one| one.danger.subject.uuid() != line.wait.id));
+
+    let groups = group_by_matter(&lines);
+    log_quoted_needs(ctx, groups.iter().take(TODAY_ROWS + LATER_ROWS).flatten().copied());
+    let view = |line: &TaskListRow| WorkRowView::new(line, &loaded.holders, ctx);
+    let build_rows = |skipped: usize, n: usize| -> Vec<DeskRowView> {
+        let rows = groups.iter().skip(skipped).take(n).filter_map(|group| group.split_first());
+        rows.map(|(first, others)| DeskRowView {
+            first: view(first),
+            others: others.iter().copied().map(view).collect(),
+        })
+        .collect()
+    };
+    let (today, later) = (build_rows(0, TODAY_ROWS), build_rows(TODAY_ROWS, LATER_ROWS));
+    let meetings = meetings
+        .iter()
+        .map(view)
+        .filter_map(|row| Some(ListItemLinkView { href: row.href?, name: row.title, text: row.place }))
+        .collect();
+    let shortcuts = [
+        ("/need/help", "desk-note-need", Action::HelpRaise),
+        ("/talks/call", "talk-call", Action::HoldTalk),
+        ("/announcements/new", "announcement-new", Action::Announce),
+    ];
+    let shortcuts = shortcuts
+        .into_iter()
+        .filter(|(.., action)| ctx.is_allowed(*action, &[place.id]))
+        .map(|(path, key, _)| (format!("{path}?at={}", place.code), w.t(key)))
+        .collect();
+    let later_count = format!("{}{}", groups.len().saturating_sub(TODAY_ROWS), if is_cut_off { "+" } else { "" });
+    Page(DeskPage {
+        dangers: web::parts::danger::list::render_danger_rows(ctx, &loaded.line, None, DANGERS_MAX).await?,
+        lacks_clocks: crate::record::needs_deadline_setup(ctx).await?,
+        calendar_reminders: crate::record::list_calendar_reminders(ctx).await?,
+        lacks_factor_rule: web_people::needs_second_factor_policy(ctx).await?,
+        // The periodic disclosures stand on a new village's desk from its first day, so the desk is never quite empty.
+        setup: if today.len() < TODAY_ROWS { super::setup::find_next_step(ctx, place).await? } else { None },
+        kit: web_decide::kit_shell::render_unscheduled_kit_offer(ctx, None)?,
+        v: PageLayout::for_place(ctx, &loaded.line).with_compact_table_style(),
+        shortcuts,
+        today,
+        later,
+        later_count,
+        meetings,
+        similar,
+    })
+    .render_ok()
+}

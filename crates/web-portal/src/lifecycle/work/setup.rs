@@ -1,0 +1,34 @@
+//! Names the next step of setting up a new county, township or village.
+
+use app::Result;
+use civic::people::place::{Place, PlaceLevel};
+use civic::people::standing::Action;
+use web::{ListItemLinkView, RequestContext};
+
+/// The first missing step that the user may take at `place`.
+pub(super) async fn find_next_step(ctx: &RequestContext, place: &Place) -> Result<Option<ListItemLinkView>> {
+    let id = place.id;
+    if !ctx.is_allowed(Action::ArrangePlaces, &[id]) {
+        return Ok(None);
+    }
+    let done = ctx.read_transaction(move |tx| Ok(store::people::setup::load_progress(tx, id)?)).await?;
+    let (href, name, text) = match place.kind.level() {
+        // A village that has its roll has chosen to do without hamlets.
+        _ if !done.has_child_places && !done.has_households => {
+            ("/places".to_owned(), "setup-places", "setup-places-text")
+        }
+        PlaceLevel::County | PlaceLevel::Township if !done.has_staff_in_child_places => {
+            ("/standings".to_owned(), "setup-staff", "setup-staff-text")
+        }
+        PlaceLevel::Village if !done.has_households => {
+            (format!("/roll/import?village={}", place.code), "setup-roll", "setup-roll-text")
+        }
+        PlaceLevel::Village if place.phone.is_none() => {
+            ("/places/phone".to_owned(), "office-phone", "office-phone-text")
+        }
+        PlaceLevel::Village => (format!("/p/{}/leaflet", place.code), "leaflet-title", "setup-leaflet-text"),
+        _ => return Ok(None),
+    };
+    let w = ctx.locale();
+    Ok(Some(ListItemLinkView { href, name: w.t(name), text: w.t(text) }))
+}

@@ -1,0 +1,81 @@
+//! The pictures on the home page of a county or township: a map to choose a township by, and the place's own past. Neither
+//! compares places (limit AF7), so all townships have one tint.
+
+use app::{Locale, Result};
+use civic::overview::{OverviewMetric, format_month_key};
+use civic::people::place::{Place, PlaceLevel};
+use civic::time::Day;
+use store::overview::{self, MonthlyTotals};
+use web::RequestContext;
+use web::map::figure::BaseMap;
+
+/// The template's `viewBox` repeats it.
+const MAP_SIZE_PIXELS: atlas::MapPoint = [360.0, 240.0];
+const MAP_PATH_BYTES_MAX: usize = 8000;
+const MONTHS: u16 = 12;
+
+/// One count over the last twelve months and the twelve before. The points lie in a box of 110 by 40.
+pub(crate) struct TrendChart {
+    pub(crate) title: String,
+    pub(crate) totals: String,
+    pub(crate) points: String,
+    pub(crate) earlier_points: String,
+    pub(crate) first_month: String,
+    pub(crate) last_month: String,
+}
+
+#[derive(Default)]
+pub(crate) struct PlaceCharts {
+    /// The code and the SVG of each township that has a border.
+    pub(crate) regions: Vec<(String, String)>,
+    pub(crate) trends: Vec<TrendChart>,
+}
+
+/// `None` if nothing was counted in both years.
+fn build_trend(totals: &MonthlyTotals, metric: OverviewMetric, today: Day, w: &Locale) -> Option<TrendChart> {
+    let list_counts = |skipped: u16| -> Vec<i64> {
+        let months = (0..MONTHS).rev().map(|back| format_month_key(today, skipped + back));
+        months.map(|month| totals.sum_between_months(&month, &month, metric)).collect()
+    };
+    let (recent, earlier) = (list_counts(0), list_counts(MONTHS));
+    let highest = recent.iter().chain(&earlier).copied().max().filter(|highest| *highest > 0)?;
+    let format_points = |counts: &[i64]| {
+        let points = counts.iter().enumerate().map(|(i, n)| format!("{},{}", i * 10, 40 - n * 40 / highest));
+        points.collect::<Vec<_>>().join(" ")
+    };
+    Some(TrendChart {
+        title: w.enum_label(metric),
+        totals: w.t2("place-trend-totals", "n", recent.iter().sum::<i64>(), "earlier", earlier.iter().sum::<i64>()),
+        points: format_points(&recent),
+        earlier_points: format_points(&earlier),
+        first_month: format_month_key(today, MONTHS - 1),
+        last_month: format_month_key(today, 0),
+    })
+}
+
+impl PlaceCharts {
+    /// `line` is the place and its ancestors.
+    pub(crate) async fn load(ctx: &RequestContext, line: &[Place], children: &[Place]) -> Result<Self> {
+        let Some((id, level)) = line.first().map(|own| (own.id, own.kind.level())) else { return Ok(Self::default()) };
+        let (line, from) = (line.to_vec(), format_month_key(ctx.today, 2 * MONTHS - 1));
+        let read = ctx.read_transaction(move |tx| {
+            let mut map = None;
+            // A township's villages would be too small for a finger.
+            if level == PlaceLevel::County {
+                let layers = store::map::list_active_layers(tx)?;
+                let window = web::map::viewport::find_viewport_for_place(tx, &line, &layers, MAP_SIZE_PIXELS)?;
+                map = window.map(|window| BaseMap::load(tx, &layers, window)).transpose()?;
+            }
+            Ok((map, overview::load_totals_by_place(tx, id, false, &from)?.remove(&id)))
+        });
+        let ((map, totals), w) = (read.await?, ctx.locale());
+        let draw = |child: &Place| {
+            Some((child.code.to_string(), map.as_ref()?.render_outline(child, MAP_PATH_BYTES_MAX / children.len())?))
+        };
+        let metrics = [OverviewMetric::Raised, OverviewMetric::Reports, OverviewMetric::Mended];
+        Ok(Self {
+            regions: children.iter().filter_map(draw).collect(),
+            trends: metrics.iter().filter_map(|metric| build_trend(totals.as_ref()?, *metric, ctx.today, &w)).collect(),
+        })
+    }
+}

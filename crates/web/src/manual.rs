@@ -1,0 +1,117 @@
+//! The Chinese manual, embedded from `docs/manual`. `docs/developing/navigation.md` describes its front matter.
+
+use crate::MenuEntry;
+use civic::token::StrEnum;
+use pulldown_cmark::{Event, Parser, Tag};
+use std::borrow::Cow;
+use std::sync::LazyLock;
+
+#[derive(rust_embed::RustEmbed)]
+#[folder = "../../docs/manual/"]
+struct ManualFiles;
+
+/// The page for one task.
+pub struct ManualPage {
+    pub slug: String,
+    pub title: String,
+    /// The task begins at the first entry.
+    pub entries: Vec<MenuEntry>,
+    pub routes: Vec<String>,
+    keywords: Vec<String>,
+    readers: String,
+    markdown: String,
+}
+
+/// The pages, in the order of the table of contents.
+static PAGES: LazyLock<Vec<ManualPage>> = LazyLock::new(|| {
+    let contents = read_text("README.md").unwrap_or_default();
+    let pages = Parser::new(&contents).filter_map(|event| match event {
+        Event::Start(Tag::Link { dest_url, .. }) => ManualPage::load(&dest_url),
+        _ => None,
+    });
+    pages.collect()
+});
+
+fn read_text(name: &str) -> Option<String> {
+    String::from_utf8(ManualFiles::get(name)?.data.into_owned()).ok()
+}
+
+impl ManualPage {
+    fn load(name: &str) -> Option<Self> {
+        let text = read_text(name)?;
+        let (front_matter, markdown) = text.strip_prefix("---")?.split_once("\n---")?;
+        let values = |key: &str| -> Vec<String> {
+            let line = front_matter.lines().find_map(|line| line.strip_prefix(key));
+            line.unwrap_or_default().split_whitespace().map(str::to_owned).collect()
+        };
+        Some(Self {
+            slug: name.strip_suffix(".md")?.to_owned(),
+            title: markdown.lines().find_map(|line| line.strip_prefix("# "))?.to_owned(),
+            entries: values("entries:").iter().filter_map(|word| MenuEntry::parse(word)).collect(),
+            routes: values("routes:"),
+            keywords: values("keywords:"),
+            readers: values("readers:").concat(),
+            markdown: markdown.to_owned(),
+        })
+    }
+
+    pub fn href(&self) -> String {
+        format!("/help/{}", self.slug)
+    }
+
+    pub fn is_written_for(&self, staff: bool) -> bool {
+        self.readers != if staff { "residents" } else { "staff" }
+    }
+
+    pub fn render_html(&self) -> String {
+        render_markdown(&self.markdown)
+    }
+}
+
+/// Renders a page, and turns its links between files into the site's URLs.
+fn render_markdown(markdown: &str) -> String {
+    let events = Parser::new(markdown).map(|mut event| {
+        if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = &mut event {
+            *dest_url = format!("/help/{}", dest_url.trim_end_matches(".md")).into();
+        }
+        event
+    });
+    let mut html = String::new();
+    pulldown_cmark::html::push_html(&mut html, events);
+    html
+}
+
+pub fn render_contents() -> String {
+    render_markdown(&read_text("README.md").unwrap_or_default())
+}
+
+pub fn list_pages() -> &'static [ManualPage] {
+    &PAGES
+}
+
+pub fn find_picture(name: &str) -> Option<Cow<'static, [u8]>> {
+    let path = ManualFiles::iter().find(|path| path.strip_prefix("pictures/") == Some(name))?;
+    ManualFiles::get(&path).map(|file| file.data)
+}
+
+/// The task that names the route, or else the first task of its menu entry. Staff get their own tasks first.
+pub(crate) fn find_task_for_page(route: &str, entry: MenuEntry, staff: bool) -> Option<&'static ManualPage> {
+    let names_route = |page: &ManualPage| page.routes.iter().any(|named| named == route);
+    let fitting =
+        PAGES.iter().filter(|page| names_route(page) || (entry != MenuEntry::Help && page.entries.contains(&entry)));
+    fitting.min_by_key(|page| {
+        (!page.is_written_for(staff), !names_route(page), page.entries.first() != Some(&entry), page.readers != "staff")
+    })
+}
+
+/// Finds tasks by their title and keywords, the reader's own and the closest first. Chinese has no spaces, so a keyword
+/// matches anywhere in the query.
+pub fn search_tasks(query: &str, staff: bool) -> Vec<&'static ManualPage> {
+    let count_matched_bytes = |page: &ManualPage| -> usize {
+        let keywords = page.keywords.iter().map(String::as_str).filter(|word| query.contains(word));
+        keywords.chain(query.split_whitespace().filter(|word| page.title.contains(word))).map(str::len).sum()
+    };
+    let mut found: Vec<_> = PAGES.iter().filter(|page| count_matched_bytes(page) > 0).collect();
+    found.sort_by_key(|page| (!page.is_written_for(staff), std::cmp::Reverse(count_matched_bytes(page))));
+    found
+}
