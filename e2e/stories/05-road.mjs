@@ -14,6 +14,7 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
   const [p, second, township, resident] = [await as("committee"), await as("supervision"), await as("township"), await as("resident")];
   const matter = `/m/${number}`;
   // Who lives there and who watches over it are old, and read large type.
+  await second.goto("/mine");
   for (const one of [second, resident]) await press(one, "elder");
   let [project, facility, person, claim, billed] = ["", "", "", "", ""];
 

@@ -1,6 +1,6 @@
 // A resident marks a spot, with and without script. The county uploads a file and names a tile server.
 import assert from "node:assert/strict";
-import { photo, walk } from "../walk.mjs";
+import { openDetails, photo, walk } from "../walk.mjs";
 
 export const name = "a point on the county's own map";
 export const modes = ["nojs", "elder-en"];
@@ -30,6 +30,7 @@ export async function run({ page: anybody, browser, base, mode, open, step, shot
     await anybody.goto(`/p/${hamlet}/map`);
     await shot("hamlet", anybody);
     await anybody.locator('.map-list a[href^="/m/"]').first().click();
+    await openDetails(anybody, "#about");
     await anybody.getByRole("img", { name: t("map-small") }).waitFor();
     await seen(anybody, "matter");
   });

@@ -1,6 +1,6 @@
 // A committee gives a council an account and a facility. The council mends a fault in its own name.
 import assert from "node:assert/strict";
-import { openDetails, printed, walk } from "../walk.mjs";
+import { printed, walk } from "../walk.mjs";
 
 export const name = "an organisation signs in and keeps a facility";
 export const modes = ["nojs", "elder-en"];
@@ -40,7 +40,6 @@ export async function run({ page: anybody, mode, open, step, shot, pdf, axe, noS
     await committee.goto(`/facilities?at=${village}`);
     await committee.locator('main a[href^="/f/"]').first().click();
     facility = new URL(committee.url()).pathname;
-    await openDetails(committee, "#about");
     await link(committee, "matrix-link").click();
     await committee.locator('main a[href^="/responsibilities/"]').first().click();
     await committee.locator("[name=office]").selectOption({ label: council });

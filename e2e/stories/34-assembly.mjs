@@ -297,7 +297,7 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
 
     await step("signing out deletes the names", async () => {
       assert.equal((await a.stored("names", `wugong.names:${id}`)).length, 1);
-      await p.goto("/mine");
+      await a.go("/mine");
       await button(p, "nav-sign-out").click();
       await link(p, "menu-section-say").waitFor();
       assert.deepEqual(await a.stored("names", `wugong.names:${id}`), []);

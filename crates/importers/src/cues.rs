@@ -107,7 +107,7 @@ pub fn contains_name(text: &str, name: &str) -> bool {
     let follows = |rest: &str| rest.starts_with(|c| "把收拿给说不没家的姐哥叔婶嫂伯她他占吃".contains(c));
     name.chars().count() > 1
         && (text.contains(&name)
-            || text.contains(&format!("老{surname}"))
+            || ["老", "姓"].iter().any(|prefix| text.contains(&format!("{prefix}{surname}")))
             || TITLES_AFTER_SURNAME.split(' ').any(|title| text.contains(&format!("{surname}{title}")))
             || given.is_some_and(|given| text.split(given).skip(1).any(follows)))
 }

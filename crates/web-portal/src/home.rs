@@ -78,8 +78,8 @@ async fn show_place_home_page(ctx: RequestContext, Path(code): Path<String>) -> 
     Ok(response)
 }
 
-/// How many matters in progress are searched for photos.
-const FEATURE_CANDIDATES_MAX: u32 = 5;
+/// How many matters are searched for photos.
+const FEATURE_CANDIDATES_MAX: u32 = 6;
 /// Maximum number of child places shown on the home page.
 const CHILD_PLACES_MAX: u32 = 200;
 
@@ -117,6 +117,7 @@ fn load_featured_matter(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<Optio
             }
         }
     }
+    app::list_limits::truncate_to_page(&mut candidates, FEATURE_CANDIDATES_MAX);
     let matters: Vec<_> = candidates.iter().map(|one| one.matter.clone()).collect();
     let pair = load_photo_pairs(tx, &matters)?.into_iter().next();
     let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));

@@ -12,7 +12,12 @@ pub(crate) fn remember_saved_form(ctx: &RequestContext, response: &mut Response)
     // A meeting and the roll take many saves in a row, and the others are no work from the desk.
     let is_desk_work = !matches!(
         ctx.menu_entry,
-        MenuEntry::Meetings | MenuEntry::Roll | MenuEntry::Helper | MenuEntry::Mine | MenuEntry::Help
+        MenuEntry::Meetings
+            | MenuEntry::Roll
+            | MenuEntry::Helper
+            | MenuEntry::Record
+            | MenuEntry::Mine
+            | MenuEntry::Help
     );
     if !is_desk_work || ctx.authorised_place().is_none() {
         return;

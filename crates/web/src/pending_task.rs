@@ -69,6 +69,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::RemovalDecide => format!("/removals/{of}"),
         K::NotificationDeliver => "/notifications".to_owned(),
         K::RegistrationConfirm => format!("/roll/waiting?village={}", wait.place_code.split('-').next()?),
+        K::PointSettle => format!("/meetings/{of}#p-{}", wait.id),
         K::MeetingCall => format!("/meetings/{of}"),
         K::Resolve => format!("/m/{}/resolve?motion={of}", number?),
         K::Certify => format!("/r/{of}/certify"),
@@ -155,7 +156,8 @@ pub fn button_label(wait: &ListedPendingTask, ctx: &RequestContext) -> String {
         }
         K::NeedSort => "wait-go-sort",
         K::AnswerHand | K::NotificationDeliver | K::BillHand => "wait-go-deliver",
-        K::FollowUpCarry | K::StepIn => "wait-go-ask",
+        K::FollowUpCarry => "wait-go-ask",
+        K::StepIn => "wait-go-step-in",
         K::QuestionTell => "wait-go-call",
         K::PointSettle
         | K::PromiseKeep

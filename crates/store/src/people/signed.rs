@@ -31,7 +31,7 @@ pub struct SignedInUser {
     /// Whether the account lacks a second factor that the county requires. Until it sets one up, it is treated as
     /// having no appointments and no organisation.
     pub owes_factor: bool,
-    /// Where the user works, or else lives. The menu opens this place's lists.
+    /// Where the user helps a resident, or else works, or else lives. The menu opens this place's lists.
     pub own_place: PlaceCode,
 }
 
@@ -158,7 +158,9 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
         (None, None) => (None, None),
     };
     let workplace = standings.first().map(|one| one.place).or(organisation.as_ref().map(|one| one.place));
-    let own_place = workplace.or(resident.as_ref().and_then(|one| one.home.first().copied())).unwrap_or(account.place);
+    let home = |one: &ActingResident| one.home.first().copied();
+    let helped_home = helped.as_ref().and_then(|one| home(&one.resident));
+    let own_place = helped_home.or(workplace).or(resident.as_ref().and_then(home)).unwrap_or(account.place);
     Ok(Some(SignedInUser {
         own_place: tx.get(own_place)?.code,
         account: session.account,

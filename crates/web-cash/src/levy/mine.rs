@@ -182,6 +182,9 @@ pub(super) async fn sign_or_request_relief(
             create_relief_request(uow, &rules, (id, household), (kind, typed.value("amount")), (true, None))?;
         } else {
             let named = papers.reliefs.iter().find(|one| typed.has_value("step", &one.id.to_string()));
+            if let Some(request) = named {
+                web::parts::sign_in_age::check_sign_in_may_change(uow.tx, &own, request.id.uuid())?;
+            }
             uow.update(&named.ok_or(LevyRefusal::Settled).and_then(|one| one.withdraw()).refuse()?, AuditVerb::Cancel)?;
         }
         Ok(format!("/mine/levies/{id}?saved=1"))

@@ -96,6 +96,8 @@ pub(super) async fn volunteer_for_panel(ctx: RequestContext, Path(id): Path<Stri
 pub(super) async fn leave_panel(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     let (loaded, _) = load_authorised_panel(&ctx, &id).await?;
     let (own, today, who) = (loaded.panel.id, ctx.today, find_current_resident(&ctx).ok_or(Error::Forbidden)?);
+    let reader = ctx.clone();
+    ctx.read_transaction(move |tx| web::parts::sign_in_age::check_sign_in_may_change_setting(tx, &reader)).await?;
     if loaded.panel.state == PanelState::Drawn {
         return idempotent_write(&ctx, None, &f, move |uow| {
             let number = panel::find_volunteer(uow.tx, own, who)?.and_then(|one| one.number).unwrap_or(0);

@@ -70,7 +70,7 @@ impl PostingPrintPage {
         let recorded = self.recorded.then(|| t("sheet-recorded"));
         let foot = [Some(self.hung.clone()), Some(self.sources.clone()), self.seal.clone(), recorded];
         PrintableDocument {
-            name: format!("{} {}", t("sheet-title"), self.number),
+            name: format!("{} {}", t(if self.void { "sheet-title-void" } else { "sheet-title" }), self.number),
             organ: self.organ.clone(),
             title: t("sheet-title"),
             about: vec![self.text.clone()],

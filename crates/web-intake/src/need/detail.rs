@@ -272,12 +272,15 @@ fn build_detail_rows(loaded: &NeedData, w: &Locale, today: Day) -> Vec<(String, 
     facts
 }
 
-/// The first clause of the resident's words. A title is public, so a clause that speaks of its author or has a number, such
-/// as a house's, gives none.
+/// The first clause of the resident's words that names a trouble. A title is public, so a clause that speaks of a person or
+/// has a number, such as a house's, is passed over.
 fn suggest_title(words: &str) -> &str {
-    let clause = words.split(['，', '。', '；', '！', '？', ',', '\n']).next().unwrap_or_default().trim();
-    let is_personal = clause.contains(['我', '俺', '家']) || clause.contains(char::is_numeric);
-    if is_personal || !(4..=20).contains(&clause.chars().count()) { "" } else { clause }
+    let is_fit = |clause: &&str| {
+        (5..=20).contains(&clause.chars().count())
+            && clause.contains(|c| "不没无缺坏堵漏断淹塌裂臭脏停破烂积".contains(c))
+            && !clause.contains(|c: char| c.is_numeric() || "我俺你他她家".contains(c))
+    };
+    words.split(['，', '。', '；', '：', '！', '？', ',', '\n']).map(str::trim).find(is_fit).unwrap_or_default()
 }
 
 fn build_need_page(

@@ -51,6 +51,10 @@ where
         if !acts || !ticket.can_be_handled_by(party) {
             return Err(Error::Forbidden);
         }
+        if let TicketId::Need(id) = about {
+            let need = uow.get(id)?;
+            app::intake::need::check_handler_is_not_named(uow, &need)?;
+        }
         step(uow)?;
         Ok(format!("/referrals/{}?done={done}", about.uuid()))
     })

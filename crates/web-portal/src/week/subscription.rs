@@ -78,7 +78,9 @@ pub(super) async fn update_subscription(ctx: RequestContext, mut f: FormState) -
         return build_subscription_page(&ctx, f, None).await?.render_unprocessable();
     };
     let (who, today) = (ctx.require_acting_resident_id()?, ctx.today);
+    let writer = ctx.clone();
     idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Preference, move |tx| {
+        web::parts::sign_in_age::check_sign_in_may_change_setting(tx, &writer)?;
         match &phone {
             Some(phone) => subscription::subscribe(tx, home, who, phone, today)?,
             None => subscription::unsubscribe(tx, home)?,

@@ -73,10 +73,10 @@ const AUDITOR: Sections = &[
     (MenuSection::Overview, &[E::Place, E::Programmes, E::Cases, E::Organisations, E::Contacts, E::Work]),
 ];
 
-/// `None` for a resident or a visitor. An officer who also holds a village post gets the government's menu, which therefore
+/// `None` for a resident, their helper or a visitor. An officer who also holds a village post gets the government's menu, which therefore
 /// has the village's entries too.
 pub(super) fn find_staff_sections(ctx: &RequestContext) -> Option<Sections> {
-    let signed = ctx.signed.as_deref()?;
+    let signed = ctx.signed.as_deref().filter(|signed| signed.helped.is_none())?;
     let holds = |roles: &[StaffRole]| signed.standings.iter().any(|one| roles.contains(&one.post));
     if holds(&[StaffRole::Township, StaffRole::County]) {
         Some(GOVERNMENT)

@@ -138,6 +138,8 @@ impl Menu {
         let place = if self.is_for_staff() { &self.own_place } else { &self.place };
         match section {
             MenuSection::Near if self.ctx.signed.is_some() => Some(format!("/p/{}", self.own_place)),
+            // Reading about another hamlet must not file a resident's next need there.
+            MenuSection::Say if self.ctx.signed.is_some() => self.build_href(MenuEntry::Needs, &self.own_place),
             MenuSection::Near => Some(format!("/p/{place}")),
             MenuSection::Public if !self.is_for_staff() => Some(format!("/p/{place}/public")),
             MenuSection::Organisation => Some(format!("/organisations/{}", self.ctx.acting_organisation()?.id)),

@@ -79,9 +79,9 @@ impl FormModerationCheck {
             at.map(|at| known::load_known_residents(tx, at, &text)).transpose()?.unwrap_or_default();
         // Maps each flagged sentence to the state of its review; `None` if it is already cleared.
         let mut subjects: BTreeMap<ModerationClearanceKey, Option<ClearanceState>> = BTreeMap::new();
-        let collecting = match place
-            .filter(|_| matches!(self.ctx.route.as_str(), "/announcements/new" | "/announcements/{id}/correct"))
-        {
+        // Any form that writes an announcement counts, the general form for corrections too.
+        let writes_announcement = entries.iter().any(|(kind, ..)| *kind == EntityKind::Announcement);
+        let collecting = match place.filter(|_| writes_announcement && self.ctx.route != "/disclosures/{id}/hang-out") {
             Some(village) => store::cash::levy::is_collection_running(tx, village)?,
             None => false,
         };

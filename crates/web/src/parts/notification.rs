@@ -150,7 +150,7 @@ pub(crate) fn notify_roll_changes(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestCon
         };
         let deed =
             if verb == AuditVerb::End { ActionOnBehalfKind::RollChanged } else { ActionOnBehalfKind::RollCorrected };
-        notify_phone_owner(uow.tx, ctx, who, deed, "")?;
+        notify_phone_owner(uow.tx, ctx, who, deed, &ctx.request_id)?;
     }
     Ok(())
 }

@@ -40,6 +40,7 @@ pub fn load_own_visible_rows(
 
     let hidden: Vec<_> = rows.needs.iter().filter(|need| !age.may_open_need(need)).map(|need| need.id).collect();
     rows.needs.retain(|need| !hidden.contains(&need.id));
+    rows.notes.retain(|note| age.may_have_written_row(note.id.uuid(), note.noted_on));
     rows.consents.retain(|given| given.consent.need.is_none_or(|need| !hidden.contains(&need)));
 
     rows.found.retain(|(_, row)| !hidden.iter().any(|need| need.uuid() == row.id));

@@ -79,6 +79,19 @@ pub fn check_sign_in_may_change(tx: &mut Tx<'_>, ctx: &RequestContext, row: Uuid
     if SignInMethodLinkedSince::load(tx, signed, resident.id)?.may_have_written_row(row, read_creation_day(row, ctx)) {
         return Ok(());
     }
+    refuse_other_sign_in()
+}
+
+/// Like `check_sign_in_may_change`, for a setting that has no date: it refuses the card of somebody who has a phone.
+pub fn check_sign_in_may_change_setting(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<()> {
+    let card = ctx.signed.as_deref().filter(|signed| signed.account_kind == AccountKind::Card);
+    match card.and_then(|signed| signed.resident.as_ref()) {
+        Some(resident) if account::find_first_day_with_phone(tx, resident.id)?.is_some() => refuse_other_sign_in(),
+        _ => Ok(()),
+    }
+}
+
+fn refuse_other_sign_in() -> Result<()> {
     let key = "refusal-other-sign-in";
     Err(Error::Refused(Box::new(RefusalMessage {
         kind: RefusalKind::Invalid,

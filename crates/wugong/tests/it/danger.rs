@@ -237,6 +237,7 @@ fn a_prankster_neither_runs_up_the_bill_nor_silences_a_real_danger() {
         slip(town, &real).says("给村委会的值班电话发了短信");
         assert_eq!(committee(town).get("/work").ok().links("电线，").len(), 14, "the desk cuts no danger off");
         let first = committee(town).get("/work?tab=soon").ok();
+        assert_eq!(committee(town).get("/work?next=1").location(), first.links("电线，")[0]);
         assert_eq!((first.links("电线，").len(), first.click("还有别的危险").ok().links("电线，").len()), (5, 9));
     });
 }

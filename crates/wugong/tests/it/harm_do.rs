@@ -282,7 +282,9 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
             let form = committee(town).get("/announcements/new").ok().form("/announcements/new");
             form.set("title", "通知").set("plain", text).send()
         };
-        announce("周六早上清沟。").is(303);
+        let plain = announce("周六早上清沟。").is(303).follow();
+        let correction = plain.click("去修改").ok().form_ending("/correct");
+        correction.set("text", "请各户明天来签字交钱").set("reason", "写漏了").send().is(422).says("先看一遍");
         announce("不能罚款，罚款不合法。").is(303);
         for text in
             ["每人10元，周五前送到村部。", "路灯的事，柳塆除了建平屋里，都很热心。", "还在观望的，请邻居多上门劝劝。"]
@@ -375,6 +377,7 @@ fn a_new_card_changes_no_pledge_or_turn_and_reads_no_fault_report() {
         own.get("/mine/data").ok().says("盖板裂了");
         let card = sign_in_by_card(town, &town.card(elder));
         card.get("/mine/data").ok().hides("盖板裂了");
+        card.get("/messages").ok().form("/messages").set("phone", NEW_PHONE).send().is(422);
         for (path, end) in [("/mine/gifts", "/name"), ("/mine/gifts", "/take-back"), (&roster, "/leave")] {
             card.get(path).ok().form_ending(end).forge("named", "1").send().is(422).says("不能用现在这个登录改");
             own.get(path).ok().form_ending(end).forge("named", "1").send().is(303);
@@ -385,8 +388,33 @@ fn a_new_card_changes_no_pledge_or_turn_and_reads_no_fault_report() {
 #[test]
 fn a_resident_is_told_when_staff_correct_his_entry_on_the_roll() {
     on_both(|town| {
-        let forms = Target::new(town).roll_page(town).forms();
-        forms.into_iter().find(|form| form.value("name") == Some(NAME)).unwrap().set("name", "王五").send().is(303);
-        assert!(town.messages().iter().any(|one| one.to == PHONE && one.text.contains("改了户册上您的姓名")));
+        let target = Target::new(town);
+        for (old, new) in [(NAME, "王五"), ("王五", "王六")] {
+            let form = target.roll_page(town).forms().into_iter().find(|form| form.value("name") == Some(old));
+            form.unwrap().set("name", new).send().is(303);
+        }
+        assert_eq!(town.messages().iter().filter(|one| one.to == PHONE && one.text.contains("改了户册上")).count(), 2);
+    });
+}
+
+#[test]
+fn somebody_whom_a_need_names_cannot_refer_it_or_change_its_urgency() {
+    on_both(|town| {
+        let chair = committee(town);
+        crate::organisation::enter(&town.staff(StaffRole::County, town.root), "429990000000", "office", "供电所");
+        for words in ["柳主任把路灯装到自己门口", "姓柳的把路灯装到自己门口"] {
+            let asked = filled(&town.visitor(), words, "").send().is(422).form("/need");
+            let need = row(town, code_of(&asked.set("desk", "village").send().is(303)));
+            let page = chair.get(&format!("/referrals/{}", need.id)).ok();
+            for form in ["/hand-on", "/danger"].map(|end| page.form_ending(end)) {
+                let choose = |all: crate::page::Form, name| all.set(name, form.values(name).last().unwrap());
+                form.picked()
+                    .into_iter()
+                    .fold(form.clone(), choose)
+                    .forge("reason", "不归村里")
+                    .send()
+                    .says("写到了您本人");
+            }
+        }
     });
 }

@@ -45,7 +45,7 @@ fn an_idea_is_sorted_answered_and_stands_in_the_pool_in_the_committees_words() {
         sort(&committee(town), &idea, "办图书角", "空教室放些书。").is(303);
         town.visitor().get(POOL).ok().says("空教室放些书").says("等答复").hides("我看");
         answer(&committee(town), &idea, "好。").is(303);
-        town.visitor().get("/p/429990101000").click("大家的主意").ok().says("办图书角").says("照办");
+        town.visitor().get("/p/429990101000").menu(&["事情", "大家的主意"]).ok().says("办图书角").says("照办");
         town.visitor().get("/ideas?at=429990101202").ok().hides("办图书角");
         page_of(&committee(town), &idea).click("列成一种办法").ok().click("开一个议题").ok();
     });

@@ -159,13 +159,8 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let homes: Vec<HouseholdId> = folk.iter().map(|(home, _)| *home).collect();
         let ((who, number), anybody) = (crate::meeting::topic(town), town.visitor());
         let supervision = town.staff(StaffRole::Supervision, town.village);
-        anybody
-            .get(&format!("/m/{number}"))
-            .ok()
-            .click("一事一议筹资筹劳")
-            .ok()
-            .says("农业法第73条")
-            .says("还没有确认");
+        anybody.get(&format!("/m/{number}")).ok().hides("一事一议筹资筹劳");
+        who.get(&format!("/m/{number}")).ok().click("一事一议筹资筹劳").ok().says("农业法第73条").says("还没有确认");
         plan(&who, &number, "15").send().is(422).says("还没有确认筹资筹劳的上限");
         confirm_caps(town);
         plan(&who, &number, "20.01").send().is(422).says("每人一年最多20元").says("省政府令第1号");
@@ -213,6 +208,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         come(&who, &meeting, 10);
         put(&who, &meeting);
         count(&who, &meeting, [9, 1, 0]).send().is(303);
+        form_of(first.get(&mine), "sign").set("opinion", "disagree").send().is(422).says("已经表决了");
         who.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").set("who_acts", "村委会").send().is(303);
         let adopt = || keep(&who, &levy, "adopt").send();
         adopt().is(422).says("1条异议没有答复");

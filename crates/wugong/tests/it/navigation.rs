@@ -97,7 +97,10 @@ fn the_desk_has_one_row_for_a_matter_and_one_form_sorts_and_answers_a_need() {
     on_both(|town| {
         town.at("2026-04-12 21:00");
         town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
-        let need = row(town, code_of(&filled(&town.visitor(), "村口的路灯不亮，我家老人不敢出门", "").send().is(303)));
+        let need = row(
+            town,
+            code_of(&filled(&town.visitor(), "来电人反映，村口的路灯不亮，我家老人不敢出门", "").send().is(303)),
+        );
         town.at("2026-04-30 9:00");
         let clerk = committee(town);
         let desk = clerk.get("/work").ok().says("还有1步").hides("办下一件");
@@ -135,6 +138,7 @@ fn an_empty_desk_names_the_next_step_of_setting_up() {
             .set("office", "0715-6300000")
             .send()
             .is(303);
+        clerk.get("/work").ok().click("值班电话").ok().form("/duty-phones").set("phone", "13900001234").send().is(303);
         clerk.get("/work").ok().click("给村民的一张纸").ok().says("0715-6300000").leads("/p/429990101201");
     });
 }

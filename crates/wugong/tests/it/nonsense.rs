@@ -53,7 +53,7 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 26] = [
+const LATER: [(&str, &str); 27] = [
     ("/s/{code}/unpublish", "once a raiser has allowed a photo: pressed in the story of its consent"),
     ("/layers/remove", "once there is a layer: pressed in the stories of the map"),
     ("/m/{number}/stages/{stage}/open", "once all that a stage asks for is there: pressed on the way to most things"),
@@ -71,6 +71,7 @@ const LATER: [(&str, &str); 26] = [
     ("/m/{number}/case/publish", "while a case is a draft: pressed before each case that others read"),
     ("/talks/{id}/point/{point}/correct", "while a talk is going on: sent in the stories of talks"),
     ("/talks/{id}/point/{point}/strike", "as above"),
+    ("/meetings/{id}/resolve", "while a passed motion has no resolution: sent in the story of two resolutions"),
     ("/meetings/{id}/dissenter", "after a count with votes against: sent in the stories of minutes"),
     ("/demo", "plays somebody of a county that was made for a demo, which this one is not"),
     ("/mine/consent", "by whoever agreed to something: pressed in the story of what is kept of a person"),

@@ -204,13 +204,14 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         });
         helper.get(&ask).is(404);
         let again = with_card(town, elder);
-        again.get("/mine").ok().says("一下雨巷子就淹");
+        again.get("/mine").ok().hides("一下雨巷子就淹").says("请凭查询号查");
+        again.get(&format!("/s/{}", code.to_digit_string())).ok().says("月底前清沟");
         let phone = "13900004321";
         let person = committee.get(&format!("/roll/person/{elder}")).ok();
         person.form_ending("/phone").set("phone", phone).send().is(303);
         let by_phone = town.visitor();
         crate::people_sign_in::sign_in(town, &by_phone, phone).is(303);
-        by_phone.get("/mine").ok().says("一下雨巷子就淹").hides("总没人上门");
+        by_phone.get("/mine").ok().hides("一下雨巷子就淹").hides("总没人上门");
         town.visitor().get(&format!("/s/{}", alone.to_digit_string())).ok();
         assert_eq!(town.verify().problems, []);
     });

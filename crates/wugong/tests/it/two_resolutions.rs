@@ -69,12 +69,24 @@ fn the_standing_resolution_is_disclosed_and_no_project_rests_on_the_fallen_one()
 #[test]
 fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
     on_both(|town| {
-        town.at("2026-04-12 21:00");
-        let passed = town.passed(civic::rules::DecisionBody::GroupMeeting, "2026-04-12", 35);
-        town.passed_too(&passed);
-        let (who, matter) = (crate::resolution::committee(town), passed.matter);
+        let (who, meeting, number) = crate::room::opened(town, 12);
+        crate::room::come(&who, &meeting, 10);
+        for words in ["修西巷的路", "装两盏路灯"] {
+            let forms = who.get(&format!("{meeting}/motions")).ok().forms();
+            forms
+                .into_iter()
+                .rfind(|form| form.value("ballot_mode").is_some())
+                .unwrap()
+                .set("text", words)
+                .send()
+                .is(303);
+            crate::bodies::count(&who, &meeting, [9, 1, 0]).send().is(303);
+        }
+        who.get(&meeting).ok().click("散会").ok().form_ending("/close").send().is(303);
+        let parsed = civic::lifecycle::code::PublicNumber::parse(&number).unwrap();
+        let matter = town.read(move |tx| store::lifecycle::matter::get_by_number(tx, &parsed)).id;
         let resolutions = || town.read(move |tx| store::decide::resolution::list_by_matter(tx, matter));
-        let form = who.get(&format!("/meetings/{}/resolve", passed.meeting.id)).ok().form_ending("/resolve");
+        let form = who.get(&meeting).ok().click("写决议、贴公示").ok().form_ending("/resolve");
         form.send().is(422).says("至少给一条");
         let form = form.set("who_acts0", "村委会").set("who_acts1", "理事会").set("hangs_at", "村部公开栏");
         let form = form.upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1));
@@ -85,7 +97,13 @@ fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
         form.send().is(303);
         assert_eq!(form.send().is(303).follow().ok().html().matches("/print").count(), 2);
         assert_eq!(resolutions().iter().map(|one| one.scans.len()).collect::<Vec<_>>(), [1, 1]);
-        assert_eq!(plan(town, &passed), DecisionStageState::Posted);
+        assert!(
+            who.get(&format!("/m/{number}"))
+                .ok()
+                .says("决议贴出来了")
+                .html()
+                .contains("会上定的：修西巷的路\n装两盏路灯")
+        );
         assert_eq!(town.verify().problems, []);
     });
 }

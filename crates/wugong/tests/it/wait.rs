@@ -76,7 +76,7 @@ fn finished_works_pass_from_list_to_list_until_their_account_is_due() {
         acceptance::laid(town, &project);
         assert!(own(&who, "project_accept").is_empty());
         who.get("/work?kind=defect_mend").ok().says("盖板").click("记结果").ok().form_ending("/mended").send().is(303);
-        second.get("/work?kind=defect_recheck").ok().click("去确认").ok().form_ending("/rechecked").send().is(303);
+        second.get("/work?kind=defect_recheck").ok().click("核对").ok().form_ending("/rechecked").send().is(303);
         assert_eq!(own(&who, "account_write").len(), 1);
         assert_eq!(town.verify().problems, []);
     });

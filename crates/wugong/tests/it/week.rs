@@ -148,11 +148,8 @@ fn every_reader_gets_the_same_card_and_reading_writes_nothing() {
                 let opened = who.get(page).ok();
                 let image = format!("og:image\" content=\"https://{}{of}/card.jpg\"", crate::town::HOST);
                 assert!(opened.html().contains(&image));
-                let html =
-                    if opened.links("发到群里").is_empty() { opened.menu(&["公开", "通知"]) } else { opened }
-                        .click("发到群里")
-                        .ok()
-                        .html();
+                let with_button = if page == HOME { who.get("/announcements?at=429990101201-H01") } else { opened };
+                let html = with_button.click("发到群里").ok().html();
                 let text = html.split("id=\"copy\">").nth(1).unwrap().split('<').next().unwrap().to_owned();
                 assert!(text.ends_with(page), "{text}");
                 (text, who.get(&format!("{of}/card.jpg")).ok().bytes)

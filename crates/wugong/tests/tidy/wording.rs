@@ -19,6 +19,7 @@ const COMPUTED: &[(&str, &str, &str)] = &[
     ("chat_list/list", "row.name.as_str()", "name"),
     ("chat_list/list", "row.said.as_str()", "said"),
     ("decide/kit/join", "one.field.as_str()", "said-1"),
+    ("decide/resolution/batch", "one.who_field.as_str()", "who_acts1"),
     ("decide/talk/new", "row[0].as_str()", "point_0"),
     ("decide/talk/new", "row[1].as_str()", "taken_by_0"),
 ];

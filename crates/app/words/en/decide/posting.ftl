@@ -121,3 +121,4 @@ post-hangs-at-only = Name only the places. A sum or a duty belongs in the words 
 posting-voted-words = The words that were voted on: { $text } (Corrected because: { $reason })
 posting-say-void = The resolution on this posting is void.
 posting-object-recount = If you think that the recount is wrong, say so by { $day }
+sheet-title-void = Void resolution

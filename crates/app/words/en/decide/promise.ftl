@@ -75,3 +75,4 @@ refusal-promise-not-late = This promise is not late
 refusal-promise-private = This need is private, and promises are public. Write the day into the answer instead.
 refusal-promise-not-adopted = Leave the day empty if nothing will be done
 refusal-promise-task = Only the office that set a task can drop it
+promise-verdict-by-slip = If you raised this with an earlier number or card, give your verdict with your slip.

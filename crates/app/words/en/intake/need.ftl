@@ -327,3 +327,4 @@ needs-answer-now = Answer now
 needs-sort-elsewhere = If it goes elsewhere, say to whom
 needs-sort-details = Place, kind, urgency
 needs-reply-referred = The office answers what you refer to it. Clear the answer, or do not refer.
+needs-reply-public-hint = Say what will be done, by whom and when. Except for disputes and accusations the answer is public, so give no names or numbers

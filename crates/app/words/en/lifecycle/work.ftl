@@ -1,5 +1,5 @@
 # Work lists
-work-title = Work
+work-title = To do
 work-tabs = By last day
 work-tab-over = Overdue
 work-tab-today = Today
@@ -112,7 +112,9 @@ setup-title = The next step of setting up
 setup-places = Add the places below
 setup-places-text = First add the townships, villages or hamlets below you. Rolls and posts need them.
 setup-staff = Give staff their accounts
-setup-staff-text = Nobody holds a post below you yet. With an account they can answer residents.
+setup-staff-text = Nobody holds a post one level below you. On the next page, open a township or village and appoint its staff.
 setup-roll = Import the roll
 setup-roll-text = Upload the table of households that you have. Quorums and residents’ sign-ins need it.
 setup-leaflet-text = Everything is ready. Print the leaflet with the QR code, and post it or hand it out.
+setup-duty-phone-text = A reported danger is texted to the duty phone. You have none yet, so nobody gets the message.
+wait-go-step-in = Step in

@@ -131,4 +131,4 @@ mine-promised = Promised, still under way
 mine-fault = Fault reported on { $day }
 mine-turn = Your turn on { $day }. If you cannot come, offer it to others
 mine-needs-this-sign-in = What you said before you got this number or card is not shown here. Look it up with its slip number.
-refusal-other-sign-in = This sign-in cannot change that. Use your earlier phone, or ask a facilitator or the committee if the phone or card is gone.
+refusal-other-sign-in = This sign-in cannot change that. Use your phone if you have one. If your number or card has changed, ask a facilitator or the committee.

@@ -35,4 +35,4 @@ notification-deed-subscription = started, changed or stopped your household's we
 notification-deed-levy_signature = entered or changed your household's opinion from a levy's signature sheet. If it is not what you signed, tell the supervision committee
 notification-deed-levy_signed_online = signed a levy plan for your household, with your or a housemate’s sign-in
 notification-deed-roll_changed = noted that you left, changed household, or are no longer a representative or member. The name of somebody who left is erased after 30 days
-notification-deed-roll_corrected = changed your name, your 18th birthday or your first day on the roll
+notification-deed-roll_corrected = changed your name, the day you came of age or your first day on the roll. Please check all three under “Mine”

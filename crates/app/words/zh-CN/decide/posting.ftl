@@ -103,3 +103,4 @@ post-hangs-at-only = 这里只写贴在什么地方。钱数和要做的事，�
 posting-voted-words = 大家表决的原话：{ $text }（改正的原因：{ $reason }）
 posting-say-void = 这张公示上的决议已经作废。
 posting-object-recount = 觉得重新点票不对，{ $day }前可以说
+sheet-title-void = 决议作废

@@ -72,3 +72,4 @@ refusal-promise-not-late = 这件事没有晚，不用催
 refusal-promise-private = 这件事不公开，不能列进答应过的事。日子请写在答复里。
 refusal-promise-not-adopted = 不办的事，不用写日子
 refusal-promise-task = 任务要由定任务的单位来停
+promise-verdict-by-slip = 提这件事的人换了手机号或登录卡，要凭查询号来说好没好。

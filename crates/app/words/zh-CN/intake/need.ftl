@@ -321,3 +321,4 @@ needs-answer-now = 现在就答复
 needs-sort-elsewhere = 转给别处的，写明转给谁
 needs-sort-details = 地方、种类、急不急
 needs-reply-referred = 转给了单位，就由单位答复。请清空答复再交，或者不转。
+needs-reply-public-hint = 写清办什么、谁办、几时办。除了纠纷和举报，答复会公开，不要写姓名和电话

@@ -13,7 +13,6 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::build::final_account::do_all_projects_have_final_account;
 use civic::decide::objection::Objection;
-use civic::decide::resolution::ResolutionState;
 use civic::id::MatterId;
 use civic::intake::need::ReplyDeadlineStatus;
 use civic::lifecycle::code::PublicNumber;
@@ -362,10 +361,14 @@ fn describe_outcome(loaded: &MatterPageData, w: &Locale) -> Option<String> {
     if loaded.built.projects.iter().any(|project| project.is_public()) {
         return None;
     }
-    // A matter that an objection sent back to a meeting keeps its old resolution, but is no longer decided.
     if DECIDED_STATES.contains(&loaded.matter.plan) {
-        let resolution = loaded.after.resolutions.iter().rfind(|one| one.state != ResolutionState::Void)?;
-        return Some(w.t1("matter-outcome-decided", "text", &resolution.text));
+        let standing = civic::effect::filter_valid_resolutions(
+            &loaded.after.resolutions,
+            &loaded.after.postings,
+            &loaded.after.objections,
+        );
+        let texts: Vec<&str> = standing.iter().map(|one| one.text.as_str()).collect();
+        return (!texts.is_empty()).then(|| w.t1("matter-outcome-decided", "text", texts.join("\n")));
     }
     let answered = loaded.needs.iter().rfind(|need| need.is_public() && !need.is_open() && need.reply.is_some());
     let reply = answered.filter(|_| loaded.matter.plan == DecisionStageState::Answered)?.reply.as_ref()?;

@@ -94,7 +94,7 @@ fn list_similar_work(lines: &[TaskListRow], ctx: &RequestContext) -> Vec<ListIte
     counts.into_iter().take(SIMILAR_KINDS_MAX).map(link).collect()
 }
 
-/// Shows the desk. With `next=1`, opens its first task instead.
+/// Shows the desk. With `next=1`, opens its first danger or task instead.
 pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result<Response> {
     let (mut loaded, w) = (load_own_tasks(ctx, TASKS_MAX + 1).await?, ctx.locale());
     let is_cut_off = truncate_to_page(&mut loaded.lines, TASKS_MAX);
@@ -108,16 +108,20 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     let (meetings, mut lines): (Vec<_>, Vec<_>) = std::mem::take(&mut loaded.lines)
         .into_iter()
         .partition(|line| line.wait.kind == PendingTaskKind::MeetingKeep && line.wait.due == Some(ctx.today));
-    if query.has_value("next", "1")
-        && let Some(href) = lines.iter().find_map(|line| pending_task::href_for_user(&line.wait, ctx))
-    {
-        return Ok(redirect_see_other(&href));
-    }
     // A danger stands above the rows, and not among them again.
     let id = place.id.uuid();
     let dangers =
         ctx.read_transaction(move |tx| Ok(danger::list_open_by_place_or_office(tx, id, None, DANGERS_MAX)?)).await?;
     lines.retain(|line| dangers.iter().all(|one| one.danger.subject.uuid() != line.wait.id));
+    if query.has_value("next", "1") {
+        let path: Vec<_> = loaded.line.iter().map(|place| place.id).collect();
+        let danger = dangers.iter().find_map(|one| web::parts::danger::list::find_danger_href(ctx, &path, one));
+        if let Some(href) =
+            danger.or_else(|| lines.iter().find_map(|line| pending_task::href_for_user(&line.wait, ctx)))
+        {
+            return Ok(redirect_see_other(&href));
+        }
+    }
 
     let groups = group_by_matter(&lines);
     log_quoted_needs(ctx, groups.iter().take(TODAY_ROWS + LATER_ROWS).flatten().copied());

@@ -3,15 +3,21 @@
 use app::Result;
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Action;
+use store::intake::duty_phone;
+use store::people::setup;
 use web::{ListItemLinkView, RequestContext};
 
 /// The first missing step that the user may take at `place`.
 pub(super) async fn find_next_step(ctx: &RequestContext, place: &Place) -> Result<Option<ListItemLinkView>> {
     let id = place.id;
-    if !ctx.is_allowed(Action::ArrangePlaces, &[id]) {
+    if place.kind.level() == PlaceLevel::Hamlet || !ctx.is_allowed(Action::ArrangePlaces, &[id]) {
         return Ok(None);
     }
-    let done = ctx.read_transaction(move |tx| Ok(store::people::setup::load_progress(tx, id)?)).await?;
+    let (done, duty) = ctx
+        .read_transaction(move |tx| {
+            Ok((setup::load_progress(tx, id)?, duty_phone::find_by_organisation_or_place(tx, id.uuid())?))
+        })
+        .await?;
     let (href, name, text) = match place.kind.level() {
         // A village that has its roll has chosen to do without hamlets.
         _ if !done.has_child_places && !done.has_households => {
@@ -25,6 +31,9 @@ pub(super) async fn find_next_step(ctx: &RequestContext, place: &Place) -> Resul
         }
         PlaceLevel::Village if place.phone.is_none() => {
             ("/places/phone".to_owned(), "office-phone", "office-phone-text")
+        }
+        _ if duty.is_none_or(|duty| duty.phone.is_none()) => {
+            ("/duty-phones".to_owned(), "noun-duty_phone", "setup-duty-phone-text")
         }
         PlaceLevel::Village => (format!("/p/{}/leaflet", place.code), "leaflet-title", "setup-leaflet-text"),
         _ => return Ok(None),

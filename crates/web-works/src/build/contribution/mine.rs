@@ -118,8 +118,9 @@ where
             return Err(Error::NotFound);
         }
         let after = move_on(&before)?;
-        // Consent to show a name can be withdrawn at any time (PIPL art. 15).
-        if after.named || after.state != before.state {
+        // Any sign-in may hide the name (PIPL art. 15), or withdraw what staff pledged for the resident (limit E12).
+        let is_own_pledge = before.channel == civic::build::contribution::ContributionChannel::Web;
+        if (after.named && !before.named) || (is_own_pledge && after.state != before.state) {
             check_sign_in_may_change(uow.tx, &writer, id.uuid())?;
         }
         uow.update(&after, verb)?;

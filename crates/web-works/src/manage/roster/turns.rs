@@ -183,7 +183,10 @@ pub(super) async fn withdraw_from_shift(
     let writer = ctx.clone();
     apply_shift_change(&ctx, (&id, &slot), f, "left", move |tx, _, _, taken, _| {
         let own = law::find_own_sign_up(taken, me).refuse()?;
-        check_sign_in_may_change(tx, &writer, own.id.uuid())?;
+        // Any sign-in may leave a turn that a helper entered (limit E13).
+        if own.helper.is_none() {
+            check_sign_in_may_change(tx, &writer, own.id.uuid())?;
+        }
         roster::delete_sign_up(tx, own.id)?;
         Ok(())
     })

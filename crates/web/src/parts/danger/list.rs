@@ -32,15 +32,21 @@ struct DangerListPartial<'a> {
     more: Option<String>,
 }
 
-/// Builds one row of the danger list. `path` is the list's place and its ancestors.
-fn build_row_view(ctx: &RequestContext, path: &[PlaceId], one: &ListedDanger) -> DangerRowView {
-    let (w, danger, id) = (ctx.locale(), &one.danger, one.danger.subject.uuid());
+/// The page on which the user can act on a danger. `path` is the list's place and its ancestors.
+pub fn find_danger_href(ctx: &RequestContext, path: &[PlaceId], one: &ListedDanger) -> Option<String> {
+    let (danger, id) = (&one.danger, one.danger.subject.uuid());
     let office = danger.organisation.is_some_and(|office| ctx.is_acting_for_organisation(office));
-    let href = match danger.subject {
+    match danger.subject {
         TicketId::Need(_) if ctx.is_allowed(Action::ReadNeeds, path) => Some(format!("/needs/{id}")),
         TicketId::Fault(_) if ctx.is_allowed(Action::KeepFacility, path) => Some(format!("/faults/{id}")),
         _ => (office || ctx.is_allowed(Action::StepIn, path)).then(|| format!("/referrals/{id}")),
-    };
+    }
+}
+
+/// Builds one row of the danger list. `path` is the list's place and its ancestors.
+fn build_row_view(ctx: &RequestContext, path: &[PlaceId], one: &ListedDanger) -> DangerRowView {
+    let (w, danger) = (ctx.locale(), &one.danger);
+    let href = find_danger_href(ctx, path, one);
     let holder = format_responsible_body_name(
         danger.organisation.map_or(HandlingParty::COMMITTEE, HandlingParty::Organisation),
         one.office.as_ref(),
