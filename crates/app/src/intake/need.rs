@@ -40,15 +40,26 @@ pub fn respell_names(text: &str, names: &[String]) -> String {
     })
 }
 
+/// Whether `text` calls the holder of `account` by name.
+pub fn contains_account_name(tx: &mut Tx<'_>, account: Option<AccountId>, text: &str) -> Result<bool> {
+    let name = account.map(|account| tx.get(account)).transpose()?.and_then(|account| account.name);
+    Ok(name.is_some_and(|name| cues::contains_name(&respell_names(text, std::slice::from_ref(&name)), &name)))
+}
+
+/// Refuses if a fault report, an objection or a question calls its handler by name. A bare title does not count here,
+/// because it would bar the whole committee, and these cannot be passed up.
+pub fn check_text_does_not_name_handler(uow: &mut UnitOfWork<'_, '_>, text: &str) -> Result<()> {
+    if contains_account_name(uow.tx, uow.actor.account, text)? {
+        return Err(Error::refused(&NeedRefusal::HandlerNamed));
+    }
+    Ok(())
+}
+
 /// Whether the resident's words name the holder of `account`. The program does not know who bears a title such as 村主任,
 /// so a title without a holder's name counts for everybody with that post.
 pub fn is_account_named(tx: &mut Tx<'_>, account: AccountId, need: &Need, today: Day) -> Result<bool> {
     let Some(what) = &need.what else { return Ok(false) };
-    if tx
-        .get(account)?
-        .name
-        .is_some_and(|name| cues::contains_name(&respell_names(what, std::slice::from_ref(&name)), &name))
-    {
+    if contains_account_name(tx, Some(account), what)? {
         return Ok(true);
     }
     if find_named_post(what, &[]).is_none() {

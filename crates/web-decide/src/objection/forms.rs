@@ -3,6 +3,7 @@
 //! (docs/decisions/0020-who-may-object.md).
 
 use super::target::{ObjectionTargetData, ObjectionTargetId, load_authorised_target, load_objection_target};
+use app::intake::need::{check_text_does_not_name_handler, contains_account_name};
 use app::lifecycle::matter::progress::handle_overturned_resolution;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
@@ -282,12 +283,14 @@ struct ObjectionAnswerContext {
 }
 
 async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<ObjectionAnswerContext> {
+    let reader = ctx.account().ok();
     let id = ObjectionId::parse(id).ok_or(Error::NotFound)?;
     let (objection, hung, name) = ctx
         .read_transaction(move |tx| {
             let objection = tx.get(id)?;
             let hung = load_objection_target(tx, objection.against)?;
             let name = match objection.resident {
+                Some(_) if contains_account_name(tx, reader, &objection.text)? => None,
                 // An erased resident has no name.
                 Some(id) if !resident::is_erased(tx, id)? => Some(tx.get(id)?.name),
                 _ => None,
@@ -391,6 +394,10 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
         );
         let written = idempotent_write(&ctx, answering.post, &f, move |uow| {
             let waiting = uow.get(id)?;
+            // The person named may still give in. Otherwise an objection that names the whole committee would wait for ever.
+            if outcome == ObjectionOutcome::Stays {
+                check_text_does_not_name_handler(uow, &waiting.text)?;
+            }
             let answered = law::answer_objection(&waiting, text.clone(), outcome, on, uow.today).refuse()?;
             uow.update(&answered, AuditVerb::Answer)?;
             if let (ObjectionTarget::FinalAccount(account), ObjectionOutcome::Changed) = (answered.against, outcome) {

@@ -122,6 +122,7 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
     }
     let sources: Vec<&str> = sources.iter().map(String::as_str).collect();
     let voted = quote_voted_words(&loaded.resolution.text, &corrections, &w);
+    let void = loaded.resolution.state == civic::decide::resolution::ResolutionState::Void;
     let said = posting.text.chars().count()
         + voted.as_deref().map_or(0, |text| text.chars().count())
         + loaded.count.counting.dissent.as_deref().map_or(0, |text| text.chars().count())
@@ -131,15 +132,15 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
     let page = PostingPrintPage {
         back: format!("/postings/{id}"),
         organ: format_letterhead(&loaded.line),
-        text: posting.text.clone(),
+        text: if void { w.t1("sheet-void-words", "text", &posting.text) } else { posting.text.clone() },
         voted,
         much: said > if w.lang == Lang::Zh { SMALL_FONT_THRESHOLD_CHARS } else { 2 * SMALL_FONT_THRESHOLD_CHARS },
-        void: loaded.resolution.state == civic::decide::resolution::ResolutionState::Void,
+        void,
         recorded: loaded.resolution.state == civic::decide::resolution::ResolutionState::Recorded,
         why,
         who_acts: loaded.resolution.who_acts.clone(),
         sum: loaded.resolution.sum.map(|sum| w.format_money(&sum)),
-        deadline: loaded.resolution.deadline.map(|day| w.format_full_day(&day)),
+        deadline: loaded.resolution.deadline.filter(|_| !void).map(|day| w.format_full_day(&day)),
         effective: w.format_full_day(&loaded.resolution.effective_on),
         until: w.format_day(&posting.objections_until, &posting.posted_on),
         answer_days: answer.map(|period| {

@@ -251,7 +251,7 @@ fn build_detail_rows(loaded: &NeedData, w: &Locale, today: Day) -> Vec<(String, 
     };
     add("spot", need.spot.clone());
     add("place", Some(format_full_place_name(&loaded.line)));
-    add("who", Some(need.name.clone().unwrap_or_else(|| w.enum_label(need.who))));
+    add("who", (!loaded.names_user).then(|| need.name.clone().unwrap_or_else(|| w.enum_label(need.who))));
     add("helper", loaded.helper.clone());
     add("raised", Some(w.join_list(&[&w.format_day(&need.raised, &today), &w.enum_label(need.via)])));
     add(

@@ -2,6 +2,7 @@
 
 use super::access::{AuthorisedTicket, load_authorised_ticket};
 use super::page::build_referral_page;
+use app::intake::need::{check_handler_is_not_named, check_text_does_not_name_handler};
 use app::intake::referral::answer::{answer_need_and_notify, save_fault_report_answer};
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
@@ -51,9 +52,15 @@ where
         if !acts || !ticket.can_be_handled_by(party) {
             return Err(Error::Forbidden);
         }
-        if let TicketId::Need(id) = about {
-            let need = uow.get(id)?;
-            app::intake::need::check_handler_is_not_named(uow, &need)?;
+        match about {
+            TicketId::Need(id) => {
+                let need = uow.get(id)?;
+                check_handler_is_not_named(uow, &need)?;
+            }
+            TicketId::Fault(id) => {
+                let words = uow.get(id)?.words.unwrap_or_default();
+                check_text_does_not_name_handler(uow, &words)?;
+            }
         }
         step(uow)?;
         Ok(format!("/referrals/{}?done={done}", about.uuid()))

@@ -8,13 +8,14 @@ use crate::{FormState, RequestContext};
 use app::moderation::forms::FieldVisibility;
 use app::moderation::gate::{FormBlockedByModeration, ModerationClearanceKey, PublicFormText};
 use app::{Error, Result};
-use civic::id::{AccountId, MeetingId, NeedId, PlaceId, PointId};
+use civic::id::{AccountId, MeetingId, NeedId, PlaceId, PointId, QuestionId};
 use civic::moderation::clearance::{
     ClearanceState, FINDINGS_PER_TEXT_MAX, TextAwaitingClearance, initial_clearance_state, is_finding_already_cleared,
 };
 use civic::moderation::{HarmKind, KnownResidents, ModerationFinding, find_harmful_content, may_concern_collection};
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::place::find_village;
+use civic::programme::question::QuestionSubject;
 use civic::record::{AuditVerb, Auditable, DossierTextVisibility, EntityKind};
 use std::collections::BTreeMap;
 use store::decide::conversation;
@@ -79,8 +80,7 @@ impl FormModerationCheck {
             at.map(|at| known::load_known_residents(tx, at, &text)).transpose()?.unwrap_or_default();
         // Maps each flagged sentence to the state of its review; `None` if it is already cleared.
         let mut subjects: BTreeMap<ModerationClearanceKey, Option<ClearanceState>> = BTreeMap::new();
-        // Any form that writes an announcement counts, the general form for corrections too.
-        let writes_announcement = entries.iter().any(|(kind, ..)| *kind == EntityKind::Announcement);
+        let writes_announcement = place.is_some() && writes_to_announcement_page(tx, entries)?;
         let collecting = match place.filter(|_| writes_announcement && self.ctx.route != "/disclosures/{id}/hang-out") {
             Some(village) => store::cash::levy::is_collection_running(tx, village)?,
             None => false,
@@ -192,6 +192,16 @@ impl FormModerationCheck {
         }
         Ok(parts)
     }
+}
+
+/// Whether the write puts words on an announcement's page, by whichever form: its text, a correction, or an answer below it.
+fn writes_to_announcement_page(tx: &mut Tx<'_>, entries: &[(EntityKind, AuditVerb, Uuid)]) -> Result<bool> {
+    Ok(match entries.iter().find(|(kind, ..)| matches!(kind, EntityKind::Announcement | EntityKind::Question)) {
+        Some((EntityKind::Question, _, id)) => {
+            matches!(tx.get(QuestionId::from(*id))?.about, QuestionSubject::Announcement(_))
+        }
+        found => found.is_some(),
+    })
 }
 
 /// Finds the place of the informal meeting (talk) that a resident is writing to. The text is checked against that

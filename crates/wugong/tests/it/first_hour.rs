@@ -11,7 +11,7 @@ const PLACES: &str =
     "嘉禾县区划代码\r\n统计用区划代码,城乡分类代码,名称\r\n429990101000,,官桥镇\r\n429990101201,220,竹溪村\r\n";
 const HAMLETS: [&str; 3] = ["柳塆", "石埠", "桥头塆"];
 
-/// Follows a path such as `户册 → 导入户册` from the home page.
+/// Follows a path such as `名册 → 导入户册` from the home page.
 #[track_caller]
 fn go(who: &Visitor, path: &str) -> Page {
     assert!(MANUAL.contains(path), "the manual does not name {path}");
@@ -61,11 +61,11 @@ fn the_readme_leads_from_a_list_of_places_to_the_first_answer() {
         let slips = township().click("打印设密码的纸条").ok().form("/standings/links").send().ok().says("王芳");
         let committee = by_link(visitor(), slips.links("/staff-link/")[0].split_once(HOST).unwrap().1);
 
-        go(&committee, "待办 → 村里的电话").form("/places/phone").set("office", "0715-6312345").send().is(303);
+        go(&committee, "名册 → 找谁 → 村里的电话").form("/places/phone").set("office", "0715-6312345").send().is(303);
         for hamlet in HAMLETS {
-            go(&committee, "户册 → 村民小组、塆").form("/places").set("name", hamlet).send().is(303);
+            go(&committee, "名册 → 地方、办法").form("/places").set("name", hamlet).send().is(303);
         }
-        let form = go(&committee, "户册 → 导入户册").form("/roll/import");
+        let form = go(&committee, "名册 → 导入户册").form("/roll/import");
         let preview = form.upload("file", "名册.xlsx", "application/octet-stream", &register()).send().ok();
         preview.form("/roll/import/take").send().is(303);
         go(&committee, "名册").says("在册725户，2900人");

@@ -283,7 +283,17 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
             form.set("title", "通知").set("plain", text).send()
         };
         let plain = announce("周六早上清沟。").is(303).follow();
-        let correction = plain.click("去修改").ok().form_ending("/correct");
+        crate::announcement::ask(&town.visitor(), plain.path.split('?').next().unwrap(), "几点开始");
+        let question = committee(town).get("/work?kind=question_answer").ok().click("去答复").ok();
+        let answer = question.form(&question.path).set("public_text", "几点开始");
+        answer.set("answer", "八点。请各户顺便来签字交钱。").send().is(422).says("先看一遍");
+        let title = plain
+            .click("去修改")
+            .ok()
+            .links("")
+            .into_iter()
+            .find(|href| href.contains("/history/") && href.contains("/correct"));
+        let correction = committee(town).get(&title.unwrap()).ok().form_ending("/correct");
         correction.set("text", "请各户明天来签字交钱").set("reason", "写漏了").send().is(422).says("先看一遍");
         announce("不能罚款，罚款不合法。").is(303);
         for text in
@@ -416,5 +426,24 @@ fn somebody_whom_a_need_names_cannot_refer_it_or_change_its_urgency() {
                     .says("写到了您本人");
             }
         }
+    });
+}
+
+#[test]
+fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_nor_rejects_it() {
+    on_both(|town| {
+        let (chair, _, _, posting) = crate::resolution::resolved_and_posted(town);
+        let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "喻红霞"));
+        let report = author.get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
+        report.set("words", "窗户破了，柳主任不修").tick("named", "1").send().is(303);
+        let fault = chair.get("/work?kind=fault_mend").ok().click("记结果").ok().hides("喻红霞");
+        let dismiss = fault.form_ending("/dismiss");
+        dismiss.clone().set(dismiss.typed()[0], "没有这回事").send().says("写到了您本人");
+        let objection = author.get(&format!("{posting}/object")).ok().form_ending("/object");
+        objection.set("text", "柳主任把活给了弟弟").set("who", "named").send().is(303);
+        let page = chair.get(&posting).ok().click("去答复").ok().hides("喻红霞");
+        let answer = page.form(&page.path).set("answer", "再议一次。");
+        answer.clone().set("outcome", "stays").send().says("写到了您本人");
+        answer.set("outcome", "to_meeting").send().is(303);
     });
 }

@@ -80,7 +80,10 @@ fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
                 .set("text", words)
                 .send()
                 .is(303);
-            crate::bodies::count(&who, &meeting, [9, 1, 0]).send().is(303);
+            let forms = who.get(&format!("{meeting}/motions")).ok().forms();
+            let count = forms.into_iter().rfind(|form| form.action.ends_with("/count")).unwrap();
+            let count = count.set("in_favour", "9").set("against", "1").set("abstained", "0");
+            count.set("teller", "熊家").set("scrutineer", "杜家").send().is(303);
         }
         who.get(&meeting).ok().click("散会").ok().form_ending("/close").send().is(303);
         let parsed = civic::lifecycle::code::PublicNumber::parse(&number).unwrap();

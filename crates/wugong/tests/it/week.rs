@@ -158,8 +158,10 @@ fn every_reader_gets_the_same_card_and_reading_writes_nothing() {
             assert_eq!(image::load_from_memory(&cards[0].1).unwrap().width(), 720);
         }
         for who in &readers {
-            for tap in ["打印这一周", "广播稿"] {
-                who.get(HOME).click(tap).ok().says("柳塆这一周").says("停水一天").says("说是做好了");
+            let notices = who.get("/announcements?at=429990101201-H01");
+            for page in [notices.click("打印这一周"), notices.click("今天喇叭念什么").click("这一周的")]
+            {
+                page.ok().says("柳塆这一周").says("停水一天").says("说是做好了");
             }
         }
         assert!(rows() == before, "reading left a trace");

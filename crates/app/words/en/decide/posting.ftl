@@ -122,3 +122,4 @@ posting-voted-words = The words that were voted on: { $text } (Corrected because
 posting-say-void = The resolution on this posting is void.
 posting-object-recount = If you think that the recount is wrong, say so by { $day }
 sheet-title-void = Void resolution
+sheet-void-words = These words no longer hold: “{ $text }”

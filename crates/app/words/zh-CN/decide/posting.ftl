@@ -104,3 +104,4 @@ posting-voted-words = 大家表决的原话：{ $text }（改正的原因：{ $r
 posting-say-void = 这张公示上的决议已经作废。
 posting-object-recount = 觉得重新点票不对，{ $day }前可以说
 sheet-title-void = 决议作废
+sheet-void-words = 下面这段话不算数了：“{ $text }”

@@ -1,5 +1,6 @@
 //! The committee's handling of a fault report: read it, answer it, mark it mended or dismiss it.
 
+use app::intake::need::{check_text_does_not_name_handler, contains_account_name};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -28,11 +29,13 @@ struct FaultData {
 
 async fn load_authorised_fault(ctx: &RequestContext, id: &str) -> Result<FaultData> {
     let id = InspectionId::parse(id).ok_or(Error::NotFound)?;
+    let reader = ctx.account().ok();
     let (note, loaded, who, clock) = ctx
         .read_transaction(move |tx| {
             let note = tx.get(id)?;
             let loaded = load_facility_data_by_id(tx, note.facility)?;
-            let who = note.resident.map(|id| tx.get(id)).transpose()?.map(|one| one.name);
+            let names_reader = contains_account_name(tx, reader, note.words.as_deref().unwrap_or_default())?;
+            let who = note.resident.filter(|_| !names_reader).map(|id| tx.get(id)).transpose()?.map(|one| one.name);
             Ok((
                 note,
                 loaded,
@@ -168,7 +171,9 @@ where
     let (id, answer) = (found.note.id, f.value("answer").to_owned());
     let by = ctx.acting_organisation().map_or(HandlingParty::COMMITTEE, |own| HandlingParty::Organisation(own.id));
     let written = idempotent_write(ctx, found.post, &f, move |uow| {
-        let after = step(&uow.get(id)?, &answer, uow.today)?;
+        let before = uow.get(id)?;
+        check_text_does_not_name_handler(uow, before.words.as_deref().unwrap_or_default())?;
+        let after = step(&before, &answer, uow.today)?;
         app::intake::referral::answer::save_fault_report_answer(uow, by, &after, verb)?;
         Ok(format!("/faults/{id}"))
     })

@@ -2,6 +2,7 @@
 //! asker's receipt (slip).
 
 use super::subject::{self, QuestionSubjectView, load_subject_from_url};
+use app::intake::need::check_text_does_not_name_handler;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -345,6 +346,7 @@ pub(super) async fn publish_answer(ctx: RequestContext, Path(id): Path<String>, 
     let calls_back = answering.question.phone.is_some();
     let written = idempotent_write(&ctx, answering.post, &f, move |uow| {
         let waiting = uow.get(id)?;
+        check_text_does_not_name_handler(uow, &waiting.text)?;
         let answered = waiting.publish_answer(&public_text, &answer, uow.today)?;
         uow.update(&answered, AuditVerb::Answer)?;
         let to = if calls_back { format!("/questions/{id}") } else { format!("{about}#q-{}", id.public_alias()) };
