@@ -30,6 +30,7 @@ pub fn list_within_place(
     before: Option<Uuid>,
     rows_max: u32,
 ) -> Result<Vec<ListedConsultation>> {
+    // CROSS JOIN makes SQLite begin with the consultations. Otherwise it reads every matter.
     tx.fetch_all(
         sql!(
             "SELECT c.id, c.kind, COALESCE(c.title, m.title, ''), c.until_on, p.name FROM (
@@ -37,8 +38,9 @@ pub fn list_within_place(
                  UNION ALL SELECT id, 'conversation', title, until_on, matter_id, place_id FROM conversation WHERE county_id = $1 AND id < $3
                  UNION ALL SELECT id, 'panel', title, until_on, matter_id, place_id FROM panel WHERE county_id = $1 AND id < $3
                  UNION ALL SELECT id, 'survey', NULL, until_on, matter_id, place_id FROM survey WHERE county_id = $1 AND id < $3
-             ) c JOIN place p ON p.county_id = $1 AND p.id = c.place_id JOIN matter m ON m.county_id = $1 AND m.id = c.matter_id
-             WHERE (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2) ORDER BY c.id DESC LIMIT $4"
+             ) c CROSS JOIN place p CROSS JOIN matter m
+             WHERE p.county_id = $1 AND p.id = c.place_id AND m.county_id = $1 AND m.id = c.matter_id
+               AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2) ORDER BY c.id DESC LIMIT $4"
         ),
         args![place, before.unwrap_or(Uuid::max()), rows_max],
     )

@@ -395,7 +395,9 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
         let written = idempotent_write(&ctx, answering.post, &f, move |uow| {
             let waiting = uow.get(id)?;
             // The person named may still give in. Otherwise an objection that names the whole committee would wait for ever.
-            if outcome == ObjectionOutcome::Stays {
+            // "Changed" alone changes no posting, so there only a new meeting counts as giving in.
+            let is_posting = matches!(waiting.against, ObjectionTarget::Posting(_));
+            if outcome == ObjectionOutcome::Stays || (is_posting && outcome == ObjectionOutcome::Changed) {
                 check_text_does_not_name_handler(uow, &waiting.text)?;
             }
             let answered = law::answer_objection(&waiting, text.clone(), outcome, on, uow.today).refuse()?;

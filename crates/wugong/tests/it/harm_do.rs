@@ -437,13 +437,17 @@ fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_no
         let report = author.get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
         report.set("words", "窗户破了，柳主任不修").tick("named", "1").send().is(303);
         let fault = chair.get("/work?kind=fault_mend").ok().click("记结果").ok().hides("喻红霞");
+        let order = fault.click("派人去做").ok().form_ending("/work-order").set("what", "不用修").set("doer", "村委会");
+        order.set("due", "2026-04-30").send().says("写到了您本人");
         let dismiss = fault.form_ending("/dismiss");
         dismiss.clone().set(dismiss.typed()[0], "没有这回事").send().says("写到了您本人");
         let objection = author.get(&format!("{posting}/object")).ok().form_ending("/object");
         objection.set("text", "柳主任把活给了弟弟").set("who", "named").send().is(303);
         let page = chair.get(&posting).ok().click("去答复").ok().hides("喻红霞");
         let answer = page.form(&page.path).set("answer", "再议一次。");
-        answer.clone().set("outcome", "stays").send().says("写到了您本人");
+        for outcome in ["stays", "changed"] {
+            answer.clone().set("outcome", outcome).send().says("写到了您本人");
+        }
         answer.set("outcome", "to_meeting").send().is(303);
     });
 }

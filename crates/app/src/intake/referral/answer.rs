@@ -77,6 +77,7 @@ pub fn save_fault_report_answer(
     after: &Inspection,
     verb: AuditVerb,
 ) -> Result<()> {
+    crate::intake::need::check_text_does_not_name_handler(uow, after.words.as_deref().unwrap_or_default())?;
     uow.update(after, verb)?;
     referral::record_answering_handler(uow, referral::TicketId::Fault(after.id), by)?;
     let facility = uow.get(after.facility)?;

@@ -1,6 +1,6 @@
 //! The committee's handling of a fault report: read it, answer it, mark it mended or dismiss it.
 
-use app::intake::need::{check_text_does_not_name_handler, contains_account_name};
+use app::intake::need::contains_account_name;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -171,9 +171,7 @@ where
     let (id, answer) = (found.note.id, f.value("answer").to_owned());
     let by = ctx.acting_organisation().map_or(HandlingParty::COMMITTEE, |own| HandlingParty::Organisation(own.id));
     let written = idempotent_write(ctx, found.post, &f, move |uow| {
-        let before = uow.get(id)?;
-        check_text_does_not_name_handler(uow, before.words.as_deref().unwrap_or_default())?;
-        let after = step(&before, &answer, uow.today)?;
+        let after = step(&uow.get(id)?, &answer, uow.today)?;
         app::intake::referral::answer::save_fault_report_answer(uow, by, &after, verb)?;
         Ok(format!("/faults/{id}"))
     })
