@@ -114,6 +114,7 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT t.id FROM ", "verify looks at every row"),
     ("SELECT t.id, FALSE, ", "verify looks at every row"),
     ("SELECT COUNT(*) FROM (SELECT id FROM promise ", "it counts one range of an index, a thousand rows at most"),
+    ("SELECT c.id, c.kind, COALESCE(c.title", "it merges four small tables, of which three have no index by place"),
     ("WITH covered AS ", "once for an export, which reads the whole record"),
     ("WITH right_one AS ", "verify looks at every place"),
     ("SELECT COUNT(*) FROM entry WHERE county_id = $1 AND seq IS NULL", "an index holds those that wait alone"),

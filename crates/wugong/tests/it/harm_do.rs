@@ -438,7 +438,7 @@ fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_no
         report.set("words", "窗户破了，柳主任不修").tick("named", "1").send().is(303);
         let fault = chair.get("/work?kind=fault_mend").ok().click("记结果").ok().hides("喻红霞");
         let order = fault.click("派人去做").ok().form_ending("/work-order").set("what", "不用修").set("doer", "村委会");
-        order.set("due", "2026-04-30").send().says("写到了您本人");
+        order.set("day", "2026-04-30").send().says("写到了您本人");
         let dismiss = fault.form_ending("/dismiss");
         dismiss.clone().set(dismiss.typed()[0], "没有这回事").send().says("写到了您本人");
         let objection = author.get(&format!("{posting}/object")).ok().form_ending("/object");
