@@ -193,7 +193,7 @@ struct HomePage {
 /// each day the user's own turn comes first, and then announcements, such as a water cut.
 fn take_upcoming(agenda: &mut Agenda, news: &[ListedAnnouncement], ctx: &RequestContext) -> AgendaDayView {
     let w = ctx.locale();
-    let mut lines: Vec<_> = agenda.soon.drain(..).flat_map(|day| day.lines).chain(agenda.later.drain(..)).collect();
+    let mut lines = std::mem::take(&mut agenda.events);
     lines.sort_by_key(|line| {
         (line.first_day.max(Some(ctx.today)), !line.took_part, !line.href.starts_with("/announcements/"))
     });

@@ -97,10 +97,8 @@ impl AgendaDayView {
 /// The pending tasks of a place, grouped into lists, each with the nearest day first.
 #[derive(Default)]
 pub struct Agenda {
-    /// The meetings, announced events and the user's own roster shifts of today and tomorrow.
-    pub soon: Vec<AgendaDayView>,
-    /// The meetings, events and the user's own roster shifts on later days.
-    pub later: Vec<PendingTaskView>,
+    /// The meetings, announced events and the user's own roster shifts.
+    pub events: Vec<PendingTaskView>,
     /// Tasks addressed to the user or the user's household.
     pub asked: Vec<PendingTaskView>,
     /// Tasks open to anybody. Donations and roster shifts are voluntary, so they are never in `asked`.
@@ -138,7 +136,7 @@ impl Agenda {
     /// Groups `waits`, which must be sorted by day, into the agenda's lists. `home` is the user's place with its
     /// ancestors; empty for the public view.
     pub fn from_pending_tasks(waits: &[ListedPendingTask], home: &[PlaceId], ctx: &RequestContext) -> Self {
-        let (w, today) = (ctx.locale(), ctx.today);
+        let today = ctx.today;
         let mut agenda = Self::default();
         let mut waits = drop_redundant_pending_tasks(waits, today);
         // Sort the requests to confirm promises last: one person can have many, and they must not push a vote into the
@@ -157,12 +155,7 @@ impl Agenda {
                 PendingTaskKind::Pledge => &mut agenda.open,
                 PendingTaskKind::ActivityCome if !near => &mut agenda.open,
                 PendingTaskKind::RosterTurn if !one.took_part => &mut agenda.open,
-                kind if is_dated_by_event(kind) && find_first_day(one) > Some(today.plus_days(1)) => &mut agenda.later,
-                kind if is_dated_by_event(kind) => {
-                    let stamp = w.t(if find_first_day(one) > Some(today) { "agenda-tomorrow" } else { "agenda-today" });
-                    AgendaDayView::push_line(&mut agenda.soon, stamp, PendingTaskView::from_pending_task(one, ctx));
-                    continue;
-                }
+                kind if is_dated_by_event(kind) => &mut agenda.events,
                 _ if one.took_part => &mut agenda.answered,
                 _ if elsewhere => &mut agenda.open,
                 _ => &mut agenda.asked,

@@ -49,9 +49,8 @@ pub(super) async fn show_weekly_news_sheet(ctx: RequestContext, Path(code): Path
     let tags = share_card::render_week_og_tags(&ctx, &week)?;
     let WeeklyNews { line, name, home, waits, mut outcomes, .. } = week;
     outcomes.truncate(SHEET_OUTCOMES_MAX);
-    let Agenda { soon, later, mut asked, open, owed, .. } = Agenda::from_pending_tasks(&waits, &[], &ctx);
+    let Agenda { events, mut asked, open, owed, .. } = Agenda::from_pending_tasks(&waits, &[], &ctx);
     asked.extend(open);
-    let soon: Vec<PendingTaskView> = soon.into_iter().flat_map(|day| day.lines).chain(later).collect();
     let day_of = |one: &PendingTaskView| match one.due {
         Some(day) if one.deadline => w.t1("agenda-until", "day", w.format_day(&day, &today)),
         Some(day) => format!("{} {}", w.format_day(&day, &today), w.weekday(&day)),
@@ -65,7 +64,7 @@ pub(super) async fn show_weekly_news_sheet(ctx: RequestContext, Path(code): Path
         days
     };
     // The number in each tuple is how many lines of that section fit on the sheet.
-    let parts: Vec<SectionView> = [("week-soon", soon, 4), ("week-asked", asked, 3), ("agenda-owed-label", owed, 2)]
+    let parts: Vec<SectionView> = [("week-soon", events, 4), ("week-asked", asked, 3), ("agenda-owed-label", owed, 2)]
         .into_iter()
         .filter(|(_, lines, _)| !lines.is_empty())
         .map(|(key, lines, max)| SectionView {

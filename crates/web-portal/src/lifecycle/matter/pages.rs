@@ -227,7 +227,7 @@ struct MatterPage {
     matrix: String,
     ideas: String,
     trail: String,
-    /// What was last decided, or else answered.
+    /// The text of the resolutions in force, or of the latest public answer.
     outcome: Option<String>,
     /// URLs with their labels.
     usual_actions: Vec<(String, String)>,
