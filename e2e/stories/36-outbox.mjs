@@ -49,6 +49,13 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       await p.waitForTimeout(150);
     }
   };
+  /** A slip deletes its letter after it has loaded. Leaving it at once would abort that transaction. */
+  const untilOutboxIsEmpty = () => until(() => p.evaluate(() => new Promise((resolve) => {
+    indexedDB.open("wugong.outbox").onsuccess = ({ target: { result: db } }) => {
+      db.transaction("letters").objectStore("letters").count().onsuccess = ({ target }) => resolve(target.result === 0);
+      db.close();
+    };
+  })));
   const record = async () => {
     await button(p, "need-voice-start").click();
     await p.getByRole("button", { name: new RegExp(`${t("need-voice-stop")} 0:(0[1-9]|[1-5]\\d)`) }).click({ timeout: 60_000 });
@@ -73,6 +80,8 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
     await p.goto("/outbox");
     await link(p, "outbox-result").click();
     await p.waitForURL((url) => url.pathname === net.slips[slips].split("#")[0]);
+    await p.waitForLoadState();
+    await untilOutboxIsEmpty();
     assert.equal(await count(), before + 1);
   };
   const signIn = async (role) => {
@@ -133,6 +142,7 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       pondSlip = new URL(p.url()).pathname;
       await link(p.locator(".unsent"), "outbox-look").click();
       await says(p, "桥头的灯不亮");
+      await untilOutboxIsEmpty();
     });
     await step("another form that fails ends on our page too", async () => {
       await p.goto("/look-up");
@@ -164,6 +174,7 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       await field(p, "need-what").fill("沟太长");
       await button(p, "need-send").click();
       await says(p, t("need-sent"));
+      await untilOutboxIsEmpty();
       await p.goto("/outbox");
       await says(p, t("outbox-empty"));
     });
@@ -185,6 +196,7 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       await shot("arrived", p);
       await link(p.locator(".unsent"), "outbox-look").click();
       await says(p, "我家门口的坑");
+      await untilOutboxIsEmpty();
       assert.equal(new Set(net.slips.slice(before)).size, 1);
     });
     await step("an objection, a pledge and a fault wait on the phone, and each counts once although its answer is lost", async () => {
