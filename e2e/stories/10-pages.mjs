@@ -43,6 +43,7 @@ const UNSEEN = {
   "/faults/{id}/voice": "the demo has no spoken fault",
   "/works/{id}": "the demo has no spoken note in a diary; the story of the works together speaks one",
   "/works/{id}/voice": "as above",
+  "/s/{code}/photo": "a picture, not a page",
   "/referrals/{id}/voice": "the demo has no spoken danger",
   "/needs/{id}/photo": "only a few of the needs have a photo; the story of the map sends one",
   "/referrals/{id}/photo": "as above",

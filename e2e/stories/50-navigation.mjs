@@ -96,6 +96,20 @@ export async function run({ page: anybody, mode, open, step, press, pdf, axe, no
     await takePicture(resident, "matter");
     assert.ok((await pdf("matter", resident)) <= 2);
   });
+  await step("each of the matter's tabs keeps the same limits", async () => {
+    for (const tab of await resident.locator(".stages a").evaluateAll((all) => all.map((one) => one.href))) {
+      await resident.goto(tab);
+      await assertLimits(resident, ".stages [aria-current=page] .seal", { screens: 2.5, controls: 35, bottom: 450 });
+    }
+  });
+  await step("a need is sorted within two and a half screens, and help opens beside the desk", async () => {
+    await committee.goto("/needs/sort");
+    await committee.goto(await committee.locator("main form a").first().getAttribute("href"));
+    await assertLimits(committee, "#sort", { bottom: 2.5 * phone.height });
+    await committee.goto("/work?help");
+    await committee.locator(".help-panel h2").waitFor();
+    await look(committee);
+  });
   await step("the county's page fits four screens or two wide ones, and its map has one tint", async () => {
     const page = await open(mode, { startAt: "/" });
     await assertLimits(page, ".doors", { screens: 4 });

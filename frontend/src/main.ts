@@ -37,6 +37,7 @@ attempt(() => drafts(window.localStorage, Date.now()));
 each<HTMLFormElement>("form[data-suggest]", suggest);
 each<HTMLElement>("[data-tally]", preview);
 each<HTMLFieldSetElement>("fieldset[data-map]", picker);
+each<HTMLElement>("[data-refocus] textarea", (field) => field.focus({ preventScroll: true }));
 each<HTMLDetailsElement>("details[data-opened-by]", openedBy);
 each<HTMLElement>("[data-chair]", (card) => chair(card));
 attempt(printing);

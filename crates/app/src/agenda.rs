@@ -2,13 +2,14 @@
 
 use crate::Locale;
 use civic::time::Day;
+use civic::token::StrEnum;
 use civic::wait::PendingTaskKind;
 use store::wait::ListedPendingTask;
 
 /// A task counts as due soon if its due date is fewer than this many days away.
 pub const DUE_SOON_DAYS: i32 = 7;
 /// Maximum number of characters of a task's details in one line.
-const TASK_DETAILS_CHARS_MAX: usize = 28;
+const TASK_DETAILS_CHARS_MAX: usize = 40;
 
 /// Whether a task of this kind is an event on a given date, such as a meeting, rather than work with a deadline.
 pub const fn is_dated_by_event(kind: PendingTaskKind) -> bool {
@@ -21,13 +22,15 @@ pub const fn is_dated_by_event(kind: PendingTaskKind) -> bool {
     )
 }
 
-/// Formats a task's second line: `step`, its details, the responsible party, and the date.
-pub fn describe_pending_task(one: &ListedPendingTask, step: &str, w: &Locale, today: Day) -> String {
-    let format_days = |due: Day| match find_first_day(one).filter(|first| *first < due) {
-        Some(first) => w.t2("matter-span", "from", w.format_day(&first, &today), "until", w.format_day(&due, &today)),
-        None => w.format_day(&due, &today),
-    };
-    format_pending_task_line(one, step, one.due.map(format_days), w)
+/// The sentence that tells residents of a task, without a full stop. Pages, the loudspeaker and messages all use it.
+pub fn describe_pending_task(one: &ListedPendingTask, w: &Locale, today: Day) -> String {
+    let day = find_first_day(one).zip(one.due).map(|(first, last)| format_days(first, last, w, today));
+    format_task_sentence(one, day, w)
+}
+
+pub fn format_days(first: Day, last: Day, w: &Locale, today: Day) -> String {
+    let until = w.format_day(&last, &today);
+    if first < last { w.t2("matter-span", "from", w.format_day(&first, &today), "until", until) } else { until }
 }
 
 /// The day on which an event begins. Only a turn on a roster can last several days.
@@ -35,29 +38,22 @@ pub fn find_first_day(one: &ListedPendingTask) -> Option<Day> {
     one.since.filter(|_| one.kind == PendingTaskKind::RosterTurn).or(one.due)
 }
 
-pub fn format_pending_task_line(one: &ListedPendingTask, step: &str, day: Option<String>, w: &Locale) -> String {
-    let promised = one.title.as_ref().filter(|own| {
-        one.kind == PendingTaskKind::PromiseKeep && **own != crate::pending_task::format_task_subject_title(one, w)
-    });
-    let whole = one.about.as_ref().or(promised).map_or("", |text| text.trim_end_matches(['。', '.']));
-    let short: String = whole
+/// Like `describe_pending_task`, with the day already formatted, or without one.
+pub fn format_task_sentence(one: &ListedPendingTask, day: Option<String>, w: &Locale) -> String {
+    let whole = one.about.as_ref().or(one.title.as_ref()).map_or("", |text| text.trim_end_matches(['。', '.']));
+    let what: String = whole
         .chars()
         .take(TASK_DETAILS_CHARS_MAX)
         .chain(whole.chars().nth(TASK_DETAILS_CHARS_MAX).map(|_| '…'))
         .collect();
-    let (about, event) = (short.as_str(), is_dated_by_event(one.kind));
-    let step =
-        if one.took_part { w.t(if event { "agenda-your-turn" } else { "agenda-took-part" }) } else { step.to_owned() };
-    let when = match (one.post, day) {
-        (Some(_), Some(day)) => {
-            w.t2("agenda-owes-by", "who", crate::pending_task::format_responsible_body(one, w), "day", day)
-        }
-        (Some(_), None) => w.t1("agenda-owes", "who", crate::pending_task::format_responsible_body(one, w)),
-        (None, Some(day)) if event => return w.join_list(&[step.as_str(), &day, about]),
-        (None, Some(day)) => w.t1("agenda-until", "day", day),
-        (None, None) => String::new(),
+    let key = match one.kind {
+        PendingTaskKind::RosterTurn if one.took_part => "duty-own-turn".to_owned(),
+        _ if one.took_part => "duty-took-part".to_owned(),
+        kind => format!("duty-{}", kind.as_str()),
     };
-    w.join_list(&[step.as_str(), about, &when])
+    let [by, on] = ["duty-by", "duty-on"].map(|key| day.as_ref().map(|day| w.t1(key, "day", day)).unwrap_or_default());
+    let who = crate::pending_task::format_responsible_body(one, w);
+    w.translate_with_args(&key, &[("who", who.into()), ("what", what.into()), ("by", by.into()), ("on", on.into())])
 }
 
 /// Removes redundant pending tasks (waits). Keeps one vacant shift per roster and one of each set of identical staff

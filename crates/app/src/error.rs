@@ -81,6 +81,17 @@ impl Error {
         Self::Refused(Box::new(RefusalMessage::from_refusal(refusal)))
     }
 
+    /// A refusal that no domain rule names. `key` is its translation.
+    pub fn invalid(key: &'static str, field: Option<&'static str>) -> Self {
+        Self::Refused(Box::new(RefusalMessage {
+            kind: RefusalKind::Invalid,
+            key,
+            values: Vec::new(),
+            field,
+            rule: None,
+        }))
+    }
+
     /// Wraps all validation errors of a form.
     pub fn from_refusals<R: Refuse>(refusals: &[R]) -> Self {
         Self::Faults(refusals.iter().map(|refusal| RefusalMessage::from_refusal(refusal)).collect())

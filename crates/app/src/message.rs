@@ -43,6 +43,9 @@ pub const FOLLOW_UP_QUESTION: MessageTemplate<2> =
 /// The weekly SMS with news of the place where a household lives.
 pub const WEEKLY_SUMMARY: MessageTemplate<5> =
     MessageTemplate { name: "week", key: "week-message", parameters: ["place", "open", "became", "to", "stop"] };
+/// Tells somebody who follows a matter that it has moved on.
+pub const MATTER_PROGRESS: MessageTemplate<4> =
+    MessageTemplate { name: "matter", key: "follow-message", parameters: ["title", "state", "to", "stop"] };
 /// Announces an informal meeting (talk).
 pub const INFORMAL_MEETING_ANNOUNCED: MessageTemplate<5> =
     MessageTemplate { name: "talk.called", key: "talk-message", parameters: ["place", "when", "venue", "to", "stop"] };

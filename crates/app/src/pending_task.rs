@@ -53,8 +53,9 @@ pub fn format_responsible_body(wait: &ListedPendingTask, w: &Locale) -> String {
         return office.clone();
     }
     w.t(match (wait.kind, post) {
-        (PendingTaskKind::PointSettle | PendingTaskKind::MeetingKeep | PendingTaskKind::KitEnter, _)
-        | (_, StaffRole::Facilitator) => "work-who-keepers",
+        (PendingTaskKind::MeetingKeep | PendingTaskKind::KitEnter, _) | (_, StaffRole::Facilitator) => {
+            "work-who-keepers"
+        }
         (PendingTaskKind::ClaimDecide | PendingTaskKind::ClaimSettle, _) => "work-who-offices",
         (_, StaffRole::Committee) => "work-who-committee",
         (_, StaffRole::Supervision) => "work-who-supervision",

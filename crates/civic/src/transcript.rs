@@ -39,6 +39,11 @@ pub fn append_transcript(
     Ok(head + &heard)
 }
 
+/// The transcript within a stored text, without the speaker's own words.
+pub fn find_transcript(said: &str) -> Option<&str> {
+    Some(said.split_once(TRANSCRIPT_PREFIX)?.1)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -139,6 +139,7 @@ pub(super) fn generate_danger_reports(db: &Db, county: CountyId, seed: u64, when
         let form = AnswerForm { reply, adoption: Some(AdoptionDecision::Adopted), reason: "" };
         referral::answer_need_as_handler(uow, HandlingParty::Organisation(power.id), wire.id, &form)?
             .map_err(|faults| Error::from_refusals(&faults))?;
+        store::intake::danger::end_dangers_of_need(uow, wire.id)?;
 
         (uow.today, uow.now) = (when.today, when.now);
         submit_danger_report(

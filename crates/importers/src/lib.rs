@@ -8,6 +8,7 @@ pub mod dossier;
 pub mod ledger;
 pub mod places;
 pub mod roll;
+pub mod setup;
 
 #[expect(clippy::expect_used, reason = "the patterns are constants, and the tests use each of them")]
 fn compile_pattern(source: &str) -> regex::Regex {

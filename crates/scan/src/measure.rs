@@ -197,3 +197,22 @@ pub(crate) fn measure_signature_ink(view: RectifiedPhoto, field: Rect, shift: Po
     let quiet = quantile(pieces.iter().copied(), 0.3);
     (pieces.windows(5).map(|window| mean(window.iter().copied())).fold(quiet, f32::max) - quiet) / print
 }
+
+/// Whether a signature field holds a red thumbprint, which is too pale and too even to count as ink.
+pub(crate) fn has_thumbprint(view: RectifiedPhoto, field: Rect, shift: Point) -> bool {
+    // A print in the next row spills over the edge, but does not cover all three strips.
+    let measure_piece = |at: usize| {
+        let strip = |y: f32| Rect {
+            x: field.x + shift.0 + 3.0 * count_to_f32(at),
+            y: field.centre().1 + shift.1 + y,
+            width: 3.0,
+            height: 1.0,
+        };
+        measure_redness(view, strip(-3.0))
+            .min(measure_redness(view, strip(2.0)))
+            .min(measure_redness(view, strip(-0.5)))
+    };
+    let pieces: Vec<f32> = (0..floor_to_usize(field.width / 3.0)).map(measure_piece).collect();
+    let paper = quantile(pieces.iter().copied(), 0.3);
+    pieces.iter().any(|redness| redness - paper > 0.08)
+}

@@ -94,6 +94,7 @@ impl PhotographedSheet {
             first += own.len();
             let shift = spots.get(first - 1).map(|spot| spot.shift).unwrap_or_default();
             let signature = measure::measure_signature_ink(view, row.signature, shift, print);
+            let signature = if measure::has_thumbprint(view, row.signature, shift) { 1.0 } else { signature };
             rows.push(verdict::classify_sign_in_row(own, row.correction, signature));
         }
         let groups = layout

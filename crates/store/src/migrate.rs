@@ -143,6 +143,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     447 "0447_village_lists"
     448 "0448_signers_and_withheld_points"
     449 "0449_rebuild_pending_tasks"
+    450 "0450_progress_and_followers"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

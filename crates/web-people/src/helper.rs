@@ -140,7 +140,7 @@ fn switch_helped_resident(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext, ne
 }
 
 /// Runs `switch_helped_resident` in its own transaction, for when there is no new consent to record.
-async fn switch_without_new_consent(ctx: &RequestContext, next: Option<ResidentId>) -> Result<()> {
+pub(crate) async fn switch_without_new_consent(ctx: &RequestContext, next: Option<ResidentId>) -> Result<()> {
     let own = ctx.clone();
     ctx.write_transaction(None, UnauditedWriteReason::Session, move |uow| switch_helped_resident(uow, &own, next)).await
 }

@@ -7,6 +7,7 @@ pub mod organisation;
 pub mod place;
 pub mod practice_base;
 pub mod quiet_hours;
+mod relative;
 pub mod responsibility;
 mod roll;
 mod sign_in;
@@ -22,6 +23,7 @@ pub fn routes() -> Vec<Route> {
     let mut routes = place::routes();
     routes.extend(sign_in::routes());
     routes.extend(helper::routes());
+    routes.extend(relative::routes());
     routes.extend(visit_note::routes());
     routes.extend(notification::routes());
     routes.extend(quiet_hours::routes());

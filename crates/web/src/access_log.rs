@@ -50,6 +50,7 @@ pub const ALWAYS_LOGGED_ROUTES: &[(&str, AccessedDataKind)] = &[
     ("/objections/{id}", AccessedDataKind::Objection),
     ("/objections/{id}/voice", AccessedDataKind::Objection),
     ("/needs/{id}/note", AccessedDataKind::Need),
+    ("/needs/sort", AccessedDataKind::Need),
     ("/referrals/{id}", AccessedDataKind::Need),
     ("/referrals/{id}/photo", AccessedDataKind::Need),
     ("/referrals/{id}/voice", AccessedDataKind::Need),

@@ -5,7 +5,7 @@ use crate::parts::own_data::load_own_visible_rows;
 use crate::{PageLayout, RequestContext, pending_task};
 use app::Result;
 use app::agenda::{
-    DUE_SOON_DAYS, describe_pending_task, drop_redundant_pending_tasks, find_first_day, format_pending_task_line,
+    DUE_SOON_DAYS, describe_pending_task, drop_redundant_pending_tasks, find_first_day, format_task_sentence,
     is_dated_by_event,
 };
 use civic::id::PlaceId;
@@ -37,7 +37,7 @@ pub struct PendingTaskView {
     /// The URL of the task's page; empty if the user cannot open one.
     pub href: String,
     pub title: String,
-    /// The task's description: the step, the responsible party, and the date.
+    /// The task's sentence.
     pub text: String,
     /// Like `text` without the day, for a table that has a date column.
     pub undated: String,
@@ -65,8 +65,8 @@ impl PendingTaskView {
         Self {
             href: pending_task::href_for_user(one, ctx).unwrap_or_default(),
             title: app::pending_task::format_task_subject_title(one, &w),
-            text: describe_pending_task(one, &app::pending_task::format_task_step_label(one, &w), &w, today),
-            undated: format_pending_task_line(one, &app::pending_task::format_task_step_label(one, &w), None, &w),
+            text: describe_pending_task(one, &w, today),
+            undated: format_task_sentence(one, None, &w),
             deadline: !is_dated_by_event(one.kind),
             left,
             took_part: one.took_part,
@@ -120,6 +120,10 @@ pub fn load_place_pending_tasks(
     let resident = ctx.signed.as_deref().and_then(|signed| signed.resident.as_ref());
     let mut waits =
         store::wait::list_for_home_page(tx, place, resident.filter(|one| one.own).map(|one| one.id), ctx.today)?;
+    // The request to judge a promise has the id of the resident's need, and would reveal it.
+    crate::parts::sign_in_age::retain_rows_of_sign_in(tx, ctx, &mut waits, |one| {
+        (one.kind == PendingTaskKind::PromiseJudge).then_some(one.id)
+    })?;
     let private = |one: &ListedPendingTask| one.took_part && one.kind != PendingTaskKind::RosterTurn;
     if waits.iter().any(private) {
         let mut kinds = store::persons::distinct_data_kinds();

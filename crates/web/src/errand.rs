@@ -89,6 +89,10 @@ async fn run_on_behalf_of_resident(
     };
     ctx.signed =
         Some(Arc::new(SignedInUser { resident: Some(helped.resident.clone()), ..SignedInUser::clone(&signed) }));
+    // A relative holds no post, and uses the helper's form by the resident's own right to speak.
+    if action == Action::HelpRaise && given.names_relative() {
+        ctx = ctx.with_checked_action(Action::RaiseNeed);
+    }
     request.extensions_mut().insert(ctx.clone());
     if !writes {
         return Ok(handler(request, app).await);

@@ -108,6 +108,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::DiscloseGeneral | K::DiscloseFinance => format!("/disclosures/{of}/hang-out"),
         K::MonthClose | K::MonthCheck => format!("/month-ends/{of}"),
         K::ActivityReport => format!("/activities/{}", wait.id),
+        K::TaskDo => format!("/tasks/{}", wait.id),
         K::TermRenew => format!("/organisations/{of}/terms"),
         K::ResponsibilityFill => format!("/responsibilities/{of}"),
         K::ProgrammeClose => format!("/programmes/{of}/keep"),
@@ -129,15 +130,24 @@ pub fn href_for_user(wait: &ListedPendingTask, ctx: &RequestContext) -> Option<S
     let opens = reads_need
         || wait.audience == PendingTaskVisibility::Addressee
         || (can_user_act_on_task(wait, ctx) && !wait.took_part);
+    // A task's form is for the office that keeps the programme.
+    let opens = opens
+        && (wait.kind != PendingTaskKind::TaskDo
+            || ctx.principal().standings.iter().any(|one| one.post == civic::people::standing::StaffRole::County));
     task_form_href(wait).filter(|_| opens).or_else(|| public_href(wait))
 }
 
 /// The label of the button that leads to `href_for_user`. It names the act.
 pub fn button_label(wait: &ListedPendingTask, ctx: &RequestContext) -> String {
+    let only_waits = wait.kind == PendingTaskKind::PostingEnd && wait.due.is_some();
+    let acts = !wait.took_part && !only_waits && can_user_act_on_task(wait, ctx);
+    ctx.locale().t(if acts { find_verb_key(wait.kind) } else { "wait-go-see" })
+}
+
+/// The translation key of the act that a task asks for.
+pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
     use PendingTaskKind as K;
-    ctx.locale().t(match wait.kind {
-        _ if wait.took_part || !can_user_act_on_task(wait, ctx) => "wait-go-see",
-        K::PostingEnd if wait.due.is_some() => "wait-go-see",
+    match kind {
         K::PollVote => "wait-go-vote",
         K::ConversationJoin => "wait-go-say",
         K::PanelJoin | K::RosterTurn => "wait-go-join",
@@ -219,5 +229,5 @@ pub fn button_label(wait: &ListedPendingTask, ctx: &RequestContext) -> String {
         K::MeetingCome | K::ActivityCome | K::PostingObject | K::AccountObject | K::AnnouncementRead | K::Sweep => {
             "wait-go-see"
         }
-    })
+    }
 }

@@ -159,10 +159,10 @@ impl RequestContext {
         Ok(signed.resident.as_ref().ok_or(Error::Forbidden)?.id)
     }
 
-    /// The signed-in resident's phone number, for prefilling forms so that none asks for it again (requirement AF2).
+    /// The user's phone number, for prefilling forms so that none asks for it again (requirement AF2).
     /// Empty for a helper or an anonymous visitor.
     pub async fn own_phone(&self) -> Result<String> {
-        let Ok(Some(_)) = self.signed_in_resident_id() else { return Ok(String::new()) };
+        let Ok(_) = self.signed_in_resident_id() else { return Ok(String::new()) };
         let id = self.account()?;
         let account = self.app.db().read(self.county.id, move |tx| tx.get(id)).await?;
         Ok(account.phone.unwrap_or_default())
@@ -386,7 +386,8 @@ impl FromRequestParts<App> for RequestContext {
             .get::<Self>()
             .cloned()
             .ok_or_else(|| ErrorResponse(Error::Internal("no request context".to_owned())))?;
-        ctx.action = parts.extensions.get::<RouteDeclaredAction>().map(|d| d.0);
+        // The guard of helper mode may have chosen the action already.
+        ctx.action = ctx.action.or(parts.extensions.get::<RouteDeclaredAction>().map(|d| d.0));
         Ok(ctx)
     }
 }

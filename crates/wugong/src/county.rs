@@ -68,7 +68,9 @@ pub struct Create {
 pub fn create_county(settings: &Settings, create: &Create) -> Result<String, CommandFailure> {
     let code = normalise_division_code(&create.code);
     let host = create.host.as_deref().map(address::parse_host).transpose().map_err(CommandFailure::from_usage_error)?;
-    let rows = read_places(create, &code, &operator_locale()).map_err(CommandFailure::from_usage_error)?;
+    let w = operator_locale();
+    let refuse = |key: &str, name: &str| Err(CommandFailure::from_usage_error(anyhow!(w.t1(key, "name", name))));
+    let rows = read_places(create, &code, &w).map_err(CommandFailure::from_usage_error)?;
     let db = installation::open_database(settings)?;
     // A fresh database is migrated here without backup or confirmation; one in use is migrated only by `wugong
     // migrate`.
@@ -81,29 +83,19 @@ pub fn create_county(settings: &Settings, create: &Create) -> Result<String, Com
         store::migrate::migrate(&db, installation::now())?;
     }
     if let Some(known) = there.iter().find(|county| county.division_code == code) {
-        return Err(CommandFailure::from_usage_error(anyhow!("{} is there already", known.name)));
+        return refuse("county-create-exists", &known.name);
     }
     if !there.is_empty() && db.engine() == Engine::Sqlite {
-        return Err(CommandFailure::from_usage_error(anyhow!(
-            "a SQLite file holds one county; several need PostgreSQL"
-        )));
+        return refuse("county-create-sqlite", "");
     }
     if !there.is_empty() && create.host.is_none() {
-        return Err(CommandFailure::from_usage_error(anyhow!(
-            "several counties are told apart by host name: say which with --host"
-        )));
+        return refuse("county-create-needs-host", "");
     }
     if let Some(nameless) = there.iter().find(|county| county.host.is_none()) {
-        let known = &nameless.name;
-        return Err(CommandFailure::from_usage_error(anyhow!(
-            "{known} has no host name yet; set it first with `wugong county host`"
-        )));
+        return refuse("county-create-other-lacks-host", &nameless.name);
     }
     if let Some(other) = there.iter().find(|county| address::has_host(county, host.as_deref())) {
-        return Err(CommandFailure::from_usage_error(anyhow!(
-            "{} has that host name already; give another with --host",
-            other.name
-        )));
+        return refuse("county-create-host-taken", &other.name);
     }
     wait_for_county_cache_expiry(&there);
     let now = installation::now();
@@ -119,19 +111,10 @@ pub fn create_county(settings: &Settings, create: &Create) -> Result<String, Com
     let name = founding.county.name.clone();
     let token = insert_county_with_officer(&db, founding, create, now)?;
     store::refresh_planner_statistics(&db);
-    Ok(format!(
-        "{} is made, with {} places.\n\n\
-         Start it:            wugong serve, or with the package: systemctl start wugong\n\
-         First officer:       {} signs in as `{}`\n\
-         Sets a password at:  {}\n\n\
-         The link works once, for seven days. It opens the account of the county officer: hand it over yourself.\n\
-         The first page then proposes deadlines for answers, which the officer can change and adopt.\n",
-        name,
-        rows.len(),
-        create.officer,
-        create.login,
-        build_password_link_url(settings, host.as_deref(), &token)
-    ))
+    let made = w.t2("county-create-made", "name", name, "n", rows.len().to_string());
+    let link = build_password_link_url(settings, host.as_deref(), &token);
+    let steps = w.t3("county-create-steps", "officer", &create.officer, "login", &create.login, "link", link);
+    Ok(format!("{made}\n\n{steps}\n\n{}\n", w.t("county-create-next")))
 }
 
 /// Waits for running servers' county caches to expire. For a moment after the first county's host name is set, they
@@ -282,20 +265,17 @@ pub fn set_host(db: &Db, county: &County, host: &str) -> Result<String, CommandF
 fn read_places(create: &Create, code: &str, w: &Locale) -> anyhow::Result<Vec<PlaceImportRow>> {
     let today = CountyTimeZone::china().local_day_of(installation::now());
     let refused = |faults: &[RowError]| {
-        anyhow!("the file of places is not taken:\n{}", describe_row_errors(w, faults, &today).join("\n"))
+        anyhow!("{}\n{}", w.t("county-create-file-refused"), describe_row_errors(w, faults, &today).join("\n"))
     };
     let bytes = std::fs::read(&create.places)
-        .with_context(|| format!("the file {} cannot be read", create.places.display()))?;
+        .with_context(|| w.t1("county-create-file-unreadable", "name", create.places.display().to_string()))?;
     let book = table::Book::read(&bytes, table::Limits::OFFICE).map_err(|error| refused(&[error.into()]))?;
     let sheet = book
         .choose(create.sheet.as_deref(), PLACE_IMPORT_COLUMNS)
         .map_err(|error| anyhow!("{} (--sheet NAME)", refused(&[error.into()])))?;
     let hidden = !sheet.hidden_rows.is_empty() || !book.hidden_sheets.is_empty();
     if hidden && !create.accept_hidden {
-        bail!(
-            "{}\nNothing was made. To go on with this file, add --accept-hidden",
-            describe_hidden_and_skipped_parts(w, &book, sheet).join("\n")
-        );
+        bail!("{}\n{}", describe_hidden_and_skipped_parts(w, &book, sheet).join("\n"), w.t("county-create-hidden"));
     }
     let county = PlaceCode::parse(code).filter(|code| code.level() == PlaceLevel::County);
     let mut rows =

@@ -441,7 +441,8 @@ impl Worker {
             app::share::honour::expire_honours,
         ];
         let (mut done, mut failed) = (0, Ok(()));
-        let more: [Sweep; 3] = [
+        let more: [Sweep; 4] = [
+            app::lifecycle::matter::followers::queue_progress_messages,
             app::decide::talk::sweep::end_overdue_meetings_and_expire_files,
             app::week::send::queue_weekly_messages,
             app::pile::delete_expired_scanned_batches,

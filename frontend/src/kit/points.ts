@@ -30,6 +30,7 @@ export function points(desk: Desk): Draw {
   let addresses: string[] = [];
   const recorder = form.element.querySelector(".field button");
   const record = recorder?.textContent ?? "";
+  const kinds = Array.from(form.element.querySelectorAll<HTMLInputElement>("[name=kind]"));
 
   const edit = (said: Said | null): void => {
     if (said && !editing) typed = form.field("text").value;
@@ -37,11 +38,13 @@ export function points(desk: Desk): Draw {
     form.set({ text: said?.text ?? (editing ? typed : ""), by: said?.by ?? "", due: said?.due ?? "", voice: "", photo: "" });
     if (said) form.set({ matter: said.matter ?? "", motion: said.motion ?? "" });
     if (recorder) recorder.textContent = record;
+    for (const kind of kinds) kind.checked = kind.value === (said?.became ?? "");
     editing = said;
     byId("point-save").hidden = said !== null;
     byId("point-change").hidden = said === null;
     byId<HTMLDetailsElement>("point-more").open = said !== null;
     window.scrollTo(0, 0);
+    form.field("text").focus({ preventScroll: true });
   };
   byId("point-keep").onclick = () => edit(null);
 
@@ -52,10 +55,12 @@ export function points(desk: Desk): Draw {
     if (!editing && Array.from(room.points.values()).filter(({ struck }) => !struck).length >= POINTS_MAX) form.wrong("text", say("kit-say-full"));
     if (due.validity.badInput || !/^(20\d\d-\d\d-\d\d)?$/.test(due.value)) form.wrong("due", say("field-day"));
     else if (due.value && due.value < (room.pack.meeting.day ?? "")) form.wrong("due", say("kit-say-due-early"));
+    const kind = kinds.find(({ checked }) => checked)?.value ?? "";
     if (due.value && !by) form.wrong("by", say("point-due-needs-who"));
+    else if (kind === "promise") form.text("by", 40, true);
     const files = new Map<string, ArrayBuffer>();
     const attached = [...(await attach(desk, form, "voice", point, files)), ...(await attach(desk, form, "photo", point, files))];
-    const about = given({ by, due: due.value, matter: form.field("matter").value, motion: form.field("motion").value });
+    const about = given({ became: kind === "promise" ? "" : kind, by, due: due.value, matter: form.field("matter").value, motion: form.field("motion").value });
     if (form.fine && (await desk.jot([{ what: "point", point, text, ...about }, ...attached], files))) edit(null);
   });
 
@@ -73,6 +78,7 @@ export function points(desk: Desk): Draw {
   const row = (said: Said): HTMLElement => {
     const { number, struck, files, ...point } = said;
     const [text = "", ...more] = lines(said);
+    if (said.became) more.push(kinds.find(({ value }) => value === said.became)?.parentElement?.textContent ?? "");
     const photos = files.filter(({ kind }) => kind === "photo").length;
     if (said.text && photos < files.length) more.push(say("kit-say-voice"));
     if (photos > 0) more.push(say("kit-say-photos", { n: photos }));

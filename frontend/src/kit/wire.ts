@@ -80,6 +80,7 @@ export interface Point {
   motion?: string;
   by?: string;
   due?: string;
+  became?: string;
 }
 
 export interface Count {

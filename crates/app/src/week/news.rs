@@ -60,10 +60,13 @@ impl WeeklyNews {
                 let Some(day) = one.ended.filter(|day| *day >= from) else { continue };
                 let title =
                     moved.iter().find(|row| Some(row.matter.id) == one.matter).and_then(|row| row.matter.title.clone());
-                let promised = one.title();
+                let promised = w.t1("week-promised", "what", one.title().trim_end_matches(['。', '.']));
                 outcomes.push(WeeklyOutcomeItem {
                     day,
-                    title: w.join_list(&[&title.unwrap_or_default(), promised.trim_end_matches(['。', '.'])]),
+                    title: match title {
+                        Some(title) => w.t2("duty-about", "title", title, "sentence", promised),
+                        None => promised,
+                    },
                     state: w.enum_label(one.state),
                 });
                 told.extend(one.matter);
@@ -90,10 +93,8 @@ impl WeeklyNews {
 
     fn format_pending_task_lines(&self, w: &Locale, wanted: impl Fn(&ListedPendingTask) -> bool) -> Vec<String> {
         let line = |one: &ListedPendingTask| {
-            w.join_list(&[
-                &crate::pending_task::format_task_subject_title(one, w),
-                &describe_pending_task(one, &crate::pending_task::format_task_step_label(one, w), w, self.today),
-            ])
+            let title = crate::pending_task::format_task_subject_title(one, w);
+            w.t2("duty-about", "title", title, "sentence", describe_pending_task(one, w, self.today))
         };
         drop_redundant_pending_tasks(&self.waits, self.today).into_iter().filter(|one| wanted(one)).map(line).collect()
     }

@@ -96,3 +96,6 @@ leaflet-public = Read notices, and see where the village’s money goes. No sign
 leaflet-elder = If the type is too small, press this at the top right.
 leaflet-scan = Scan with WeChat. Nothing to install
 leaflet-free = Using it is your choice, and this site never takes money.
+help-close = Close
+help-more = Other questions
+list-files = Save as a table

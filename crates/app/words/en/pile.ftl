@@ -125,3 +125,5 @@ pile-remove-all = Delete all unconfirmed photos
 pile-print = Print the sheet
 pile-type = Enter by hand instead
 pile-kept = The county's own server reads the photos and does not keep them. Cut-outs are deleted when you confirm, or after { $days } days.
+pile-signers = { $n } rows have a signature or a thumbprint and no tick. You can settle them at once, and still change each before it is entered.
+pile-signers-came = All who signed came

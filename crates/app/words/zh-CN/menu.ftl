@@ -96,3 +96,6 @@ leaflet-public = 看通知，看村里的钱用在哪里。不用登录。
 leaflet-elder = 字太小，按右上角这三个字。
 leaflet-scan = 用微信扫一扫，不用装软件
 leaflet-free = 用不用随您，这个网站不收钱。
+help-close = 收起
+help-more = 别的问题
+list-files = 存成表格

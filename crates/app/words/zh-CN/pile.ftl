@@ -125,3 +125,5 @@ pile-remove-all = 把没确认的照片全部删掉
 pile-print = 去打印
 pile-type = 不拍照，手录
 pile-kept = 照片只在本县的服务器上认，整张照片不留。裁下来的小图确认后就删，不确认的过{ $days }天也删。
+pile-signers = 有{ $n }行签了名或按了手印，没有打勾。可以一次定下，记入以前还能一行一行改。
+pile-signers-came = 签了名的都算到了

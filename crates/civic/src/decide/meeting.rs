@@ -450,6 +450,7 @@ impl Waits for Meeting {
                 come.into_iter()
                     .chain(
                         duty(PendingTaskKind::MeetingKeep)
+                            .with_detail(&hour_and_venue)
                             .with_due_day(self.held_on)
                             .with_pending_since_day(self.held_on)
                             .into_vec_if(owed),

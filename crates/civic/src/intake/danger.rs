@@ -39,9 +39,9 @@ str_enum! {
         Other = "other",
     }
     pub enum DangerState = "danger-state" {
-        /// The danger report is unanswered, and its deadline is running.
+        /// The danger has not been removed. An answer stops its deadline, but leaves it open.
         Open = "open",
-        /// The report was answered, withdrawn or made a private case.
+        /// The danger was removed, or its report was withdrawn or made a private case.
         Ended = "ended",
         /// Staff found no danger, so the report continues as an ordinary need or fault.
         Lowered = "lowered",
@@ -75,6 +75,15 @@ impl HazardKind {
     }
 }
 
+/// How far the need or fault behind a danger has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TicketProgress {
+    Unanswered,
+    Answered,
+    /// Repaired, dismissed, withdrawn or made a private case.
+    Settled,
+}
+
 /// The deadline and escalation state of a dangerous need or fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Danger {
@@ -94,6 +103,7 @@ pub struct Danger {
     pub rung: GovernmentLevel,
     /// The time of the next escalation; `None` once it has reached the county or ended.
     pub climbs: Option<Timestamp>,
+    /// When the deadline stopped. In an open danger, the time of the answer.
     pub ended: Option<Timestamp>,
     /// The body that decided that this was not a danger.
     pub lowered_by: Option<HandlingParty>,
@@ -158,14 +168,15 @@ impl Danger {
         now.floor_to_multiple(MILLIS_PER_MINUTE).plus_millis(self.due.millis().saturating_sub(self.begun.millis()))
     }
 
-    /// Updates the danger after its need or fault changed. `waits` is true if the need or fault still lacks an answer,
-    /// and `office` is the responsible office. The deadline restarts if the resident reports that the problem is not
-    /// fixed.
-    pub fn sync_with_ticket(&self, waits: bool, office: Option<OrganisationId>, now: Timestamp) -> Self {
-        match (self.state, waits) {
-            (DangerState::Open, true) => Self { organisation: office, ..self.clone() },
-            (DangerState::Open, false) => self.end_with_state(DangerState::Ended, now),
-            (DangerState::Ended, true) => Self {
+    /// Updates the danger after its need or fault changed. `office` is the responsible office. The deadline restarts if the
+    /// resident reports that the problem is not fixed.
+    pub fn sync_with_ticket(&self, progress: TicketProgress, office: Option<OrganisationId>, now: Timestamp) -> Self {
+        match (self.state, progress, self.ended) {
+            (DangerState::Open, TicketProgress::Settled, _) => self.end_with_state(DangerState::Ended, now),
+            (DangerState::Open, TicketProgress::Answered, None) => self.end_with_state(DangerState::Open, now),
+            (DangerState::Open, TicketProgress::Answered, Some(_))
+            | (DangerState::Open, TicketProgress::Unanswered, None) => Self { organisation: office, ..self.clone() },
+            (DangerState::Open | DangerState::Ended, TicketProgress::Unanswered, _) => Self {
                 state: DangerState::Open,
                 begun: now.floor_to_multiple(MILLIS_PER_MINUTE),
                 due: self.next_deadline(now),
@@ -175,7 +186,7 @@ impl Danger {
                 ended: None,
                 ..self.clone()
             },
-            (DangerState::Ended, false) | (DangerState::Lowered, _) => self.clone(),
+            (DangerState::Ended | DangerState::Lowered, ..) => self.clone(),
         }
     }
 

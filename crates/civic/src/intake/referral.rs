@@ -4,7 +4,7 @@
 //! The last step says who is responsible. No step changes the deadline. See `docs/decisions/0260-routing.md`.
 
 use crate::decide::convocation::write_rule_audit_field;
-use crate::id::{InspectionId, MatterId, NeedId, OrganisationId, PlaceId, ReferralId};
+use crate::id::{FileId, InspectionId, MatterId, NeedId, OrganisationId, PlaceId, ReferralId};
 use crate::intake::complaint::GovernmentLevel;
 use crate::intake::need::{Need, NeedEntryPoint, NeedRefusal, NeedState};
 use crate::lifecycle::matter::Matter;
@@ -35,6 +35,9 @@ str_enum! {
         /// The ticket is overdue and was escalated to the next level of government.
         Climbed = "climbed",
         Answered = "answered",
+        Received = "received",
+        OnTheWay = "on_the_way",
+        Repaired = "repaired",
     }
 }
 
@@ -102,6 +105,8 @@ pub struct ReferralStep {
     /// The rule that caused the escalation.
     pub rule: Option<RuleRef>,
     pub reason: Option<String>,
+    /// A photo of the work, for the reporter and the handlers.
+    pub photo: Option<FileId>,
     /// Whether the matter was public when this step was taken. Only then may everybody read the step's reason.
     pub public: bool,
     pub day: Day,
@@ -117,6 +122,7 @@ refusals! {
         Dissolved => Invalid("refusal-referral-dissolved").field("office"),
         /// The routing history already has [`REFERRAL_STEPS_MAX`] steps.
         TooOften => Invalid("refusal-referral-too-often").field("office"),
+        TooManyNotes => Invalid("refusal-referral-too-many-notes").field("note"),
     } wraps {
         /// The reason is missing or too long.
         Text(TextFieldError),
@@ -204,6 +210,7 @@ impl Ticket {
             rung_until: self.last.as_ref().and_then(|last| last.rung_until),
             rule: None,
             reason: None,
+            photo: None,
             public: self.public,
             day,
         }
@@ -266,6 +273,24 @@ impl Ticket {
             rung_until: None,
             ..self.build_next_referral_step(id, ReferralStepKind::Answered, today)
         })
+    }
+
+    /// Notes how far `from` has come with the work. It changes no deadline.
+    pub fn record_progress(
+        &self,
+        id: ReferralId,
+        from: HandlingParty,
+        step: ReferralStepKind,
+        note: &str,
+        today: Day,
+    ) -> Result<ReferralStep, ReferralRefusal> {
+        let reason = text::parse_optional_multiline_text(note, REFERRAL_REASON_CHARS_MAX)
+            .map_err(TextFieldError::for_field("note"))?;
+        let next = ReferralStep { from, reason, ..self.build_next_referral_step(id, step, today) };
+        if next.nth > REFERRAL_STEPS_MAX && step != ReferralStepKind::Repaired {
+            return Err(ReferralRefusal::TooManyNotes);
+        }
+        Ok(next)
     }
 
     /// The level to escalate to next, if any. `seat` is the administrative level of the responsible body; a ticket held
@@ -351,6 +376,9 @@ impl Auditable for ReferralStep {
         sheet.write_optional_day("rung_until", self.rung_until);
         write_rule_audit_field(sheet, "rule", self.rule.as_ref());
         sheet.write_optional_text_digest("reason", self.reason.as_deref());
+        if let Some(photo) = self.photo {
+            sheet.write_text_digest("photo", &photo.to_string());
+        }
         sheet.write_bool("public", self.public);
         sheet.write_day("day", self.day);
     }

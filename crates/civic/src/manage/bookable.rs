@@ -144,8 +144,7 @@ impl HasPersonalData for BookableResource {
                 "booking.resident_id, purpose",
                 RetentionPeriod::AfterEnd(BOOKING_RETENTION_DAYS),
                 purpose,
-            )
-            .visible_to_any_sign_in(),
+            ),
             PersonalDataColumns::for_staff_accounts("booking.helper_id", "which helper entered a booking"),
         ]
     }

@@ -144,6 +144,11 @@ impl Consent {
         Ok(Self { errand: Some(errand), lasting, ..self })
     }
 
+    /// Whether the resident chose this helper on the site. Staff can note only spoken and signed consents.
+    pub fn names_relative(&self) -> bool {
+        self.errand.is_some() && self.way == ConsentMethod::Site
+    }
+
     pub fn is_valid_at(&self, at: Timestamp) -> bool {
         let in_time = match self.errand {
             Some(_) => self.lasting || at < self.given.plus_seconds(SINGLE_TASK_CONSENT_VALID_SECONDS),

@@ -11,7 +11,7 @@ pub const SINGLE_TASK_CONSENT_VALID_SECONDS: i64 = 3_600;
 str_enum! {
     /// What a resident asks a helper to do.
     pub enum DelegatedTask = "errand" {
-        /// Sign up for or leave a roster shift, or make or cancel a booking.
+        /// Raise a need, object, ask a question or report a fault.
         Speak = "speak",
         /// Take or leave a turn on a roster, or a booking.
         Turn = "turn",

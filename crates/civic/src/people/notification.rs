@@ -48,6 +48,8 @@ str_enum! {
         QuestionnaireRefused = "questionnaire_refused",
         /// A consent that lasts until withdrawn was recorded.
         Consent = "consent",
+        /// A relative was named as helper.
+        Relative = "relative",
         /// A sign-in card was issued.
         Card = "card",
         /// Somebody signed in or acted with the card of a resident who has a phone.

@@ -24,6 +24,8 @@ str_enum! {
         DigestPhone = "digest_phone",
         /// The phone number at which a household receives the weekly message.
         Subscription = "subscription",
+        /// The matters that somebody follows by text message.
+        Follower = "follower",
         /// The informal meetings that a resident called.
         TalkHost = "talk_host",
         /// Sign-in cards.

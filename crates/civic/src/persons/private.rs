@@ -88,6 +88,14 @@ pub fn non_entity_personal_data_columns() -> Vec<PersonalDataColumns> {
         .shown_as_description_only()
         .with_erasure_policy(ErasurePolicy::OnRequest),
         PersonalDataColumns::new(
+            PersonalDataKind::Follower,
+            "matter_follower.account_id, phone",
+            RetentionPeriod::Closed,
+            "to send a matter's progress; it goes earlier on request, or when the matter ends",
+        )
+        .shown_as_description_only()
+        .with_erasure_policy(ErasurePolicy::WithAccount),
+        PersonalDataColumns::new(
             PersonalDataKind::DigestPhone,
             "digest_phone.account_id",
             RetentionPeriod::Closed,

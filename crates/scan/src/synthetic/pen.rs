@@ -37,6 +37,7 @@ pub struct SimulatedHandwriting {
     pub(super) rows: Vec<(usize, usize, PenMarkKind)>,
     pub(super) answers: Vec<(usize, usize, PenMarkKind)>,
     pub(super) signatures: Vec<usize>,
+    thumbprints: Vec<usize>,
     hand: u64,
     /// Whether the writer is careless: marks miss the middle of the box, and the pen varies more.
     pub(super) careless: bool,
@@ -52,6 +53,11 @@ impl SimulatedHandwriting {
     /// Signs a row.
     pub fn sign_row(mut self, row: usize) -> Self {
         self.signatures.push(row);
+        self
+    }
+
+    pub fn sign_row_with_thumb(mut self, row: usize) -> Self {
+        self.thumbprints.push(row);
         self
     }
 
@@ -73,6 +79,9 @@ impl SimulatedHandwriting {
             self.answers.iter().filter_map(|&(group, at, mark)| Some((layout.groups.get(group)?.boxes.get(at)?, mark)));
         for (square, mark) in rows.chain(answers) {
             draw_mark(page, square, mark, self.careless, dice);
+        }
+        for (x, y) in self.thumbprints.iter().filter_map(|row| Some(layout.rows.get(*row)?.signature.centre())) {
+            draw_mark(page, &Rect::new(x - 2.0, y - 2.0, 4.0, 4.0), PenMarkKind::RedPrint, false, dice);
         }
         for (index, row) in layout.rows.iter().enumerate().filter(|(index, _)| self.signatures.contains(index)) {
             let pencil = self

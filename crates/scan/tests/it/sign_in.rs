@@ -131,3 +131,15 @@ fn a_page_from_another_renderer_is_read_as_a_scan_and_as_a_photo() {
         [SignInRowReading::Empty, SignInRowReading::Marked(0)]
     );
 }
+
+#[test]
+fn a_thumbprint_signs_its_row_and_not_the_next() {
+    let (layout, code) = (ScannablePageLayout::sign_in_page(30), SheetQrCode::new("S1").unwrap());
+    let filled = (0..30).step_by(3).fold(SimulatedHandwriting::default(), |filled, row| {
+        filled.mark_row(row, 0, PenMarkKind::Tick).sign_row_with_thumb(row)
+    });
+    let sheet = scan::find_sheet(&synthetic::simulate_photo(&layout, &code, &filled, 1)).unwrap();
+    let wanted: Vec<_> =
+        (0..30).map(|row| if row % 3 == 0 { SignInRowReading::Marked(0) } else { SignInRowReading::Empty }).collect();
+    assert_eq!(sheet.read_rows_and_checkboxes(&layout).unwrap().rows, wanted);
+}

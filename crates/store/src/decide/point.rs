@@ -103,3 +103,15 @@ pub fn list_withheld_raised_before(tx: &mut Tx<'_>, before: Timestamp) -> Result
         args![before],
     )
 }
+
+/// Gives a recorded point the public words of the need that it became, so that nobody transcribes it twice.
+pub fn fill_text_from_need(uow: &mut crate::UnitOfWork<'_, '_>, need: &civic::intake::need::Need) -> Result<()> {
+    let Some(text) = need.public_text.as_ref().filter(|_| need.audio.is_some()) else { return Ok(()) };
+    let point: Option<DiscussionPoint> = uow.tx.fetch_optional(
+        sql!(DiscussionPoint, "SELECT {} FROM point WHERE county_id = $1 AND need_id = $2 LIMIT 1"),
+        args![need.id],
+    )?;
+    let Some(point) = point.filter(|point| point.text.is_empty()) else { return Ok(()) };
+    let text = text.chars().take(civic::decide::point::POINT_TEXT_CHARS_MAX).collect();
+    uow.update(&DiscussionPoint { text, ..point }, civic::record::AuditVerb::Change).map(drop)
+}

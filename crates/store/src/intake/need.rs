@@ -445,3 +445,15 @@ pub fn detach_open_complaints(uow: &mut UnitOfWork<'_, '_>, resident: ResidentId
     }
     Ok(())
 }
+
+/// The needs that wait for a village committee's triage, earliest deadline first.
+pub fn list_untriaged(tx: &mut Tx<'_>, village: PlaceId, rows_max: u32) -> Result<Vec<Need>> {
+    tx.fetch_all(
+        sql!(
+            Need,
+            "SELECT {n} FROM wait w CROSS JOIN need n WHERE w.county_id = $1 AND w.village_id = $2 AND w.post IS NOT NULL
+                 AND w.kind = 'need_sort' AND n.county_id = $1 AND n.id = w.noun_id ORDER BY w.due_on, w.kind, w.noun_id LIMIT $3"
+        ),
+        args![village, rows_max],
+    )
+}

@@ -47,7 +47,8 @@ pub struct TaskListQuery {
     pub posts: Vec<StaffRole>,
     pub only_mine: bool,
     pub today: Day,
-    pub kind: Option<PendingTaskKind>,
+    /// Empty for all kinds.
+    pub kinds: Vec<PendingTaskKind>,
     /// Search text for the title or public number; empty matches all.
     pub said: String,
     pub tab: TaskListTab,
@@ -162,7 +163,7 @@ impl TaskListQuery {
             first.as_str().max(start),
             last,
             near,
-            self.kind.map(StrEnum::as_str).unwrap_or_default(),
+            format!(",{},", join_values(&self.kinds)),
             &self.said,
             civic::text::to_half_width(&self.said).to_uppercase(),
             whose,

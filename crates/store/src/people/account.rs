@@ -34,6 +34,7 @@ impl Entity for Account {
             super::quiet_hours::delete(tx, self.id)?;
         }
         if self.closed.is_some() {
+            super::follower::delete_by_account(tx, self.id)?;
             crate::wait::digest::delete_phone(tx, self.id)?;
         }
         entity::update(tx, self)

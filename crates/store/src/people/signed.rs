@@ -1,5 +1,6 @@
 //! The signed-in user of a session, loaded once per request in one transaction.
 
+use super::sign_in_age::SignInMethodLinkedSince;
 use super::{account, consent, factor_rule, session, standing, term};
 use crate::{Error, FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::{AccountId, PlaceId, ResidentId};
@@ -10,6 +11,7 @@ use civic::people::place::PlaceCode;
 use civic::people::sign_in::Session;
 use civic::people::standing::{AccessDecision, Action, Appointment, Principal, StaffRole, Visibility, decide_access};
 use civic::time::{Day, Timestamp};
+use std::sync::OnceLock;
 
 /// The identity and permissions of the signed-in user.
 #[derive(Clone, Debug)]
@@ -33,6 +35,8 @@ pub struct SignedInUser {
     pub owes_factor: bool,
     /// Where the user helps a resident, or else works, or else lives. The menu opens this place's lists.
     pub own_place: PlaceCode,
+    /// The cache of `SignInMethodLinkedSince::load`.
+    pub sign_in_age: OnceLock<(ResidentId, SignInMethodLinkedSince)>,
 }
 
 impl SignedInUser {
@@ -86,7 +90,7 @@ fn load_own_resident(
 }
 
 /// Loads the helped resident if a consent is valid and the helper's appointment covers the resident's place. The
-/// helper's authority ends with either the consent or the appointment.
+/// helper's authority ends with either the consent or the appointment. A relative needs no appointment.
 fn load_helped_resident(
     tx: &mut Tx<'_>,
     (helper, standings): (AccountId, &[Appointment]),
@@ -100,7 +104,8 @@ fn load_helped_resident(
     let helper = Principal { signed_in: true, standings: standings.to_vec(), ..Principal::default() };
     let reaches =
         matches!(decide_access(&helper, Action::HelpRaise, &home, Visibility::Draft, today), AccessDecision::Yes(_));
-    Ok((reaches && !consents.is_empty())
+    consents.retain(|one| reaches || one.names_relative());
+    Ok((!consents.is_empty())
         .then_some(HelpedResident { resident: ActingResident { id, name, home, own: false }, consents }))
 }
 
@@ -173,5 +178,6 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
         standings,
         organisation,
         owes_factor,
+        sign_in_age: OnceLock::new(),
     }))
 }

@@ -58,7 +58,7 @@ pub fn claim_weekly_digest(tx: &mut Tx<'_>, account: AccountId, today: Day) -> R
             posts: vec![one.post],
             only_mine: true,
             today,
-            kind: None,
+            kinds: Vec::new(),
             said: String::new(),
             tab: TaskListTab::Over,
             sort: TaskListSortOrder::Due,

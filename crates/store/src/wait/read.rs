@@ -31,7 +31,7 @@ pub struct ListedPendingTask {
     pub amount: Option<Fen>,
     pub urgent: bool,
     pub barred: Option<AccountId>,
-    /// The name of the office currently responsible for a need or a fault report.
+    /// Who does the work, where a referral, a promise or a resolution names somebody.
     pub office: Option<String>,
     /// The public number of the task's matter, or of the matter that it was merged into.
     pub number: Option<String>,

@@ -32,7 +32,11 @@ macro_rules! listed {
         concat!(
             "SELECT w.noun_id, w.kind, w.audience, w.post, w.page_id, NULLIF(w.due_on, '9999-12-31'), w.since_on, w.title, w.about, w.amount_fen,
                 w.urgent, w.barred_id,
-                CASE WHEN w.noun IN ('need', 'inspection') THEN (SELECT g.name FROM organisation g WHERE g.county_id = $1 AND g.id = w.whom_id) END,
+                CASE WHEN w.noun IN ('need', 'inspection') THEN (SELECT g.name FROM organisation g WHERE g.county_id = $1 AND g.id = w.whom_id)
+                    WHEN w.kind = 'promise_keep' THEN (SELECT p.who_acts FROM promise p WHERE p.county_id = $1 AND p.id = w.noun_id)
+                    WHEN w.kind = 'point_settle' THEN (SELECT p.taken_by FROM point p WHERE p.county_id = $1 AND p.id = w.noun_id)
+                    WHEN w.kind IN ('matter_build', 'project_begin', 'project_finish', 'milestone_reach') THEN (SELECT p.who_acts FROM promise p
+                        WHERE p.county_id = $1 AND p.matter_id = w.matter_id AND p.source = 'resolution' AND p.ended_on IS NULL ORDER BY p.id DESC LIMIT 1) END,
                 COALESCE(v.number, m.number), COALESCE(v.title, m.title),
                 l.name, l.code, l.id, l.village_id, l.township_id, l.root_id, ",
             $more, " FROM (", $rows, ") w
@@ -175,7 +179,7 @@ macro_rules! duties {
         concat!(
             " FROM wait w WHERE ", $scope, " AND", current!(), "AND w.due_on >= $7 AND w.due_on <= $8
             AND CASE WHEN COALESCE($4, w.place_id) IN (w.place_id, w.village_id, w.township_id) AND (w.due_on <= $9 OR w.due_on = '9999-12-31' OR w.urgent)
-            AND CAST($10 AS TEXT) IN ('', w.kind) AND", may_know!(), "
+            AND (CAST($10 AS TEXT) = ',,' OR REPLACE($10, ',' || w.kind || ',', '') <> $10) AND", may_know!(), "
             AND (CAST($11 AS TEXT) = '' OR REPLACE(w.title, $11, '') <> w.title
                 OR EXISTS (SELECT 1 FROM matter a JOIN matter b ON b.county_id = $1 AND b.id = COALESCE(a.merged_into, a.id)
                     WHERE a.county_id = $1 AND a.id = w.matter_id AND (REPLACE(b.title, $11, '') <> b.title OR REPLACE(b.number, $12, '') <> b.number)))

@@ -61,6 +61,10 @@ struct BillPage {
     notes: Vec<(String, String)>,
     sign: Option<SignForm>,
     edition: usize,
+    /// Whether the user can approve with the form that notes the agreements.
+    approves_with_agreements: bool,
+    /// The form for a new bill with this one's purpose and payee.
+    copy_href: Option<String>,
     /// Why the current user cannot give the next signature.
     barred: Option<String>,
     bodies: Vec<(String, String)>,
@@ -171,6 +175,9 @@ pub(super) async fn render_bill_page(
         sign: role
             .map(sign_route_and_button_key)
             .map(|(step, key)| SignForm { step, button: lacking.is_none().then(|| w.t(key)) }),
+        approves_with_agreements: role == Some(SignerRole::Approver) && !names_resolution,
+        copy_href: (writes && !one.says.personal && one.paid.is_some())
+            .then(|| format!("{}/new?like={}", bill_list_url(book.id), one.id)),
         edition: one.revision_number(),
         barred: barred.or(lacking).map(|refusal| w.refusal_message(&refusal, &today)),
         bodies: one

@@ -112,7 +112,13 @@ pub(super) async fn record_reviewer_agreements(
         let review = bill::load_requirements(uow.tx, &step.rules, &old, uow.today)?.review;
         let bodies: Vec<ReviewingBody> = typed.all_values("body").filter_map(ReviewingBody::parse).collect();
         let said = (bodies.as_slice(), Day::parse(typed.value("day")), typed.value("minutes"));
-        Ok(uow.update(&old.record_reviewing_body_consents(&review, said, step.by).refuse()?, AuditVerb::Change)?)
+        let agreed =
+            uow.update(&old.record_reviewing_body_consents(&review, said, step.by).refuse()?, AuditVerb::Change)?;
+        if !typed.has_value("step", "approve") {
+            return Ok(agreed);
+        }
+        old.check_unchanged_since_viewed(typed.value("edition").parse().ok()).refuse()?;
+        Ok(bill::sign_bill(uow, &step.rules, step.id, SignerRole::Approver)??)
     })
     .await
 }

@@ -152,7 +152,13 @@ pub(super) async fn show_new_bill_form(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_cashbook(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
+    let mut f = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
+    if let Some(like) = civic::id::BillId::parse(asked.value("like")) {
+        let earlier = ctx.read_transaction(move |tx| Ok(tx.get(like)?)).await?;
+        if earlier.cashbook == loaded.book.id && !earlier.says.personal {
+            f = f.with_value("purpose", earlier.says.purpose).with_value("payee", earlier.says.payee);
+        }
+    }
     build_form_page(&ctx, &loaded, parse_bill_target(&asked)?, None, f).await?.render_ok()
 }
 

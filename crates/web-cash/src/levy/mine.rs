@@ -86,7 +86,11 @@ async fn build_own_page(
     let (opens, loaded, papers): (bool, LevyWithMatterAndPlace, HouseholdLevyData) = ctx
         .read_transaction(move |tx| {
             let loaded = load_levy_with_matter_and_place(tx, id)?;
-            let papers = HouseholdLevyData::load(tx, &loaded.levy, household)?;
+            let mut papers = HouseholdLevyData::load(tx, &loaded.levy, household)?;
+            // A request on paper has a photo, and was entered by staff.
+            web::parts::sign_in_age::retain_rows_of_sign_in(tx, &own, &mut papers.reliefs, |one| {
+                one.photo.is_none().then(|| one.id.uuid())
+            })?;
             Ok((may_open_signature(tx, &own, &papers.due, who)?, loaded, papers))
         })
         .await?;

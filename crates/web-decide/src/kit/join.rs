@@ -202,7 +202,9 @@ pub(super) async fn save_merged_meeting(
         .iter()
         .filter(|one| one.chosen.is_none() && before.loaded.has_pending_offline_events())
     {
-        f.add_error(&one.key, w.t("field-choose"));
+        // The answer about a clock reorders the events, which can raise other questions.
+        let set_clock = f.pairs().iter().any(|(name, _)| name.starts_with("clock-"));
+        f.add_error(&one.key, w.t(if set_clock { "kit-join-after-clock" } else { "field-choose" }));
     }
     let mut texts = BTreeMap::new();
     for one in &before.doubted {

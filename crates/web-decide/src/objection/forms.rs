@@ -23,6 +23,7 @@ use civic::token::StrEnum;
 use store::lifecycle::matter;
 use store::people::resident;
 use store::{UnitOfWork, limit};
+use web::parts::named_staff::ask_about_named_staff;
 use web::parts::{transcript, voice_note};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, write_unless_duplicate_text};
 
@@ -113,11 +114,12 @@ pub(super) async fn submit_objection<T: ObjectionTargetId>(
     } else {
         f.parse_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w)
     };
+    let drops_name = ask_about_named_staff(&ctx, &mut f, "text", &hung.line).await?;
     let resident = ctx.signed.as_deref().and_then(|s| s.resident.clone());
     let (channel, resident): (ObjectionChannel, Option<ResidentId>) = match resident {
         Some(resident) => {
             let named = match f.value("who") {
-                "named" => true,
+                "named" => !drops_name,
                 "unnamed" => false,
                 _ => {
                     f.add_error("who", w.t("field-choose"));

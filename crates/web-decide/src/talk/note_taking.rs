@@ -3,9 +3,10 @@
 use super::context::LISTED_CHILD_PLACES_MAX;
 use super::load::{self, InformalMeetingData};
 use super::media::DiscussionPointMedia;
-use super::pass_on::{self, convert_discussion_point};
+use super::pass_on;
 use super::timeline::format_point_owner_and_due_day;
 use app::decide::talk::commands::{self, DiscussionPointInput};
+use app::decide::talk::conversion::convert_discussion_point;
 use app::decide::talk::timeline::point_text_or_placeholder;
 use app::{Locale, Result};
 use askama::Template;

@@ -6,7 +6,8 @@ use super::load::{self, InformalMeetingData};
 use super::note_taking::{
     DiscussionPointListItem, build_conversion_buttons, parse_point_fields, url_after_saving_point,
 };
-use super::pass_on::{self, convert_discussion_point};
+use super::pass_on;
+use app::decide::talk::conversion::convert_discussion_point;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;

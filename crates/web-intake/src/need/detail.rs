@@ -3,6 +3,7 @@
 use super::filing;
 use super::look_alikes::{SimilarMatterSearch, SimilarMatterView};
 use super::slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view, describe_deadline_rule};
+use super::suggestions::{suggest_public_text, suggest_title};
 use crate::complaint::hand_over;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
 use crate::need::matter_kind_options;
@@ -213,6 +214,7 @@ struct NeedPage {
     danger: String,
     idea: String,
     marks: Option<String>,
+    progress_href: Option<String>,
     /// Link to the page for referring the need to an office.
     refer: Option<String>,
     offices: Vec<(String, String)>,
@@ -272,17 +274,6 @@ fn build_detail_rows(loaded: &NeedData, w: &Locale, today: Day) -> Vec<(String, 
     facts
 }
 
-/// The first clause of the resident's words that names a trouble. A title is public, so a clause that speaks of a person or
-/// has a number, such as a house's, is passed over.
-fn suggest_title(words: &str) -> &str {
-    let is_fit = |clause: &&str| {
-        (5..=20).contains(&clause.chars().count())
-            && clause.contains(|c| "不没无缺坏堵漏断淹塌裂臭脏停破烂积".contains(c))
-            && !clause.contains(|c: char| c.is_numeric() || "我俺你他她家".contains(c))
-    };
-    words.split(['，', '。', '；', '：', '！', '？', ',', '\n']).map(str::trim).find(is_fit).unwrap_or_default()
-}
-
 fn build_need_page(
     ctx: &RequestContext,
     loaded: &NeedData,
@@ -298,7 +289,8 @@ fn build_need_page(
         FormState::empty(&ctx.app)
             .with_value("day", today.to_string())
             .with_value("kind", MatterKind::Works.as_str())
-            .with_value("title", suggest_title(need.what.as_deref().unwrap_or_default()))
+            .with_value("title", suggest_title(need))
+            .with_value("public_text", suggest_public_text(need))
     };
     let fresh = || match loaded.trail.proposed_office() {
         Some(office) => fresh()
@@ -326,6 +318,8 @@ fn build_need_page(
     let village = find_village(line).map(|p| p.code.to_string());
     let presets = line.first().map(|place| place.name.clone()).into_iter().chain([w.enum_label(MatterKind::Works)]);
     let presets: Vec<String> = presets.chain(own.categories.iter().map(|category| w.enum_label(*category))).collect();
+    let trail = loaded.trail.clone();
+    let trail = if handles { trail.with_photo_path(format!("/referrals/{}/photo", need.id)) } else { trail };
     Ok(Page(NeedPage {
         presets: if shown.is_none() {
             w.join_list(&presets.iter().map(String::as_str).collect::<Vec<_>>())
@@ -367,7 +361,8 @@ fn build_need_page(
         merge: part(NeedFormKind::Merge, can_merge(own)),
         reply: part(
             NeedFormKind::Reply,
-            loaded.danger.is_danger_open() || matches!(need.state, NeedState::Sorted | NeedState::Merged),
+            (loaded.danger.is_danger_open() && need.is_open())
+                || matches!(need.state, NeedState::Sorted | NeedState::Merged),
         ),
         asks_adoption: !private,
         together: loaded.together,
@@ -385,10 +380,12 @@ fn build_need_page(
         prints: need.handed.is_some(),
         ways: hand_over::list_hand_over_options(&w),
         places: filing::build_place_options(ctx, &loaded.places, line),
-        trail: loaded.trail.render_html(&w, today)?,
+        trail: trail.render_html(&w, today)?,
         danger: loaded.danger.render_html(ctx)?,
         idea: String::new(),
-        marks: (handles && need.is_open() && !private).then(|| format!("/referrals/{}#danger", need.id)),
+        progress_href: (handles && loaded.danger.is_danger_open()).then(|| format!("/referrals/{}", need.id)),
+        marks: (handles && (need.is_open() || loaded.danger.is_danger_open()) && !private)
+            .then(|| format!("/referrals/{}#danger", need.id)),
         refer: (handles && need.is_open() && !private && !loaded.offices.is_empty())
             .then(|| format!("/referrals/{}", need.id)),
         offices: std::iter::once((String::new(), w.t("referral-sort-table"))).chain(offices).collect(),

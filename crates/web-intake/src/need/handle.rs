@@ -5,7 +5,6 @@ use super::filing;
 use super::look_alikes::find_matter_following_merge;
 use crate::complaint::hand_over;
 use crate::complaint::pass;
-use app::error::RefusalMessage as Refused;
 use app::intake::need::{check_handler_is_not_named, refusals_to_error};
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
@@ -23,7 +22,7 @@ use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{Category, Matter, merge_matters as merged};
 use civic::people::standing::{Action, Visibility};
 use civic::record::AuditVerb;
-use civic::refusal::{RefusalKind, Refuse};
+use civic::refusal::Refuse;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::intake::referral::{TicketId, forward_ticket, load_ticket, merge_and_transfer_referral};
@@ -99,7 +98,11 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
         let form = TriageForm {
             sorting,
             title: typed.value("title"),
-            public_text: typed.value("public_text"),
+            public_text: typed.value(if typed.value("public_text").trim().is_empty() {
+                "title"
+            } else {
+                "public_text"
+            }),
             categories: &categories,
             pressing: &pressing,
             owner,
@@ -109,6 +112,7 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
         let (need, own) = sorted(&need, &own, &form, number, uow.today).map_err(|faults| refusals_to_error(&faults))?;
         uow.update(&own, AuditVerb::Sort)?;
         uow.update(&need, AuditVerb::Sort)?;
+        store::decide::point::fill_text_from_need(uow, &need)?;
         if let Some(office) = &office
             && load_ticket(uow.tx, TicketId::Need(id))?.organisation() != Some(office.id)
         {
@@ -119,7 +123,7 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
         }
         // An answer would end the referral that this form has just made.
         if office.is_some() {
-            return Err(build_field_error("reply", "needs-reply-referred"));
+            return Err(Error::invalid("needs-reply-referred", Some("reply")));
         }
         save_answer(uow, &app, id, &typed, due)?;
         Ok(format!("/needs/{id}?done=answered"))
@@ -226,12 +230,24 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
     let number = match typed.map(PublicNumber::parse) {
         Some(Ok(number)) => number,
         Some(Err(refusal)) => {
-            return show_form_errors(&ctx, id, NeedFormKind::Merge, &fields, build_field_error("into", refusal.key()))
-                .await;
+            return show_form_errors(
+                &ctx,
+                id,
+                NeedFormKind::Merge,
+                &fields,
+                Error::invalid(refusal.key(), Some("into")),
+            )
+            .await;
         }
         None => {
-            return show_form_errors(&ctx, id, NeedFormKind::Merge, &fields, build_field_error("into", "field-choose"))
-                .await;
+            return show_form_errors(
+                &ctx,
+                id,
+                NeedFormKind::Merge,
+                &fields,
+                Error::invalid("field-choose", Some("into")),
+            )
+            .await;
         }
     };
     let (own, rules) = (ctx.clone(), ctx.app.rules(ctx.county.id).await?);
@@ -239,7 +255,7 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
         let need = need::get_excluding_complaints(uow.tx, id)?;
         check_handler_is_not_named(uow, &need)?;
         let into = find_matter_following_merge(uow.tx, &number)?
-            .ok_or_else(|| build_field_error("into", "need-number-unknown"))?;
+            .ok_or_else(|| Error::invalid("need-number-unknown", Some("into")))?;
         // A handler of one village may not merge into another village's matter.
         let there = place::ancestor_ids(uow.tx, into.place)?;
         if !own.is_allowed(Action::HandleNeeds, &there) {
@@ -255,11 +271,6 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
         }
         done => done,
     }
-}
-
-fn build_field_error(field: &'static str, key: &'static str) -> Error {
-    let answer = Refused { kind: RefusalKind::Invalid, key, values: Vec::new(), field: Some(field), rule: None };
-    Error::Refused(Box::new(answer))
 }
 
 /// Saves the form's answer, and a promise if it names a day.

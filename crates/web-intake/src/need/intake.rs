@@ -4,7 +4,6 @@ use super::context::{NeedPlaceContext, load_need_context};
 use super::form::build_form_page;
 use super::look_alikes::{SimilarMatterSearch, SimilarMatterView, find_matter_following_merge};
 use super::opinion::NeedFormVariant;
-use super::prompts::StaffNames;
 use super::raiser::NeedReporter;
 use app::{Error, Locale, OrRefuse, Result};
 use axum::response::Response;
@@ -20,8 +19,7 @@ use civic::intake::referral::TicketId;
 use civic::lifecycle::code::{PublicNumber, ReceiptCode};
 use civic::lifecycle::matter::{self as matter_law, Category, Matter};
 use civic::people::consent::{Consent, ConsentInput, ConsentKind, ConsentMethod, give_consent, require_helper_consent};
-use civic::people::place::find_village;
-use civic::people::place::{PlaceCode, PlaceLevel};
+use civic::people::place::PlaceCode;
 use civic::people::resident::extract_surname;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::point::GeoPoint;
@@ -33,8 +31,8 @@ use store::files::FileKind;
 use store::intake::danger;
 use store::intake::need;
 use store::people::consent;
-use store::people::standing;
 use store::{Tx, UnitOfWork, limit};
+use web::parts::named_staff::StaffNames;
 use web::parts::need::{PROCEDURE_FEEDBACK_FORM_VALUE, is_village_or_hamlet_code};
 use web::parts::voice_note::{self, StoredVoiceNote};
 use web::{FormState, RequestContext, StoredPhoto, save_photos, write_unless_duplicate_text};
@@ -185,6 +183,10 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
     let raiser = NeedReporter::from_request(&ctx, help)?;
     let (w, today) = (ctx.locale(), ctx.today);
     let mut f = fields.clone();
+    // Only staff receive needs on paper, so a relative cannot date one back.
+    if post.is_none() {
+        f = f.with_replaced_value("via", SubmissionChannel::Site.as_str()).with_replaced_value("raised", "");
+    }
     if fields.value("for") != raiser.resident_id_field_value() {
         f.add_error("what", w.t1("need-for-changed", "name", raiser.name().unwrap_or_default()));
     } else if !help && raiser.helper_account_id().is_some() {
@@ -262,13 +264,7 @@ async fn load_need_submission_data(
         };
         let alikes = if same.is_some() { Vec::new() } else { reported.find_matches(tx, &line)? };
         let alikes = alikes.iter().filter_map(|m| m.number.as_ref()).map(ToString::to_string).collect();
-        let mut staff = StaffNames::default();
-        if let Some(village) = find_village(&line) {
-            staff.village = standing::list_village_staff_names(tx, village.id, today)?;
-        }
-        if let Some(township) = line.iter().find(|place| place.kind.level() == PlaceLevel::Township) {
-            staff.township = standing::list_staff_names_at(tx, township.id, today)?;
-        }
+        let staff = StaffNames::load(tx, &line, today)?;
         Ok(NeedSubmissionData { standing, same, alikes, staff })
     })
     .await

@@ -1,6 +1,7 @@
 //! Needs (residents' problem reports and requests): anybody can report one and follow it with a receipt code, and the
 //! committee handles it.
 
+mod batch;
 mod context;
 mod delivery;
 mod detail;
@@ -15,6 +16,7 @@ mod place_picker;
 mod prompts;
 mod raiser;
 mod slip;
+mod suggestions;
 mod work;
 
 use app::Locale;
@@ -34,6 +36,8 @@ pub fn routes() -> Vec<Route> {
         Route::post("/need/help", Action::HelpRaise, intake::submit_need_as_helper).with_file_uploads(),
         Route::post("/needs/alike", Action::ReadPublic, look_alikes::suggest_similar_matters),
         Route::get("/needs", Action::ReadNeeds, MenuEntry::Needs, work::list_needs),
+        Route::get("/needs/sort", Action::HandleNeeds, MenuEntry::Needs, batch::show_batch_form),
+        Route::post("/needs/sort", Action::HandleNeeds, batch::triage_needs),
         Route::get("/needs/answers", Action::ReadNeeds, MenuEntry::Needs, delivery::list_undelivered_answers),
         Route::get("/needs/answers/print", Action::ReadNeeds, MenuEntry::Needs, delivery::print_delivery_list),
         Route::post("/needs/answers", Action::HandleNeeds, delivery::record_deliveries),

@@ -82,7 +82,10 @@ pub(super) async fn show_place_picker(
     let above: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     let open = |place: &Place| {
         let path: Vec<PlaceId> = [place.id].into_iter().chain(above.iter().copied()).collect();
-        !help || !is_village_or_hamlet_code(&place.code) || ctx.is_allowed(Action::HelpRaise, &path)
+        !help
+            || ctx.principal().standings.is_empty()
+            || !is_village_or_hamlet_code(&place.code)
+            || ctx.is_allowed(Action::HelpRaise, &path)
     };
     let page = PlacePickerPage {
         title: w.t(choose_form_title_key(raiser, kind)),

@@ -1,39 +1,13 @@
 //! Questions that a need's own words raise: whether it is about the village's staff, and whether it is a danger. Each
 //! stops the form once. A sender who cannot be asked, such as the outbox or an older client, gets the safest answer.
 
-use app::intake::need::{find_danger_words, find_named_post, find_named_township_post, respell_names};
+use app::intake::need::find_danger_words;
 use civic::intake::answer::ReplyChannel;
 use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::{NameDisclosure, SubmissionChannel};
 use civic::token::StrEnum;
+use web::parts::named_staff::StaffNames;
 use web::{FormState, RequestContext};
-
-/// The names of those who work for the need's village and for its township.
-#[derive(Default)]
-pub(super) struct StaffNames {
-    pub(super) village: Vec<String>,
-    pub(super) township: Vec<String>,
-}
-
-impl StaffNames {
-    /// Returns the post or holder that `text` names, and the lowest office that they cannot read at.
-    fn find_named_post(&self, text: &str) -> Option<(String, GovernmentLevel)> {
-        // The length is refused later. Until then it must not make the search slow.
-        let text: String = text.chars().take(civic::intake::need::NEED_TEXT_MAX).collect();
-        let text = respell_names(&text, &[self.village.as_slice(), &self.township].concat());
-        // A full name wins over a surname or a given name, which a colleague may share.
-        let in_full = self
-            .township
-            .iter()
-            .find(|name| name.chars().count() > 1 && text.contains(name.as_str()) && !self.village.contains(name));
-        let village = find_named_post(&text, &self.village);
-        let is_villager = village.as_ref().is_some_and(|post| self.village.contains(post));
-        let township = in_full
-            .cloned()
-            .or_else(|| find_named_township_post(&text, if is_villager { &[] } else { &self.township }));
-        township.map(|post| (post, GovernmentLevel::County)).or(village.map(|post| (post, GovernmentLevel::Township)))
-    }
-}
 
 /// Adds the open questions to the form as errors, or fills in the safest answers.
 pub(super) fn ask_about_staff_and_danger(ctx: &RequestContext, mut f: FormState, staff: &StaffNames) -> FormState {

@@ -81,7 +81,8 @@ async fn find_need_by_receipt_code(
                 receipt_only: is_code_access_denied(tx, &own, &need)?,
                 media_allowed: (need.photo.is_some() || need.point.is_some())
                     && need::find_media_consent(tx, need.id)?.is_some(),
-                trail: ReferralHistory::load_for_need(tx, &need, &living)?,
+                trail: ReferralHistory::load_for_need(tx, &need, &living)?
+                    .with_photo_path(format!("/s/{}/photo", code.to_digit_string())),
                 need,
                 living,
                 built,

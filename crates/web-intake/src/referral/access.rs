@@ -55,11 +55,13 @@ pub(super) struct AuthorisedTicket {
     pub(super) offices: Vec<Organisation>,
     pub(super) party: HandlingParty,
     pub(super) post: Option<StaffRole>,
+    /// Whether the user may note progress. For a danger this outlasts the answer.
+    pub(super) reports_progress: bool,
     /// HTML of the map that shows the report's location.
     pub(super) map: String,
 }
 
-fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<TicketDetails> {
+pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<TicketDetails> {
     match about {
         TicketId::Need(id) => {
             let need = tx.get(id)?;
@@ -132,15 +134,17 @@ pub(super) async fn load_authorised_ticket(ctx: &RequestContext, id: &str) -> Re
         (None, Some(StaffRole::County)) => HandlingParty::Desk(GovernmentLevel::County),
         (None, _) => HandlingParty::COMMITTEE,
     };
-    let acts = ticket.can_be_handled_by(party);
+    let is_responsible = party.organisation().is_none_or(|own| ticket.organisation() == Some(own));
+    let acts = ticket.can_be_handled_by(party) || (is_responsible && thing.danger.is_danger_open());
+    thing.trail = thing.trail.with_photo_path(format!("/referrals/{id}/photo"));
     ctx.set_access_log_subjects(thing.opened.filter(|_| acts));
     if !acts {
         thing.report = OriginalResidentReport::default();
-        if ticket.last.as_ref().is_none_or(|last| last.from != party) {
+        if party != HandlingParty::COMMITTEE && ticket.last.as_ref().is_none_or(|last| last.from != party) {
             thing.trail = thing.trail.without_private_reasons();
             thing.answer = thing.answer.filter(|_| thing.page.is_some());
         }
     }
     let map = web::map::figure::render_small_map(ctx, thing.report.point).await?;
-    Ok(AuthorisedTicket { about, ticket, thing, line, offices, party, post, map })
+    Ok(AuthorisedTicket { about, ticket, thing, line, offices, party, post, map, reports_progress: acts })
 }

@@ -29,7 +29,7 @@ pub(super) const FAULT_ANSWER_STATES: [InspectionState; 3] =
 
 /// Runs the referral action `step`. The responsible body is checked inside the transaction, because another body may
 /// have acted since the page was loaded.
-async fn run_referral_step<F>(
+pub(super) async fn run_referral_step<F>(
     ctx: &RequestContext,
     held: &AuthorisedTicket,
     mut f: FormState,
@@ -40,12 +40,15 @@ where
     F: Fn(&mut UnitOfWork<'_, '_>) -> Result<()> + Send + 'static,
 {
     let (about, party) = (held.about, held.party);
-    let acts = held.ticket.can_be_handled_by(party);
+    let outlasts_answer = matches!(done, "progress" | "lowered") && held.reports_progress;
+    let acts = held.ticket.can_be_handled_by(party) || outlasts_answer;
     if acts && !f.is_valid() {
         return build_referral_page(ctx, held, f)?.render_unprocessable();
     }
     let written = idempotent_write(ctx, held.post, &f, move |uow| {
-        let ticket = referral::load_ticket(uow.tx, about)?;
+        let mut ticket = referral::load_ticket(uow.tx, about)?;
+        ticket.open |=
+            outlasts_answer && danger::find_by_need_or_fault(uow.tx, about.uuid())?.is_some_and(|one| one.is_open());
         if !ticket.open {
             return Err(Error::refused(&ReferralRefusal::Closed));
         }

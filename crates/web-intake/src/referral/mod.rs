@@ -3,6 +3,7 @@
 mod access;
 mod forms;
 mod page;
+mod progress;
 
 use civic::people::standing::Action;
 use web::{MenuEntry, Route};
@@ -16,5 +17,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/referrals/{id}/answer", Action::StepIn, forms::submit_answer).with_file_uploads(),
         Route::post("/referrals/{id}/hand-on", Action::StepIn, forms::submit_forwarding),
         Route::post("/referrals/{id}/danger", Action::StepIn, forms::set_ticket_hazard),
+        Route::post("/referrals/{id}/progress", Action::StepIn, progress::submit_progress).with_file_uploads(),
+        Route::get("/s/{code}/photo", Action::ReadPublic, MenuEntry::Needs, progress::download_photo_by_receipt_code),
     ]
 }

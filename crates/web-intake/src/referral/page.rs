@@ -40,6 +40,7 @@ pub(super) struct ReferralPage {
     hazards: Vec<(String, String)>,
     open: bool,
     acts: bool,
+    reports_progress: bool,
     /// URL of the committee's own page for answering.
     own_page: Option<String>,
     fault: bool,
@@ -85,6 +86,9 @@ pub(super) fn build_referral_page(
         acts: ticket.can_be_handled_by(held.party),
         own_page: (held.party == HandlingParty::COMMITTEE)
             .then(|| if fault { format!("/faults/{id}") } else { format!("/needs/{id}") }),
+        // The committee sorts and answers an ordinary need on its own page.
+        reports_progress: held.reports_progress
+            && (held.party != HandlingParty::COMMITTEE || thing.danger.is_danger_open()),
         fault,
         published: ticket.public,
         outcomes: if fault {
@@ -104,13 +108,16 @@ pub(super) fn build_referral_page(
 pub(super) async fn show_referral(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let held = load_authorised_ticket(&ctx, &id).await?;
     let mut page = build_referral_page(&ctx, &held, FormState::empty(&ctx.app))?;
-    let done = ["answered", "handed", "marked", "lowered"].into_iter().find(|word| asked.has_value("done", word));
+    let done =
+        ["answered", "handed", "marked", "lowered", "progress"].into_iter().find(|word| asked.has_value("done", word));
     page.0.note = done.map(|word| ctx.locale().t(&format!("referral-done-{word}")));
     page.render_ok()
 }
 
 pub(super) async fn download_photo(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
-    let photo = load_authorised_ticket(&ctx, &id).await?.thing.report.photo;
+    let thing = load_authorised_ticket(&ctx, &id).await?.thing;
+    let photo =
+        if asked.value("step").is_empty() { thing.report.photo } else { thing.trail.find_photo(asked.value("step")) };
     serve_private_photo(&ctx, photo, &asked).await
 }
 

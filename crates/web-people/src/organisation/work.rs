@@ -46,6 +46,7 @@ struct TaskView {
     href: Option<String>,
     title: String,
     what: String,
+    button: String,
     details: String,
     due: String,
     over: bool,
@@ -55,11 +56,11 @@ struct TaskView {
 fn build_task_view(one: &ListedPendingTask, ctx: &RequestContext) -> TaskView {
     let w = ctx.locale();
     let href = match one.kind {
-        PendingTaskKind::TaskDo => Some(format!("/tasks/{}", one.id)),
-        PendingTaskKind::ActivityReport => Some(format!("/activities/{}", one.id)),
-        PendingTaskKind::PromiseKeep => Some(format!("/promises/{}/done", one.of)),
         PendingTaskKind::TermRenew => Some("/mine".to_owned()),
-        PendingTaskKind::InspectionDue
+        PendingTaskKind::TaskDo
+        | PendingTaskKind::ActivityReport
+        | PendingTaskKind::PromiseKeep
+        | PendingTaskKind::InspectionDue
         | PendingTaskKind::WorkOrderDo
         | PendingTaskKind::MilestoneReach
         | PendingTaskKind::MilestoneCheck => pending_task::task_form_href(one),
@@ -72,6 +73,11 @@ fn build_task_view(one: &ListedPendingTask, ctx: &RequestContext) -> TaskView {
     let title = one.title.clone().unwrap_or_else(|| app::pending_task::format_task_subject_title(one, &w));
     let details = [Some(one.place_name.as_str()), one.about.as_deref(), one.number.as_deref()];
     TaskView {
+        button: w.t(if one.kind == PendingTaskKind::TermRenew {
+            "wait-go-see"
+        } else {
+            pending_task::find_verb_key(one.kind)
+        }),
         href,
         title,
         what: if one.kind == PendingTaskKind::TermRenew {
@@ -121,18 +127,24 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
     let (loaded, _) = load_own_organisation(&ctx).await?;
     let (id, account, today, after) = (loaded.noun.id, ctx.account()?, ctx.today, parse_cursor(asked.value("after")));
     let read = ctx.read_transaction(move |tx| {
-        Ok(store::wait::list_by_organisation(tx, (id, account), today, after, TASKS_PER_PAGE + 1)?)
+        let dangers = store::intake::danger::list_open_by_place_or_office(tx, id.uuid(), None, TASKS_PER_PAGE)?;
+        Ok((store::wait::list_by_organisation(tx, (id, account), today, after, TASKS_PER_PAGE + 1)?, dangers))
     });
-    let mut lines = read.await?;
+    let (mut lines, dangers) = read.await?;
     let goes_on = truncate_to_page(&mut lines, TASKS_PER_PAGE);
     let (answers_for, more) = responsibility::list_organisation_responsibilities(&ctx, id, None).await?;
     let page = OrganisationTaskListPage {
-        dangers: web::parts::danger::list::render_danger_banner(&ctx, &[]).await?,
+        dangers: web::parts::danger::list::render_danger_rows(&ctx, &[], None, TASKS_PER_PAGE).await?,
         saved: asked.has_value("saved", "1"),
         id: id.to_string(),
         first: after.map(|_| WORK_LIST_PATH.to_owned()),
         next: lines.last().filter(|_| goes_on).map(|last| format!("{WORK_LIST_PATH}?after={}", format_cursor(last))),
-        lines: lines.iter().map(|one| build_task_view(one, &ctx)).collect(),
+        // A danger stands above the rows, and not among them again.
+        lines: lines
+            .iter()
+            .filter(|one| dangers.iter().all(|open| open.danger.subject.uuid() != one.id))
+            .map(|one| build_task_view(one, &ctx))
+            .collect(),
         answers_for,
         more,
         contact: loaded.noun.contact.clone().unwrap_or_else(|| ctx.locale().t("office-phone-none")),

@@ -1,7 +1,7 @@
 //! Adding, renaming and ending child places. A village manages its hamlets, and the county manages places with an
 //! official code.
 
-use super::{import, list_ancestors_allowing_action};
+use super::{hamlet_import, import, list_ancestors_allowing_action};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -23,6 +23,8 @@ pub fn routes() -> Vec<Route> {
         Route::get("/places/import", Action::ArrangePlaces, MenuEntry::Places, import::show_import_form),
         Route::post("/places/import", Action::ArrangePlaces, import::preview_import).with_table_upload(),
         Route::post("/places/import/take", Action::ArrangePlaces, import::apply_import).with_table_upload(),
+        Route::get("/places/hamlets", Action::ArrangePlaces, MenuEntry::Places, hamlet_import::show_import_form),
+        Route::post("/places/hamlets", Action::ArrangePlaces, hamlet_import::import_hamlets).with_table_upload(),
         Route::post("/places/{place}/name", Action::ArrangePlaces, rename_place),
         Route::post("/places/{place}/end", Action::ArrangePlaces, end_place),
     ]

@@ -206,6 +206,14 @@ async fn build_register_page(ctx: &RequestContext, f: FormState) -> Result<Regis
     };
     let mut options = vec![(String::new(), ctx.locale().t("choose"))];
     options.extend(villages.iter().map(|v| (v.id.to_string(), format!("{}{}", above(v.parent), v.name))));
+    // The village of the home page that the person came from.
+    let visited = villages
+        .iter()
+        .find(|village| ctx.cookie("place").is_some_and(|code| code.starts_with(&village.code.to_string())));
+    let f = match visited.filter(|_| f.value("village").is_empty() && f.is_valid()) {
+        Some(village) => f.with_replaced_value("village", village.id.to_string()),
+        None => f,
+    };
     Ok(RegisterPage { v: PageLayout::new(ctx), f, villages: options })
 }
 

@@ -2,6 +2,7 @@
 //! committee, and managing staff accounts.
 
 mod account;
+mod import;
 mod links;
 
 use crate::place::list_ancestors_allowing_action;
@@ -47,6 +48,8 @@ pub fn routes() -> Vec<Route> {
         Route::get("/standings", Action::GrantStanding, MenuEntry::Appointments, list_appointments),
         Route::post("/standings", Action::GrantStanding, create_appointment),
         Route::post("/standings/change", Action::GrantStanding, replace_committee),
+        Route::get("/standings/import", Action::GrantStanding, MenuEntry::Appointments, import::show_import_form),
+        Route::post("/standings/import", Action::GrantStanding, import::import_staff).with_table_upload(),
         Route::get("/standings/links", Action::GrantStanding, MenuEntry::Appointments, links::show_password_links_form),
         Route::post("/standings/links", Action::GrantStanding, links::print_password_links),
         Route::post("/standings/{standing}/end", Action::GrantStanding, end_appointment),

@@ -65,7 +65,7 @@ fn load_shift_and_booking_views(
         text: if one.until < today {
             w.t1("roster-worked-mine", "day", w.format_day(&one.from, &today))
         } else if one.holds {
-            w.t1("mine-turn", "day", w.format_day(&one.from, &today))
+            w.t1("mine-turn", "day", app::agenda::format_days(one.from, one.until, &w, today))
         } else {
             w.t1("mine-turn-off", "day", w.format_day(&one.from, &today))
         },

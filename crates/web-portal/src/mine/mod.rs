@@ -55,6 +55,7 @@ struct PersonalPage {
     posts: Vec<AppointmentView>,
     things: lists::PersonalPageLists,
     told: Vec<String>,
+    followed: Vec<web::ListItemLinkView>,
     /// Votes in which an organiser asks to replace the user's ballot with a paper one.
     asking: Vec<(civic::id::PollId, String)>,
 }
@@ -124,6 +125,7 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
         name: signed
             .resident
             .as_ref()
+            .or(signed.helped.as_ref().map(|helped| &helped.resident))
             .and_then(|r| r.name.clone())
             .or_else(|| account.name.clone())
             .unwrap_or_else(|| w.t("nav-mine")),
@@ -149,6 +151,7 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
             .chain(term)
             .collect(),
         things,
+        followed: crate::lifecycle::matter::follow::list_followed_matters(&ctx).await?,
         told: told.iter().map(|one| web::parts::notification::format_notification(&w, one)).collect(),
         asking,
         v: PageLayout::new(&ctx),

@@ -103,6 +103,9 @@ impl SubmissionRelatedData {
             let due = need.due.as_ref().map(|due| due.day);
             return self.format_pending_status(about, need.is_reopened(), &w.t("mine-need-waits"), due);
         }
+        if self.find_danger_report(about).is_some() {
+            return w.t("danger-not-removed");
+        }
         let matter = self
             .matters
             .iter()
@@ -112,10 +115,10 @@ impl SubmissionRelatedData {
             .filter(|(_, plan, _)| *plan > DecisionStageState::Answered)
             .map(|(_, plan, stages)| app::lifecycle::matter::format_state_label(*plan, *stages, w));
         match self.promises.iter().find(|one| one.1 == need.id).map(|one| &one.0) {
-            Some(one) if one.is_open() => w.join_list(&[
-                &further.unwrap_or_else(|| w.t("mine-promised")),
-                &self.format_deadline(one.last_on_time_day()),
-            ]),
+            // The day is the promise's. Beside the matter's state it would read as the end of the works.
+            Some(one) if one.is_open() => further.unwrap_or_else(|| {
+                w.join_list(&[&w.t("mine-promised"), &self.format_deadline(one.last_on_time_day())])
+            }),
             Some(one) => w.join_list(&[&w.enum_label(one.state), &further.unwrap_or_default()]),
             None => self.follow_up_label(about).or(further).unwrap_or_else(|| {
                 // Others may see this list, so the answer to a private case is shown only on its receipt (slip) page.

@@ -20,6 +20,21 @@ fn is_unanswered_item(spot: &ScannedField) -> bool {
     spot.doubt.as_ref().is_some_and(|(key, _)| key == super::upload::UNANSWERED_ITEM_KEY)
 }
 
+fn is_signed_without_tick(spot: &ScannedField) -> bool {
+    spot.mark.is_none() && spot.doubt.as_ref().is_some_and(|(key, _)| key == "pile-why-signed-only")
+}
+
+/// Marks every row that has a signature and no tick as present. Each page still shows its rows before it is entered.
+fn mark_signers_present(tx: &mut Tx<'_>, about: Uuid, photos: Vec<ScannedSheetPhoto>) -> Result<()> {
+    for mut photo in photos {
+        for spot in photo.reading.spots.iter_mut().filter(|spot| is_signed_without_tick(spot)) {
+            (spot.mark, spot.by_hand) = (Some(TickBoxMark::Ticked), true);
+        }
+        pile::update_scan_result(tx, about, photo.id, &photo.reading)?;
+    }
+    Ok(())
+}
+
 /// Returns the translation key for a mark on a sign-in row.
 pub(super) const fn row_mark_translation_key(mark: Option<TickBoxMark>) -> &'static str {
     match mark {
@@ -71,6 +86,8 @@ struct UncertainMarkPage {
     /// Form value and label of each answer.
     answers: Vec<(&'static str, String)>,
     undo: Option<String>,
+    /// How many open rows of a sign-in sheet have a signature and no tick.
+    signers: usize,
 }
 
 /// Renders the uncertain mark named in the URL, or else the next unreviewed one.
@@ -117,6 +134,10 @@ pub(super) async fn render_uncertain_mark(
         boxes: pictures.and_then(|one| jpeg_data_url(&one.boxes)),
         signature: pictures.and_then(|one| jpeg_data_url(&one.signature)),
         undo: find_mark_to_undo(&photos, asked).filter(|_| spot.mark.is_none()),
+        signers: doubts
+            .iter()
+            .filter(|spot| matches!(target.kind, ScanBatchKind::SignIn(_)) && is_signed_without_tick(spot))
+            .count(),
         here: target.here.clone(),
         name,
         cut,
@@ -177,8 +198,14 @@ pub(super) async fn submit_scan_review_action(
 ) -> Result<Response> {
     let target = load_scan_batch_target(&ctx, &ids).await?;
     let (about, rows, here, sent) = (target.about, target.kind.allowed_row_marks(), target.here.clone(), f.clone());
+    // On a levy's sheet a signature does not say which opinion is meant.
+    let all_came = f.has_value("signers", "came") && matches!(target.kind, ScanBatchKind::SignIn(_));
     let written = ctx.write_transaction(None, UnauditedWriteReason::Pile, move |uow| {
         let photos = pile::list_pending_photos(uow.tx, about)?;
+        if all_came {
+            mark_signers_present(uow.tx, about, photos)?;
+            return Ok(redirect_see_other(&format!("{here}?ask=next")));
+        }
         let named = |field: &str| photos.iter().find(|photo| sent.has_value(field, &photo.id.to_string()));
         if let Some(photo) = named("keep") {
             pile::update_scan_result(

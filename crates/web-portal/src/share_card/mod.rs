@@ -147,11 +147,7 @@ impl ShareCardData {
                 today,
             )];
             if let Some(chance) = store::wait::list_by_matter(tx, id, today)?.iter().find(|wait| wait.post.is_none()) {
-                lines.push(w.t1(
-                    "week-loud-line",
-                    "text",
-                    describe_pending_task(chance, &app::pending_task::format_task_step_label(chance, &w), &w, today),
-                ));
+                lines.push(w.t1("week-loud-line", "text", describe_pending_task(chance, &w, today)));
             }
             let (line, pair) =
                 (place::ancestors(tx, one.place)?, load_photo_pairs(tx, std::slice::from_ref(&one))?.pop());

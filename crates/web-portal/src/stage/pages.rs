@@ -1,6 +1,8 @@
-//! The page that lists a stage's entry conditions (its gate), with the forms to waive them and open the stage.
+//! A stage's tab: what happened in it, its entry conditions, and the forms to waive them and open the stage.
 
 use super::timeline::{entry_conditions_href, state_css_class};
+use crate::lifecycle::matter::stage_tabs::{StageView, build_stage_views, describe_decision};
+use app::lifecycle::matter::timeline::load_matter_page_data;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -24,6 +26,7 @@ use store::lifecycle::matter;
 use store::people::place;
 use store::{Tx, stage as waivers};
 use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web_intake::matter_status::describe_matter_state;
 use web_intake::need::matter_kind_options;
 
 pub fn routes() -> Vec<Route> {
@@ -66,7 +69,7 @@ async fn load_authorised_stage_entry(
 ) -> Result<(StageEntryData, Stage, Option<StaffRole>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::NotFound)?;
     let stage = Stage::parse(stage)
-        .filter(|stage| Stage::STAGES_WITH_ENTRY_CONDITIONS.contains(stage))
+        .filter(|stage| Stage::STAGES_WITH_ENTRY_CONDITIONS.contains(stage) || ctx.route.ends_with("{stage}"))
         .ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_stage_entry_data(tx, &number)).await?;
     let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
@@ -91,6 +94,9 @@ struct StageEntryConditionsPage {
     name: String,
     state: &'static str,
     state_words: String,
+    stages: Vec<StageView>,
+    /// What was decided, or how the running stage stands.
+    lead: Option<String>,
     conditions: Vec<EntryConditionView>,
     /// The missing conditions, as options of the waiver form.
     waivable: Vec<(String, String)>,
@@ -139,6 +145,11 @@ fn build_action_links(
             href.filter(|href| missing && ctx.is_allowed(action, &path) && ctx.is_link_target_active(href))
                 .map(|href| (href, w.t(key))),
         );
+    }
+    let lacks_project =
+        own.kind == MatterKind::Works && loaded.progress.projects.is_empty() && !loaded.resolutions.is_empty();
+    if lacks_project && ctx.is_allowed(Action::PlanProject, &path) && ctx.is_link_target_active(&at("project")) {
+        ways.push((at("project"), w.t("project-make")));
     }
     ways
 }
@@ -193,7 +204,18 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
     let changed = |to: MatterKind| loaded.matter.change_kind(to, by, &loaded.resolutions, &loaded.progress.projects);
     let mut kinds = matter_kind_options(&w);
     kinds.retain(|(word, _)| changes && MatterKind::parse(word).is_some_and(|to| changed(to).is_ok()));
+    let Ok(history) = load_matter_page_data(&ctx.app, ctx.county.id, &number).await? else {
+        // The matter's own page leads on to the one that it was merged into.
+        return Ok(web::redirect_see_other(&format!("/m/{number}")));
+    };
     let page = StageEntryConditionsPage {
+        stages: build_stage_views(ctx, &history, Some(stage)).await?,
+        lead: match stage {
+            Stage::Decide => describe_decision(&history, &w),
+            _ => (loaded.matter.stages.current_stage() == Some(stage)).then(|| {
+                describe_matter_state(&history.matter, &history.built, &history.after.promises, &w, ctx.today)
+            }),
+        },
         kind: w.t1("kind-is", "kind", w.enum_label(kind)),
         ends: kind.ending_conditions(stage).unwrap_or_default().iter().map(|one| w.enum_label(*one)).collect(),
         kinds,

@@ -116,6 +116,7 @@ pub(super) async fn unsubscribe(ctx: RequestContext, mut f: FormState) -> Result
             return Err(Error::TooMany);
         }
         subscription::unsubscribe_phone(tx, &phone)?;
+        store::people::follower::delete_by_phone(tx, &phone)?;
         Ok("/stop?done=1".to_owned())
     })
     .await

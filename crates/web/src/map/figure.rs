@@ -163,6 +163,8 @@ struct SmallMap {
     svg: String,
     label: String,
     caption: String,
+    /// Staff drive to the spot by its coordinates. Residents know the place.
+    shows_caption: bool,
     credit: String,
 }
 
@@ -189,6 +191,7 @@ pub async fn render_small_map(ctx: &RequestContext, at: Option<GeoPoint>) -> Res
             "app",
             unproject_point(ChineseMapOffset::Gcj02.apply_offset(project_point(at))).to_string(),
         ),
+        shows_caption: !ctx.principal().standings.is_empty() || ctx.acting_organisation().is_some(),
         credit: base.attribution(),
     };
     Ok(small.render()?)

@@ -94,9 +94,11 @@ impl MenuEntry {
                 ("/p/{code}/map", "map-link", Action::ReadPublic),
                 ("/ideas?at={code}", "idea-of-matter", Action::ReadPublic),
             ],
-            Self::Needs => {
-                &[("/heard", "heard-link", Action::ReadWork), ("/look-up", "nav-look-up", Action::ReadPublic)]
-            }
+            Self::Needs => &[
+                ("/needs/sort", "needs-batch-title", Action::HandleNeeds),
+                ("/heard", "heard-link", Action::ReadWork),
+                ("/look-up", "nav-look-up", Action::ReadPublic),
+            ],
             Self::Notices => &[
                 ("/p/{code}/week", "week-link", Action::ReadPublic),
                 ("/p/{code}/loud", "loud-today", Action::ReadPublic),
@@ -107,7 +109,13 @@ impl MenuEntry {
                 ("/duty-phones", "noun-duty_phone", Action::StepIn),
                 ("/places/phone", "office-phone", Action::ArrangePlaces),
             ],
-            Self::Places => &[("/rules", "nav-overlays", Action::ActivateRules)],
+            Self::Appointments => &[("/standings/import", "staff-import", Action::GrantStanding)],
+            Self::Operator => &[("/partners", "partners-title", Action::KeepPartners)],
+            Self::Places => &[
+                ("/layers", "layers-title", Action::KeepLayers),
+                ("/places/hamlets", "hamlet-import", Action::ArrangePlaces),
+                ("/rules", "nav-overlays", Action::ActivateRules),
+            ],
             Self::Help => &[("/p/{code}/leaflet", "leaflet-title", Action::ReadPublic)],
             _ => &[],
         }

@@ -5,4 +5,5 @@ mod section;
 mod view;
 
 pub use entry::MenuEntry;
+pub use section::MenuSection;
 pub use view::Menu;

@@ -75,8 +75,12 @@ impl Menu {
         self.staff_sections.is_some()
     }
 
-    pub const fn body_class(&self) -> &'static str {
-        if self.is_for_staff() { "framed staff" } else { "framed" }
+    pub fn body_class(&self) -> String {
+        format!(
+            "framed{}{}",
+            if self.is_for_staff() { " staff" } else { "" },
+            if self.url_without_help().is_some() { " with-help" } else { "" }
+        )
     }
 
     pub fn is_at(&self, entry: MenuEntry) -> bool {
@@ -197,6 +201,34 @@ impl Menu {
     pub(crate) fn build_help_href(&self) -> String {
         let task = crate::manual::find_task_for_page(&self.ctx.route, self.ctx.menu_entry, self.is_for_staff());
         format!("{}?at={}", task.map_or_else(|| "/help".to_owned(), crate::manual::ManualPage::href), self.place)
+    }
+
+    /// `None` unless the URL asks for the help panel.
+    fn url_without_help(&self) -> Option<&str> {
+        self.ctx.here.strip_suffix("help")?.strip_suffix(['?', '&'])
+    }
+
+    /// Opens the panel beside an entry's first page. Any other page may be the answer to a form, which a link cannot reload.
+    pub(crate) fn build_help_panel_href(&self) -> String {
+        let here = &self.ctx.here;
+        if !self.is_on_first_page() || self.is_at(MenuEntry::Help) || self.url_without_help().is_some() {
+            return self.build_help_href();
+        }
+        format!("{here}{}help", if here.contains('?') { '&' } else { '?' })
+    }
+
+    /// The HTML of this page's task, and the URL that closes the panel.
+    pub(crate) fn render_help_panel(&self) -> Option<(String, &str)> {
+        let close = crate::local_path_or_root(self.url_without_help()?);
+        let task = crate::manual::find_task_for_page(&self.ctx.route, self.ctx.menu_entry, self.is_for_staff())?;
+        Some((task.render_html().replace("h2>", "h3>").replace("h1>", "h2>"), close))
+    }
+
+    /// Whether a visitor came by a link, and has not seen a home page that says what this site is.
+    pub(crate) fn introduces_site(&self) -> bool {
+        let explains_itself = matches!(self.ctx.route.as_str(), "/" | "/p/{code}")
+            || matches!(self.ctx.menu_entry, MenuEntry::Needs | MenuEntry::Mine | MenuEntry::Help);
+        self.ctx.signed.is_none() && self.ctx.cookie("place").is_none() && !explains_itself
     }
 
     pub fn place_code(&self) -> &str {

@@ -113,7 +113,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
-        routes: "/places/import/take",
+        routes: "/places/import/take /places/hamlets",
         pages: "people/place/import",
         public: "names",
         private: "table table_note",
@@ -158,10 +158,11 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         stored: ExtraModeratedTextSource::Need,
         ..EMPTY_MODERATION_SPEC
     },
+    FormModerationSpec { routes: "/needs/sort", pages: "intake/need/batch", public: "title-", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec {
-        routes: "/referrals/{id}/answer /referrals/{id}/hand-on",
-        pages: "intake/referral/referral",
-        public: "reply reason answer why",
+        routes: "/referrals/{id}/answer /referrals/{id}/hand-on /referrals/{id}/progress",
+        pages: "intake/referral/referral intake/referral/progress",
+        public: "reply reason answer why note",
         stored: ExtraModeratedTextSource::Need,
         ..EMPTY_MODERATION_SPEC
     },
@@ -400,6 +401,7 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /danger /duty-phones /referrals/{id}/danger
     /meetings/{id}/kit /talks/kit /kit/{kit}/jottings /kit/{kit}/files/{sha256} /meetings/{id}/lost /meetings/{id}/lifebelt
     /m/{number}/chat-list /meetings/{id}/chat-list /meetings/{id}/motion/{motion}/chat-list /projects/{id}/chat-list
+    /mine/relatives /m/{number}/follow /standings/import
     /mine/honours/allow /mine/quiet /messages /stop /follow-ups /s/{code}/mended /s/{code}/ask-me /operator/retirements/call-off
     /mine/texts/answer /mine/texts/drop /need /need/help /needs/alike /needs/answers /needs/{id}/arrived
     /needs/{id}/publish /m/{number}/pictures
@@ -476,6 +478,7 @@ pub const PRIVATE_TEXT_FIELDS_BY_TEMPLATE: &[(&str, &str)] = &[
     ("people/roll/", "name label table people phone to approval"),
     ("people/sign_in/", "name phone card login"),
     ("people/visit_note/", "words"),
+    ("people/helper/relatives lifecycle/matter/follow", "phone"),
     ("people/standing/", "name login document people"),
     ("people/term/", "name"),
     ("programme/announcement/ask", "text phone"),

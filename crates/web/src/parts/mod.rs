@@ -20,6 +20,7 @@ pub mod matter;
 pub mod meeting;
 pub mod milestone;
 pub mod month_end;
+pub mod named_staff;
 pub mod need;
 pub mod notification;
 pub mod objection;

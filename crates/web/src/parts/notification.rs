@@ -69,7 +69,14 @@ pub fn notify_once_per_day(
         let w = ctx.app.locale(Lang::default());
         let told =
             NotificationRow { id, deed, done_on: today, staff: staff.and_then(|staff| staff.shown_name.clone()) };
-        let (name, said) = (name.unwrap_or_default(), format_notification(&w, &told));
+        let (name, mut said) = (name.unwrap_or_default(), format_notification(&w, &told));
+        if deed == ActionOnBehalfKind::CardUsed && ctx.menu_entry != crate::MenuEntry::Mine {
+            said.push_str(&w.t1("notification-card-used-for", "entry", w.enum_label(ctx.menu_entry)));
+        }
+        if let Some(relative) = ctx.signed.as_deref().filter(|signed| signed.helped.is_some() && staff.is_none()) {
+            let phone = tx.get(relative.account)?.phone.unwrap_or_default();
+            said.push_str(&w.t1("notification-by-relative", "end", phone.get(7..).unwrap_or_default()));
+        }
         // If the SMS fails, a printed note is delivered instead, except where the note would tell its deliverer that
         // the resident voted online.
         let secret = matches!(

@@ -3,7 +3,7 @@
 use crate::RequestContext;
 use crate::parts::caster;
 use crate::parts::levy_signer::may_open_signature;
-use crate::parts::sign_in_age::SignInMethodLinkedSince;
+use crate::parts::sign_in_age::{SignInMethodLinkedSince, retain_contributions_of_sign_in};
 use app::{Error, Result};
 use civic::id::{AccountId, DueId, ResidentId};
 use civic::people::notification::ActionOnBehalfKind;
@@ -41,6 +41,7 @@ pub fn load_own_visible_rows(
     let hidden: Vec<_> = rows.needs.iter().filter(|need| !age.may_open_need(need)).map(|need| need.id).collect();
     rows.needs.retain(|need| !hidden.contains(&need.id));
     rows.notes.retain(|note| age.may_have_written_row(note.id.uuid(), note.noted_on));
+    retain_contributions_of_sign_in(tx, ctx, &mut rows.contributions)?;
     rows.consents.retain(|given| given.consent.need.is_none_or(|need| !hidden.contains(&need)));
 
     rows.found.retain(|(_, row)| !hidden.iter().any(|need| need.uuid() == row.id));
@@ -58,8 +59,12 @@ pub fn load_own_visible_rows(
         }
     }
     rows.found.retain(|(kind, row)| {
+        // A booking begins after it was made.
+        let is_booking = kind.holding == PersonalDataKind::Booking;
+        let written =
+            if is_booking { super::sign_in_age::read_creation_day(row.id, ctx) } else { row.begun.day(&ctx.zone) };
         kind.sight == MyDataPageVisibility::AnySignIn
-            || age.may_have_written_row(row.id, row.begun.day(&ctx.zone))
+            || age.may_have_written_row(row.id, written)
             || (matches!(kind.holding, PersonalDataKind::Ballot | PersonalDataKind::Answers)
                 && cast_here.contains(&row.id))
     });

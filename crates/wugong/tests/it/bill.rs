@@ -361,3 +361,22 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn an_approver_notes_the_agreement_and_signs_with_one_form() {
+    on_both(|town| {
+        let cash = cash::opened(town, "10000");
+        town.activate("qunfeng-2024", 1, town.village, "2026-01-01");
+        let (bill, clerk) =
+            (written(town, cash, "", "桥头五金店", "300"), town.staff(StaffRole::Committee, town.village));
+        step(&town.staff(StaffRole::Supervision, town.village), &bill, "check").send().is(303);
+        let form = step(&clerk, &bill, "agreed").set("minutes", "记录本第12页");
+        let form = form.values("body").into_iter().fold(form.clone(), |form, body| form.tick("body", body));
+        assert_ne!(form.clone().forge("edition", "9").press("step", "approve").status, 303);
+        form.press("step", "approve").is(303);
+        let paid = step(&clerk, &bill, "pay").set("reference", "ZZ1").send().is(303).follow();
+        let next = paid.click("照这张再报一张").ok().forms().remove(0);
+        assert_eq!((next.value("payee"), next.value("amount")), (Some("桥头五金店"), Some("")));
+        assert_eq!(town.verify().problems, []);
+    });
+}

@@ -189,3 +189,23 @@ fn pledges_enter_the_book_once_without_names_and_one_taken_back_stays_away() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn somebody_who_is_away_is_not_counted_as_present() {
+    on_both(|town| {
+        let (keeper, meeting, _) = room::opened(town, 8);
+        let list = "1. 葛长1\n2. 葛长2 在广东打工\n3. 葛长3 已退出\n4. 葛长4 下次";
+        paste(&keeper, &meeting, list).send().ok().says("新记到会1户");
+    });
+}
+
+#[test]
+fn money_that_somebody_advanced_is_no_pledge() {
+    on_both(|town| {
+        let (keeper, _, project) = crate::project::building(town);
+        for name in ["王建国", "张三"] {
+            town.villager(town.hamlet, town.household(town.hamlet, &format!("后街{name}屋")), name);
+        }
+        paste(&keeper, &project, "1. 王建国 500元\n2. 张三 垫付300元").send().ok().says("钱500元");
+    });
+}

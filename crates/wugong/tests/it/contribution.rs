@@ -91,7 +91,7 @@ fn a_resident_promises_on_the_telephone_takes_it_back_and_is_named_only_when_she
         to.follow().ok().says("认下了").says("认了还没有到的有1笔（300元）");
         // The same form once more is the same promise.
         sent.send().is(303);
-        own.get("/mine").ok().says("出的").says("300元");
+        own.get("/mine").ok().says("出力").says("300元");
         own.get("/mine/gifts").ok().says("300元").form_ending("/take-back").send().is(303);
         assert!(own.get("/mine/gifts").ok().forms().iter().all(|form| !form.action.ends_with("/take-back")));
 

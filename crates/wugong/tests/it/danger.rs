@@ -124,7 +124,14 @@ fn a_live_wire_reaches_the_power_stations_duty_phone_within_a_minute_and_is_clos
         );
         let form = open(&office, &need).says(WORDS).form_ending("/answer");
         form.set("adoption", "adopted").set("reply", "线接好了。").send().is(303);
-        slip(town, &need).says("供电所答复了").says("线接好了").says("4月13日3:10了结");
+        slip(town, &need).says("供电所答复了").says("线接好了").says("还没修好").hides("了结");
+        office.get("/dangers").ok().says("还没修好");
+        let form = open(&office, &need).says(WORDS).form_ending("/progress");
+        form.upload("work_photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1))
+            .press("step", "repaired")
+            .is(303);
+        let ended = slip(town, &need).says("供电所说修好了").says("4月13日3:10了结");
+        town.visitor().get(ended.links("").iter().find(|href| href.contains("/photo")).unwrap()).ok();
         office.get("/dangers").ok().says("现在没有");
         town.wait_minutes(300);
         assert!(sent(town).iter().all(|one| !one.is_danger_alert()));
@@ -173,6 +180,8 @@ fn a_danger_stands_on_top_of_every_list_and_climbs_when_its_hours_run_out() {
         town.wait_minutes(240);
         assert_eq!(alerted(town), [""; 0]);
         answer(&committee(town), &need, "围起来了。").is(303);
+        committee(town).get("/work").ok().says("还没修好");
+        page_of(&committee(town), &need).ok().form_ending("/progress").press("step", "repaired").is(303);
         committee(town).get("/work").ok().hides("有危险，先办");
     });
 }
@@ -410,5 +419,25 @@ fn no_mobile_number_is_kept_for_an_association() {
         let id = town.put_organisation(civic::people::organisation::OrganisationKind::Chamber, "商会", town.village);
         let page = committee(town).get(&format!("/duty-phones?at=429990101201&office={id}")).ok();
         page.form("/duty-phones").set("phone", POWER).send().is(422).says("不登记个人的手机号");
+    });
+}
+
+#[test]
+fn an_office_that_is_on_its_way_neither_ends_a_danger_nor_stops_its_climb() {
+    on_both(|town| {
+        town.at("2026-04-13 9:00");
+        desks(town);
+        let (_, office) = power(town);
+        let need = wire(town, &town.visitor());
+        assert_eq!(office.get("/work").follow().ok().html().matches(&need.id.to_string()).count(), 1);
+        open(&office, &need).form_ending("/progress").press("step", "received").is(303);
+        open(&office, &need).form_ending("/progress").set("note", "半小时到").press("step", "on_the_way").is(303);
+        slip(town, &need).says("供电所收到了").says("在路上了").says("半小时到").says("还有2小时");
+        town.wait_minutes(121);
+        assert!(alerted(town).contains(&TOWNSHIP.to_owned()));
+        open(&office, &need).form_ending("/progress").press("step", "repaired").is(303);
+        office.get("/dangers").ok().says("现在没有");
+        assert!(!row(town, need.code).is_open());
+        assert_eq!(town.verify().problems, []);
     });
 }

@@ -315,7 +315,7 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
             work.html().split("href=\"/clearances/").skip(1).map(|rest| rest[..36].to_owned()).collect();
         assert_eq!(tasks.len(), 1);
         let review = work
-            .click("公开文字")
+            .click("要确认的话")
             .ok()
             .says("看过了，可以发")
             .forms()
@@ -387,9 +387,16 @@ fn a_new_card_changes_no_pledge_or_turn_and_reads_no_fault_report() {
         own.get("/mine/data").ok().says("盖板裂了");
         let card = sign_in_by_card(town, &town.card(elder));
         card.get("/mine/data").ok().hides("盖板裂了");
+        for path in ["/mine", "/mine/gifts", "/mine/data"] {
+            own.get(path).ok().says("10元");
+            card.get(path).ok().hides("10元");
+        }
         card.get("/messages").ok().form("/messages").set("phone", NEW_PHONE).send().is(422);
         for (path, end) in [("/mine/gifts", "/name"), ("/mine/gifts", "/take-back"), (&roster, "/leave")] {
-            card.get(path).ok().form_ending(end).forge("named", "1").send().is(422).says("不能用现在这个登录改");
+            let (action, key) = (own.get(path).ok().form_ending(end).action, town.id::<()>().to_string());
+            card.post(&action, &[("form", &key), ("csrf", &card.csrf()), ("named", "1")])
+                .is(422)
+                .says("不能用现在这个登录改");
             own.get(path).ok().form_ending(end).forge("named", "1").send().is(303);
         }
     });
@@ -435,19 +442,38 @@ fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_no
         let (chair, _, _, posting) = crate::resolution::resolved_and_posted(town);
         let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "喻红霞"));
         let report = author.get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
-        report.set("words", "窗户破了，柳主任不修").tick("named", "1").send().is(303);
+        report.set("words", "窗户破了，柳主任不修").tick("named", "1").forge("asked", "staff").send().is(303);
         let fault = chair.get("/work?kind=fault_mend").ok().click("记结果").ok().hides("喻红霞");
         let order = fault.click("派人去做").ok().form_ending("/work-order").set("what", "不用修").set("doer", "村委会");
         order.set("day", "2026-04-30").send().says("写到了您本人");
         let dismiss = fault.form_ending("/dismiss");
         dismiss.clone().set(dismiss.typed()[0], "没有这回事").send().says("写到了您本人");
         let objection = author.get(&format!("{posting}/object")).ok().form_ending("/object");
-        objection.set("text", "柳主任把活给了弟弟").set("who", "named").send().is(303);
+        objection.set("text", "柳主任把活给了弟弟").set("who", "named").forge("asked", "staff").send().is(303);
         let page = chair.get(&posting).ok().click("去答复").ok().hides("喻红霞");
         let answer = page.form(&page.path).set("answer", "再议一次。");
         for outcome in ["stays", "changed"] {
             answer.clone().set("outcome", outcome).send().says("写到了您本人");
         }
         answer.set("outcome", "to_meeting").send().is(303);
+    });
+}
+
+#[test]
+fn a_new_card_sees_no_request_for_relief_and_is_not_asked_for_a_verdict() {
+    on_both(|town| {
+        let target = Target::new(town);
+        let levy = format!("/mine{}", target.levy);
+        let form = form_of(target.own.get(&levy), "relief");
+        form.clone().set("kind", form.values("kind")[0]).set("amount", "1").send().is(303);
+        let (_, promise) = crate::promise::asking(town, &target.own);
+        let card = sign_in_by_card(town, &town.card(target.id));
+        for (path, words) in [(levy.as_str(), "1元"), ("/mine", "说是做好了")] {
+            target.own.get(path).ok().says(words);
+            card.get(path).ok().hides(words);
+        }
+        let key = town.id::<()>().to_string();
+        card.post(&format!("{promise}/verdict"), &[("form", &key), ("csrf", &card.csrf()), ("is", "done")]).is(403);
+        assert!(town.messages().iter().any(|one| one.to == PHONE && one.text.contains("办的是“答应的事”")));
     });
 }

@@ -212,3 +212,31 @@ fn a_name_as_it_sounds_and_the_townships_staff_stop_the_form_too() {
         );
     });
 }
+
+#[test]
+fn a_fault_report_an_objection_and_a_question_that_name_staff_stop_once_and_offer_the_township() {
+    on_both(|town| {
+        let (chair, _, _, posting) = crate::resolution::resolved_and_posted(town);
+        let notice = chair
+            .get("/announcements/new")
+            .ok()
+            .form("/announcements/new")
+            .set("title", "通知")
+            .set("plain", "周六清沟。")
+            .send()
+            .is(303);
+        let notice = notice.location().split('?').next().unwrap();
+        let pages = [
+            (format!("{}/report", crate::manage::old(town).1), "words"),
+            (format!("{posting}/object"), "text"),
+            (format!("{notice}/ask"), "text"),
+        ];
+        for (n, (path, field)) in pages.iter().enumerate() {
+            let words = format!("柳主任收了{n}条烟");
+            let stopped = town.visitor().get(path).ok().form(path).set(field, &words).send().is(422).says("交给乡镇");
+            let complaint = row(town, code_of(&stopped.form("/need").send().is(303)));
+            assert_eq!((complaint.is_complaint(), complaint.name, complaint.what), (true, None, Some(words)));
+            stopped.form(path).send().is(303);
+        }
+    });
+}

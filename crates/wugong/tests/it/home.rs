@@ -78,7 +78,7 @@ fn a_late_count_is_owed_in_public() {
         town.wait_minutes(40 * 24 * 60);
         let home = town.visitor().get(HOME).ok().says("现在没有等您的事");
         assert!(section(&home, "owed").contains("已超"));
-        home.menu(&["公开", "通知", "打印这一周"]).ok().says("村里该办的事").says("数票");
+        home.menu(&["公开", "通知", "打印这一周"]).ok().says("村里该办的事").says("把票数出来");
     });
 }
 
@@ -147,10 +147,10 @@ fn a_road_under_construction_says_so_everywhere() {
     on_both(|town| {
         let (_, passed, _) = project::building(town);
         let (anybody, matter) = (town.visitor(), format!("/m/{}", passed.number));
-        let page = anybody.get(&matter).ok().says("正在建，").says("前完工，钱有着落了").hides("公示满了");
+        let page = anybody.get(&matter).ok().says("正在建，").says("前完工，钱有着落了").hides("公示结束");
         assert!(page.html().contains("<details class=\"fold\">"));
         for end in ["", "/stages/build", "/stages/decide", "/matters?as=csv"] {
-            anybody.get(&format!("{HOME}{end}")).ok().says("正在共建").hides("公示满了");
+            anybody.get(&format!("{HOME}{end}")).ok().says("正在共建").hides("公示结束");
         }
         town.wait_minutes(300 * 24 * 60);
         anybody.get(&matter).ok().says("已经晚了");

@@ -468,3 +468,18 @@ fn two_wordings_of_one_motion_are_asked_about_with_their_counts_and_no_preset() 
         settled(&join(&keeper, &meeting), &["same_later"]).send().is(422).says("照老陈讲的办");
     });
 }
+
+#[test]
+fn a_point_that_a_phone_marked_as_a_need_reaches_the_committee() {
+    on_both(|town| {
+        let (keeper, talk) = called_talk(town);
+        let mut phone = Phone::takes(town, &keeper, &talk, 0);
+        phone.says("今天人来得齐");
+        phone.notes(
+            json!({ "what": "point", "point": town.id::<()>().to_string(), "text": "塘要清", "became": "need" }),
+        );
+        assert_eq!(phone.ends("close").sends()["entered"], true);
+        crate::resolution::committee(town).get("/needs/sort").ok().says("塘要清").hides("今天人来得齐");
+        assert_eq!(town.verify().problems, []);
+    });
+}

@@ -138,7 +138,8 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
         anybody.get(MAP).ok().hides("塘边护栏");
         let publish = who.get(&format!("/needs/{}/publish", need.id)).form_ending("/publish");
         publish.tick("show_point", "1").send().is(303);
-        anybody.get(MAP).ok().click("塘边护栏").ok().says(&point.rounded_for_public().to_string());
+        let (rounded, matter) = (point.rounded_for_public().to_string(), anybody.get(MAP).ok().click("塘边护栏").ok());
+        crate::resolution::committee(town).get(&matter.hides(&rounded).path).ok().says(&rounded);
         anybody
             .get("/p/429990101201/matters.geojson")
             .says(&civic::point::format_degrees(point.rounded_for_public().lon));

@@ -741,6 +741,8 @@ const TABLE: &[Row] = &[
     get("/needs", Who::Anywhere(&[StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision])),
     get("/needs/answers", Who::Anywhere(&[StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision])),
     get("/needs/answers/print", Who::Anywhere(&[StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision])),
+    get("/needs/sort", Who::Anywhere(&[StaffRole::Committee])),
+    post("/needs/sort", Who::Anywhere(&[StaffRole::Committee])),
     post("/needs/answers", Who::Anywhere(&[StaffRole::Committee])),
     private(get("/needs/{id}", Who::Here(&[StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision]))),
     private(get(
@@ -780,6 +782,7 @@ const TABLE: &[Row] = &[
     get("/look-up", Who::Anybody),
     post("/look-up", Who::Anybody),
     get("/s/{code}", Who::Anybody),
+    get("/s/{code}/photo", Who::Anybody),
     get("/s/{code}/slip", Who::Anybody),
     post("/s/{code}/pass", Who::Anybody),
     post("/s/{code}/same", Who::Anybody),
@@ -877,6 +880,10 @@ const TABLE: &[Row] = &[
     private(post("/needs/{id}/option", Who::Here(&[StaffRole::Committee]))),
     get("/remits", Who::Anybody),
     post("/remits", Who::Root(&[StaffRole::County])),
+    private(post(
+        "/referrals/{id}/progress",
+        Who::Here(&[StaffRole::Committee, StaffRole::Township, StaffRole::County]),
+    )),
     private(get("/referrals/{id}", Who::Here(&[StaffRole::Committee, StaffRole::Township, StaffRole::County]))),
     private(get("/referrals/{id}/photo", Who::Here(&[StaffRole::Committee, StaffRole::Township, StaffRole::County]))),
     private(get("/referrals/{id}/voice", Who::Here(&[StaffRole::Committee, StaffRole::Township, StaffRole::County]))),
@@ -945,6 +952,10 @@ const TABLE: &[Row] = &[
     get("/mine/openings", Who::SignedIn),
     also(404, post("/mine/name", Who::SignedIn)),
     get("/mine/quiet", Who::SignedIn),
+    get("/m/{number}/follow", Who::SignedIn),
+    post("/m/{number}/follow", Who::SignedIn),
+    get("/mine/relatives", Who::SignedIn),
+    post("/mine/relatives", Who::SignedIn),
     post("/mine/quiet", Who::SignedIn),
     get("/mine/export", Who::SignedIn),
     also(404, post("/mine/consent", Who::SignedIn)),
@@ -1109,6 +1120,8 @@ const TABLE: &[Row] = &[
     get("/work.csv", Who::Anywhere(&POSTS)),
     // Posts
     get("/places", Who::Anywhere(&[StaffRole::Committee, StaffRole::Township, StaffRole::County])),
+    get("/places/hamlets", Who::Anywhere(&[StaffRole::Committee, StaffRole::Township, StaffRole::County])),
+    post("/places/hamlets", Who::Anywhere(&[StaffRole::Committee, StaffRole::Township, StaffRole::County])),
     also(404, post("/places", Who::Anywhere(&[StaffRole::Committee, StaffRole::Township, StaffRole::County]))),
     get("/places/phone", Who::Anywhere(&[StaffRole::Committee, StaffRole::Township, StaffRole::County])),
     also(404, post("/places/phone", Who::Anywhere(&[StaffRole::Committee, StaffRole::Township, StaffRole::County]))),
@@ -1118,6 +1131,8 @@ const TABLE: &[Row] = &[
     private(post("/places/{place}/name", Who::Here(&[StaffRole::Committee, StaffRole::Township, StaffRole::County]))),
     private(post("/places/{place}/end", Who::Here(&[StaffRole::Committee, StaffRole::Township, StaffRole::County]))),
     get("/standings", Who::Anywhere(&[StaffRole::Township, StaffRole::County])),
+    get("/standings/import", Who::Anywhere(&[StaffRole::Township, StaffRole::County])),
+    post("/standings/import", Who::Anywhere(&[StaffRole::Township, StaffRole::County])),
     also(404, post("/standings", Who::Anywhere(&[StaffRole::Township, StaffRole::County]))),
     also(404, post("/standings/change", Who::Anywhere(&[StaffRole::Township, StaffRole::County]))),
     get("/standings/links", Who::Anywhere(&[StaffRole::Township, StaffRole::County])),
@@ -1549,6 +1564,7 @@ impl Scene {
             (path, false) if path.contains("{motion}/photos") || path.ends_with("{motion}/ballot") => {
                 path.replace("/meetings/{id}/motion/{motion}", &self.secret_motion)
             }
+            ("/m/{number}/follow", false) => format!("/m/{}/follow", self.topic_number),
             ("/meetings/{id}/roll", false) => format!("{}/roll", self.room),
             ("/meetings/{id}/open", false) => format!("{}/open", self.room),
             ("/kit/{kit}/jottings" | "/kit/{kit}/files/{sha256}", false) => {
@@ -1799,6 +1815,7 @@ const HELD: &[&str] = &[
     "/referrals/{id}/answer",
     "/referrals/{id}/hand-on",
     "/referrals/{id}/danger",
+    "/referrals/{id}/progress",
     "/promises/{id}/done",
     "/promises/{id}/later",
     "/projects/{id}/works/new",

@@ -484,7 +484,7 @@ impl Village {
             reader: None,
             place: self.town.read(store::people::place::get_root),
             today: self.town.today(),
-            kind: None,
+            kinds: Vec::new(),
             said: String::new(),
             tab: TaskListTab::Over,
             sort: TaskListSortOrder::Due,

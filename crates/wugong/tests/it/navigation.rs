@@ -47,7 +47,8 @@ fn in_an_empty_county_every_link_of_every_menu_opens_and_marks_its_section() {
                         && entries.iter().all(|href| !href.contains("/bills") && !href.contains("/levies"))
                 );
                 for entry in entries {
-                    assert!(open(&entry).click("怎么办").ok().path.starts_with("/help/"), "{entry}");
+                    let help = open(&entry).click("怎么办").ok();
+                    assert!(help.path.starts_with("/help/") || help.html().contains("help-panel"), "{entry}");
                 }
             }
         }
@@ -166,4 +167,38 @@ fn the_manual_names_real_pages_and_covers_every_menu_entry() {
     for entry in MenuEntry::ALL {
         assert!(pages.iter().any(|page| page.entries.contains(entry)), "{entry:?}");
     }
+}
+
+#[test]
+fn one_form_triages_several_needs_and_leaves_out_dangers_and_accusations() {
+    on_both(|town| {
+        let clerk = committee(town);
+        let raise =
+            |words| row(town, code_of(&filled(&town.visitor(), words, "").forge("asked", "staff").send().is(303)));
+        let needs = ["村口的路灯不亮", "西巷的水沟堵了", "东头的路面破了", "柳主任不办事", "电线冒火花"].map(raise);
+        let form = clerk.get("/needs/sort").ok().hides("不办事").hides("冒火花").form("/needs/sort");
+        form.send().is(422).says("一条也没选");
+        let field = |name: &str, n: usize| format!("{name}-{}", needs[n].id.uuid().as_u128());
+        let form = form.set(&field("sorting", 0), "at_once").set(&field("sorting", 1), "at_once");
+        form.clone().set(&field("title", 1), "不交钱的罚款一百元").send().is(422);
+        assert_eq!(row(town, needs[0].code), needs[0]);
+        form.send().is(303).follow().ok().says("东头的路面破了").hides("水沟堵了");
+        town.visitor().get("/p/429990101201/matters").ok().says("村口的路灯不亮").says("西巷的水沟堵了");
+        clerk.get("/work?tab=all&section=matters").ok().says("水沟堵了");
+        clerk.get("/work?tab=all&section=money").ok().hides("水沟堵了");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn seals_are_tabs_help_opens_beside_a_page_and_a_newcomer_reads_what_the_site_is() {
+    on_both(|town| {
+        let (clerk, passed) = crate::project::resolved(town);
+        let visitor = town.visitor();
+        let matter = visitor.get(&format!("/m/{}", passed.number)).ok().says("不登录也能看");
+        matter.click("共谋").ok().says("会上定的：").click("共评").ok().hides("会上定的：");
+        visitor.get("/p/429990101201").ok();
+        visitor.get(&matter.path).ok().hides("不登录也能看");
+        clerk.get("/work").ok().click("怎么办").ok().says("别的问题").click("收起").ok().hides("别的问题");
+    });
 }

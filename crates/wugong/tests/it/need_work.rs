@@ -257,11 +257,12 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
         let page = page_of(&committee, &need).ok();
         let form = page.form_ending("/sort");
         form.send().is(422).says("请选一个");
+        form.clone().set("sorting", "at_once").set("title", "").send().is(422).says("这里要写");
         let form = form.set("sorting", "government").set("title", &"长".repeat(41));
         let form =
             form.tick("category", "road").tick("category", "water").tick("category", "light").tick("category", "waste");
         let again = form.send().is(422);
-        for said in ["请写转给哪个单位", "太长了，最多40个字", "这里要写", "最多选3"] {
+        for said in ["请写转给哪个单位", "太长了，最多40个字", "最多选3"] {
             again.clone().says(said);
         }
         let form = again.form_ending("/sort");

@@ -90,7 +90,10 @@ const ALONE: &[(&str, &[&str])] = &[
             "/movements/{id}/ask",
         ],
     ),
-    ("what somebody finds with the code of a slip", &["/s/{code}", "/s/{code}/slip", "/q/{code}", "/reports/{code}"]),
+    (
+        "what somebody finds with the code of a slip",
+        &["/s/{code}", "/s/{code}/slip", "/s/{code}/photo", "/q/{code}", "/reports/{code}"],
+    ),
     ("a picture, to whose address the answer of its doorstep job leads", &["/doorstep/{id}/photo/{n}"]),
     ("a request to take words down, and its slip", &["/removal", "/removal/{code}"]),
     ("the kit's own page, which holds no data", &["/kit/", "/kit/manifest.json", "/kit/worker.js", "/kit/{meeting}"]),

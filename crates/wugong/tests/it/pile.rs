@@ -350,3 +350,15 @@ fn photographed_questionnaires_become_answers_unless_they_were_answered_on_the_p
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn signatures_without_ticks_take_one_question() {
+    on_both(|town| {
+        let (keeper, meeting, _) = opened(town, 8);
+        let pages = print(town, &keeper, &format!("{meeting}/sign-in"));
+        let photo = pages[0].photo(&(0..5).fold(SimulatedHandwriting::default(), SimulatedHandwriting::sign_row), 1);
+        let asked = send(&keeper, &format!("{meeting}/photos"), &photo).is(303).follow().click("有5处看不准").ok();
+        let form = asked.forms().into_iter().find(|form| form.buttons().contains(&("signers", "came"))).unwrap();
+        form.press("signers", "came").is(303).follow().follow().click("第1页").ok().says("到了5，委托0，没到3");
+    });
+}

@@ -40,16 +40,16 @@ fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_
         notice.send().is(303);
         waive().set("condition", "funding").set("name", "李国平 副镇长").set("reason", "镇里先垫").send().is(303);
         let late = [("condition", "notice"), ("name", "李国平"), ("reason", "再来一次")];
-        by_hand(town, &township, &format!("{gate}/waive"), &late).is(422).says("已经放行了");
+        by_hand(town, &township, &format!("{gate}/waive"), &late).is(422).says("已经特批了");
         let needless = [("condition", "resolution"), ("name", "李国平"), ("reason", "不用等")];
-        by_hand(town, &township, &format!("{gate}/waive"), &needless).is(422).says("不用放行");
+        by_hand(town, &township, &format!("{gate}/waive"), &needless).is(422).says("不用特批");
 
         let register = town.visitor().get("/waivers").ok().says("李国平 副镇长").says("镇里先垫");
         assert_eq!(register.text().matches("汛期到了").count(), 1, "one form, one waiver");
 
         committee.get(&gate).ok().form(&format!("{gate}/open")).send().is(303);
         let page = town.visitor().get(&matter).ok();
-        page.says("正在做").says("李国平 副镇长放行了一个条件：决议公示期满");
+        page.says("正在做").says("李国平 副镇长特批了一个条件：决议公示期满");
         by_hand(town, &committee, &format!("{gate}/open"), &[]).is(422).says("已经开始了");
         assert_eq!(town.verify().problems, []);
     });
@@ -111,7 +111,7 @@ fn the_register_of_waivers_is_filtered_paged_and_taken_as_a_file() {
         anybody.get("/waivers?at=429990101999").is(404);
         // From its matter one comes to the day on which it was let pass, whatever came after.
         let matter = anybody.get(&format!("/m/{far}")).ok();
-        let link = matter.links("条件没齐也放行的").remove(0);
+        let link = matter.links("条件没齐也特批的").remove(0);
         anybody.get(link.split('#').next().unwrap()).ok().says("井塌了").hides("汛期到了");
 
         let file = anybody.get("/waivers?at=429990101201&as=csv").ok();

@@ -153,7 +153,7 @@ impl<'t> Walk<'t> {
         self.says_nothing_of_works();
         let done = StageState::Done;
         assert_eq!(self.matter().stages, StageStates { build: done, manage, evaluate: done, share: done });
-        self.town.visitor().get("/waivers").ok().says("没有放行过");
+        self.town.visitor().get("/waivers").ok().says("没有特批过");
         assert_eq!(self.town.verify().problems, []);
     }
 }

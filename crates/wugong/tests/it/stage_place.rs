@@ -85,6 +85,6 @@ fn in_the_fifth_anybody_says_whom_it_helped_and_who_is_thanked_says_yes() {
         let at = format!("/m/{}/honour", passed.number);
         let thanks = who.get(&at).ok().form(&at).set("whom", "resident").set("name", "柳春生");
         thanks.set("words", "连着三天帮着抬石头").send().is(303);
-        stage(&own, "share").click("谢我的话").ok().form_ending("/agree").send().is(303);
+        stage(&own, "share").click("给我的感谢").ok().form_ending("/agree").send().is(303);
     });
 }

@@ -20,6 +20,7 @@ const COMPUTED: &[(&str, &str, &str)] = &[
     ("chat_list/list", "row.said.as_str()", "said"),
     ("decide/kit/join", "one.field.as_str()", "said-1"),
     ("decide/resolution/batch", "one.who_field.as_str()", "who_acts1"),
+    ("intake/need/batch", "row.title_field.as_str()", "title-1"),
     ("decide/talk/new", "row[0].as_str()", "point_0"),
     ("decide/talk/new", "row[1].as_str()", "taken_by_0"),
 ];
@@ -102,7 +103,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       revision.noun revision.field survey.root task.evidence waiver.condition"),
     ("it is never public",
      "annex credential_key account caster clearance consent contribution.paper contribution.conditions contribution.receipt contribution.account_name
-      contribution.reason conversation_answer digest_phone form_key held_text household inspection.words job membership name_request need.what
+      contribution.reason conversation_answer digest_phone matter_follower form_key held_text household inspection.words job membership name_request need.what
       booking
       inbound_request outbound_request partner request_note jotting kit
       need.spot need.name need.phone objection.text phone_code poll_ballot poll_sheet question.text question.phone rate_limit

@@ -4,6 +4,7 @@ use super::load::{MeetingOfflineKits, load_meeting_offline_kits};
 use super::texts;
 use crate::decide::meeting::writes::{self, AttendanceInput};
 use crate::decide::talk::commands::DiscussionPointInput;
+use crate::decide::talk::conversion::convert_discussion_point;
 use crate::error::RefusalMessage;
 use crate::{Error, Result};
 use civic::decide::annex::AnnexKind;
@@ -15,6 +16,8 @@ use civic::decide::kit::{OfflineKit, OfflineKitRefusal};
 use civic::decide::meeting::{self as law, InformalMeetingFormat, Meeting, MeetingKind, MeetingState};
 use civic::decide::motion::{MotionInput, VoteCountInput};
 use civic::id::{FileId, KitId, MeetingId, MotionId};
+use civic::intake::need::ReplyDeadline;
+use civic::people::place::PlaceLevel;
 use civic::record::{Actor, AuditVerb};
 use civic::rules::{Rules, RulesInForce};
 use civic::time::{CountyTimeZone, Day, Timestamp};
@@ -64,6 +67,8 @@ struct OfflineMeetingReplayer<'r> {
     withheld: BTreeSet<String>,
     rules: RulesInForce<'r>,
     meeting: Meeting,
+    /// The deadline of a need that was raised at this meeting.
+    answer_due: Option<ReplyDeadline>,
     /// The date to use for an informal meeting (talk).
     day: Day,
     /// Maps the motion keys used in steps to motion ids.
@@ -150,7 +155,7 @@ impl OfflineMeetingReplayer<'_> {
         said: &jotting::OfflineDiscussionPoint,
         own: [Option<FileId>; 2],
     ) -> Result<()> {
-        let [voice, photo] = own;
+        let ([voice, photo], became) = (own, said.became);
         let said = DiscussionPointInput {
             text: said.text.clone(),
             // Keep the discussion point even if its matter left the agenda or its motion was discarded.
@@ -164,7 +169,14 @@ impl OfflineMeetingReplayer<'_> {
             withhold_text: self.withheld.contains(&said.text),
             withhold_by: said.by.as_ref().is_some_and(|by| self.withheld.contains(by)),
         };
-        crate::decide::talk::commands::add_discussion_point(uow, &self.meeting, said).map(drop)
+        let point = crate::decide::talk::commands::add_discussion_point(uow, &self.meeting, said)?;
+        let takes_needs = matches!(uow.get(self.meeting.place)?.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet);
+        let Some(became) = became.filter(|_| takes_needs) else { return Ok(()) };
+        match convert_discussion_point(uow, point.id, became, self.answer_due.clone()) {
+            // A withheld point stays a point. Its page offers the conversion after the review.
+            Ok(_) | Err(Error::Refused(_)) => Ok(()),
+            Err(error) => Err(error),
+        }
     }
 
     fn replay_vote_count(
@@ -340,6 +352,7 @@ pub fn apply_offline_events(
         let mut replay = OfflineMeetingReplayer {
             rules: rules.rules_in_force_at(&path, held.held_on.unwrap_or(day)),
             motions: loaded.ground.motions.iter().map(|(one, _)| (one.id.uuid(), one.id)).collect(),
+            answer_due: ReplyDeadline::from_rules(rules, &path, day),
             loaded: &loaded,
             merged: &merged,
             meeting: held,

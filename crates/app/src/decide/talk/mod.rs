@@ -1,5 +1,6 @@
 //! This module holds the shared writes, periodic job and timeline events of talks (informal meetings).
 
 pub mod commands;
+pub mod conversion;
 pub mod sweep;
 pub mod timeline;

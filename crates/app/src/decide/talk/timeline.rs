@@ -17,6 +17,11 @@ pub fn point_text_or_placeholder(point: &DiscussionPoint, w: &Locale) -> String 
 
 /// The table cells of a point: text, owner, and outcome or due day.
 pub fn build_discussion_point_cells(point: &DiscussionPoint, w: &Locale, today: Day) -> Vec<String> {
+    // A remark asks nobody to do anything, so it is not "untaken" or "not done".
+    if point.taken_by.is_none() && point.outcome.is_none() && point.due_on.is_none() {
+        let became = point.became.map(|became| w.enum_label(became));
+        return vec![point_text_or_placeholder(point, w), String::new(), became.unwrap_or_default()];
+    }
     let outcome = match (point.outcome, &point.reason) {
         (Some(outcome), Some(reason)) => w.join_list(&[&w.enum_label(outcome), reason]),
         (Some(outcome), None) => w.enum_label(outcome),

@@ -57,8 +57,11 @@ pub fn apply_partner_closing_note(
                 by,
                 id,
                 &AnswerForm { reply: &sanitise_text(&note, REPLY_CHARS_MAX), adoption, reason: &reason },
-            )
-            .map(drop)
+            )?;
+            if status == RemoteStatus::Fixed {
+                store::intake::danger::end_dangers_of_need(uow, id)?;
+            }
+            Ok(())
         }
         TicketId::Fault(id) => {
             let (fault, note, today) = (uow.get(id)?, sanitise_text(&note, REPORT_TEXT_CHARS_MAX), uow.today);

@@ -4,7 +4,7 @@
 use crate::intake::open311::history::Open311History;
 use crate::{Locale, Result};
 use askama::Template;
-use civic::id::OrganisationId;
+use civic::id::{FileId, OrganisationId};
 use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::{Need, NeedEntryPoint, NeedState};
 use civic::intake::referral::{HandlingParty, ReferralStep, ReferralStepKind};
@@ -28,6 +28,8 @@ pub struct ReferralHistory {
     /// The name of a responsible organisation that is not registered in the system, as the village committee typed it.
     typed: Option<String>,
     open311: Open311History,
+    /// The path that serves the steps' photos. Public pages have none.
+    photo_path: Option<String>,
 }
 
 #[derive(Template)]
@@ -43,6 +45,7 @@ struct ReferralHistorySection {
 struct ReferralStepView {
     day: String,
     say: String,
+    photo: Option<String>,
     reason: Option<String>,
 }
 
@@ -103,9 +106,19 @@ impl ReferralHistory {
 
     /// Drops the referral reasons that were given before the matter became public.
     pub fn without_private_reasons(mut self) -> Self {
-        self.steps.iter_mut().filter(|step| !step.public).for_each(|step| step.reason = None);
+        self.steps.iter_mut().filter(|step| !step.public).for_each(|step| (step.reason, step.photo) = (None, None));
         self.open311.redact_private_data();
         self
+    }
+
+    #[must_use]
+    pub fn with_photo_path(self, path: String) -> Self {
+        Self { photo_path: Some(path), ..self }
+    }
+
+    /// The photo of the step with the number `nth`.
+    pub fn find_photo(&self, nth: &str) -> Option<FileId> {
+        self.steps.iter().find(|step| nth.parse() == Ok(step.nth))?.photo
     }
 
     pub fn steps(&self) -> &[ReferralStep] {
@@ -176,7 +189,10 @@ impl ReferralHistory {
                 "to",
                 to,
             ),
-            reason: step.reason.as_ref().map(|text| w.t1("matter-reason", "text", text)),
+            reason: step.reason.clone().map(|text| {
+                if step.step == ReferralStepKind::Handed { w.t1("matter-reason", "text", text) } else { text }
+            }),
+            photo: step.photo.and(self.photo_path.as_ref()).map(|path| format!("{path}?step={}", step.nth)),
         }
     }
 
@@ -193,7 +209,7 @@ impl ReferralHistory {
                 [Some(office.name.as_str()), office.contact.as_deref()].into_iter().flatten().collect();
             (format!("/organisations/{}", office.id), w.join_list(&parts))
         };
-        let line = |(day, say, reason)| ReferralStepView { day: w.format_day(&day, &today), say, reason };
+        let line = |(day, say, reason)| ReferralStepView { day: w.format_day(&day, &today), say, reason, photo: None };
         let sent = self
             .responsible_office()
             .and_then(|office| self.open311.describe_outbound_status(&office.name, w))

@@ -1,5 +1,6 @@
 //! This module formats a matter's short state label, and holds its timeline and the writes that advance it.
 
+pub mod followers;
 pub mod progress;
 pub mod timeline;
 

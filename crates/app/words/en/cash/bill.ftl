@@ -237,3 +237,5 @@ overlay-band-hint = Leave it empty if you do not need it. Tick every body that t
 overlay-band-from = From (yuan)
 overlay-band-resolution = A formal meeting's resolution
 overlay-band-low = It must be above the previous band's { $money }
+bill-agreed-and-approve = Note it, and sign my approval
+bill-copy = Write another bill like this one

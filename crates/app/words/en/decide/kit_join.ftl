@@ -144,3 +144,4 @@ kit-ruling-stay_open = Leave the meeting open; I will finish it on the pages
 kit-ruling-close = Close the meeting
 kit-join-withheld = Points that wait for you
 kit-ruling-same_later = The same; keep the second
+kit-join-after-clock = With the clock corrected the order may differ. Please choose as it stands now.

@@ -36,3 +36,4 @@ notification-deed-levy_signature = entered or changed your household's opinion f
 notification-deed-levy_signed_online = signed a levy plan for your household, with your or a housemate’s sign-in
 notification-deed-roll_changed = noted that you left, changed household, or are no longer a representative or member. The name of somebody who left is erased after 30 days
 notification-deed-roll_corrected = changed your name, the day you came of age or your first day on the roll. Please check all three under “Mine”
+notification-card-used-for = {" "}It was used under “{ $entry }”.

@@ -237,3 +237,5 @@ overlay-band-hint = 用不着就空着。每一档要谁同意，都要勾全。
 overlay-band-from = 多少元以上
 overlay-band-resolution = 正式会议的决议
 overlay-band-low = 要比上一档的{ $money }多
+bill-agreed-and-approve = 记下，同时签字批准
+bill-copy = 照这张再报一张

@@ -144,3 +144,4 @@ kit-ruling-stay_open = 先不散会，我到页面上补
 kit-ruling-close = 散会了
 kit-join-withheld = 等您核对的话
 kit-ruling-same_later = 同一句，留后面的
+kit-join-after-clock = 手机的钟对好了，先后可能变了。请按现在的样子选一个。

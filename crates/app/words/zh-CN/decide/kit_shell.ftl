@@ -2,7 +2,7 @@
 
 # On the usual pages: taking the kit.
 kit-offer-title = 没有网，也能开会
-kit-offer-blank-title = 没有网，也能随时记一场院坝会
+kit-offer-blank-title = 没有网，也能随时记一场屋场会
 kit-offer-names = 带走以后，名册上的姓名就在这部手机里，请给手机设锁屏。送完、退出登录，或者会后三天，姓名自动删掉。
 kit-offer-take = 带到这部手机上
 kit-offer-again = 再带一次，换成最新的
@@ -86,7 +86,7 @@ kit-page-save-hint = 送不出去，就存成文件，到合账那一页传上�
 kit-page-drop = 文件收好了，从这部手机删掉
 
 # What the script says. It fills in the names in braces.
-kit-say-blank = 随手记的院坝会
+kit-say-blank = 随手记的屋场会
 kit-say-there-household = 户到了
 kit-say-there-person = 人到了
 kit-say-there-area = 位业主到了

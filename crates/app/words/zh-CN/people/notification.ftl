@@ -36,3 +36,4 @@ notification-deed-levy_signature = 记下或改了您家在筹资筹劳签字表
 notification-deed-levy_signed_online = 用您或家里人的登录，替全家在筹资筹劳方案上签了字
 notification-deed-roll_changed = 在户册上记下您迁出、换了户，或者不再是代表、成员。迁出的，30天后删除姓名
 notification-deed-roll_corrected = 改了户册上您的姓名、满18岁的日子或者在册的日子，请到“我的”里把三样都核对一下
+notification-card-used-for = 办的是“{ $entry }”里的事。

@@ -82,6 +82,7 @@ pub struct OfflineDiscussionPoint {
     pub motion: Option<Uuid>,
     pub by: Option<String>,
     pub due: Option<Day>,
+    pub became: Option<crate::decide::point::PointConvertedInto>,
 }
 
 /// A motion recorded offline on a phone. `key` is the phone's local id; other offline events refer to the motion by
@@ -208,6 +209,7 @@ impl JsonFieldReader<'_> {
                 motion: self.read_optional_id("motion")?,
                 by: self.read_text_field("by"),
                 due: self.read_optional_field("due", Day::parse)?,
+                became: self.read_enum_field("became"),
             }),
             "strike" => OfflineEventPayload::Strike(self.read_id_field("point")?),
             "observer" => OfflineEventPayload::Observer(self.read_text_field("text")?),

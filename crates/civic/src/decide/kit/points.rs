@@ -43,12 +43,14 @@ impl DiscussionPointDraft<'_> {
         }
         fit(&self.said.by, &other.said.by)
             && fit(&self.said.due, &other.said.due)
+            && fit(&self.said.became, &other.said.became)
             && fit(&self.voice, &other.voice)
             && fit(&self.photo, &other.photo)
     }
 
     fn merge_with(&mut self, other: Self) {
         self.said.by = self.said.by.take().or(other.said.by);
+        self.said.became = self.said.became.or(other.said.became);
         self.said.due = self.said.due.or(other.said.due);
         self.said.matter = self.said.matter.or(other.said.matter);
         (self.voice, self.photo) = (self.voice.or(other.voice), self.photo.or(other.photo));

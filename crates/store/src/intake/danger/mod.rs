@@ -14,7 +14,7 @@ use civic::time::Timestamp;
 use civic::token::StrEnum;
 use uuid::Uuid;
 
-pub use steps::{downgrade_danger, escalate_danger, mark_as_danger};
+pub use steps::{downgrade_danger, end_dangers_of_need, escalate_danger, mark_as_danger};
 pub(crate) use steps::{sync_danger_with_need_or_fault, sync_dangers_after_referral};
 
 /// Reads the next two columns, administrative level and organisation, as a `HandlingParty`.

@@ -4,10 +4,10 @@ use super::{alert, find_by_need_or_fault};
 use crate::intake::{need, referral};
 use crate::people::place;
 use crate::{Error, Result, Tx, UnitOfWork};
-use civic::id::DangerId;
+use civic::id::{DangerId, NeedId};
 use civic::intake::complaint::GovernmentLevel;
-use civic::intake::danger::{Danger, DangerRefusal, HazardKind};
-use civic::intake::need::{Need, NeedEntryPoint, ReplyDeadline};
+use civic::intake::danger::{Danger, DangerRefusal, HazardKind, TicketProgress};
+use civic::intake::need::{Need, NeedEntryPoint, NeedState, ReplyDeadline};
 use civic::intake::referral::{HandlingParty, ReferralStep, ReferralStepKind, Ticket, TicketId};
 use civic::manage::inspection::{Inspection, InspectionState};
 use civic::record::{Actor, AuditVerb};
@@ -17,12 +17,40 @@ use civic::token::StrEnum;
 
 type DangerStepResult = Result<std::result::Result<(), DangerRefusal>>;
 
-/// Whether the need or fault lacks its first answer. A fault with a repair date counts as answered.
-fn is_unanswered(tx: &mut Tx<'_>, about: TicketId, ticket: &Ticket) -> Result<bool> {
+fn load_ticket_progress(tx: &mut Tx<'_>, about: TicketId, ticket: &Ticket) -> Result<TicketProgress> {
     Ok(match about {
-        TicketId::Need(_) => ticket.open,
-        TicketId::Fault(id) => tx.get(id)?.state == InspectionState::Open,
+        TicketId::Need(_) if ticket.open => TicketProgress::Unanswered,
+        TicketId::Need(id) => {
+            let need = tx.get(id)?;
+            if need.state == NeedState::Answered && !need.is_private() {
+                TicketProgress::Answered
+            } else {
+                TicketProgress::Settled
+            }
+        }
+        TicketId::Fault(id) => match tx.get(id)?.state {
+            InspectionState::Open => TicketProgress::Unanswered,
+            InspectionState::Answered => TicketProgress::Answered,
+            _ => TicketProgress::Settled,
+        },
     })
+}
+
+/// Ends the open dangers of an answered need and of the needs merged with it, because somebody has removed them.
+pub fn end_dangers_of_need(uow: &mut UnitOfWork<'_, '_>, id: NeedId) -> Result<()> {
+    let matter = referral::load_ticket(uow.tx, TicketId::Need(id))?.subject;
+    for need in need::list_by_matter(uow.tx, matter.into())?
+        .iter()
+        .filter(|need| need.door == NeedEntryPoint::Danger && !need.is_open())
+    {
+        if let Some(danger) = find_by_need_or_fault(uow.tx, need.id.uuid())?.filter(Danger::is_open) {
+            uow.update(
+                &danger.sync_with_ticket(TicketProgress::Settled, danger.organisation, uow.now),
+                AuditVerb::End,
+            )?;
+        }
+    }
+    Ok(())
 }
 
 /// Marks a need or fault as a danger. Routes it by the routing table unless it was already referred, and brings its due
@@ -35,7 +63,7 @@ pub fn mark_as_danger(
     zone: &CountyTimeZone,
 ) -> DangerStepResult {
     let (ticket, old) = (referral::load_ticket(uow.tx, about)?, find_by_need_or_fault(uow.tx, about.uuid())?);
-    if !is_unanswered(uow.tx, about, &ticket)? {
+    if load_ticket_progress(uow.tx, about, &ticket)? != TicketProgress::Unanswered {
         return Ok(Err(DangerRefusal::Closed));
     }
     if old.as_ref().is_some_and(Danger::is_open) {
@@ -124,11 +152,11 @@ pub fn escalate_danger(uow: &mut UnitOfWork<'_, '_>, id: DangerId, rules: &Rules
     alert::alert_levels_until_one_has_phone(uow, &after, after.rung, false)
 }
 
-/// Updates a danger after its need or fault changed: an answer ends it, and a newly responsible office is alerted.
+/// Updates a danger after its need or fault changed: an answer stops its deadline, and a newly responsible office is alerted.
 pub(crate) fn sync_danger_with_need_or_fault(uow: &mut UnitOfWork<'_, '_>, subject: uuid::Uuid) -> Result<()> {
     let Some(old) = find_by_need_or_fault(uow.tx, subject)? else { return Ok(()) };
     let ticket = referral::load_ticket(uow.tx, old.subject)?;
-    let new = old.sync_with_ticket(is_unanswered(uow.tx, old.subject, &ticket)?, ticket.organisation(), uow.now);
+    let new = old.sync_with_ticket(load_ticket_progress(uow.tx, old.subject, &ticket)?, ticket.organisation(), uow.now);
     if new == old {
         return Ok(());
     }
@@ -137,7 +165,7 @@ pub(crate) fn sync_danger_with_need_or_fault(uow: &mut UnitOfWork<'_, '_>, subje
     let actor = std::mem::replace(&mut uow.actor, Actor::ANONYMOUS_OR_SYSTEM);
     uow.update(&new, if new.is_open() { AuditVerb::Change } else { AuditVerb::End })?;
     uow.actor = actor;
-    match (old.is_open(), new.is_open()) {
+    match (old.ended.is_none(), new.ended.is_none()) {
         (_, false) => alert::drop_unqueued_alerts(uow.tx, new.id, uow.now),
         (false, true) => alert::alert_office_and_committee(uow, &new),
         (true, true) => alert::alert_newly_responsible_body(uow, &new),

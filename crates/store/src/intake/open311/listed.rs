@@ -81,13 +81,13 @@ pub fn list_in_range(tx: &mut Tx<'_>, range: &ServiceRequestRange) -> Result<Vec
             sql!(
                 Need,
                 "SELECT {n}, m.id, m.moved_at, CAST(NULL AS BIGINT), CAST(NULL AS BIGINT), m.number, m.title, m.categories, m.lon, m.lat,
-                     m.before_photo_id, p.code, p.name, v.name, t.name, g.name, CASE WHEN r.step = 'answered' THEN r.from_desk END
+                     m.before_photo_id, p.code, p.name, v.name, t.name, g.name, CASE WHEN r.step IN ('answered', 'repaired') THEN r.from_desk END
                  FROM matter m CROSS JOIN need n JOIN place p ON p.county_id = $1 AND p.id = m.place_id
                      LEFT JOIN place v ON v.county_id = $1 AND v.id = p.village_id LEFT JOIN place t ON t.county_id = $1 AND t.id = p.township_id
                      LEFT JOIN referral r ON r.county_id = $1 AND r.about_id = m.id
                          AND r.nth = (SELECT MAX(x.nth) FROM referral x WHERE x.county_id = $1 AND x.about_id = m.id)
                      LEFT JOIN organisation g ON g.county_id = $1
-                         AND g.id = CASE WHEN r.step = 'answered' THEN r.from_organisation_id ELSE r.organisation_id END
+                         AND g.id = CASE WHEN r.step IN ('answered', 'repaired') THEN r.from_organisation_id ELSE r.organisation_id END
                  WHERE m.county_id = $1 AND m.number IS NOT NULL AND m.merged_into IS NULL AND m.moved_at >= $2 AND (m.moved_at, m.id) <= ($3, $4)
                      AND n.county_id = $1 AND n.matter_id = m.id AND n.raised_on BETWEEN $5 AND $6
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $7"
@@ -99,14 +99,14 @@ pub fn list_in_range(tx: &mut Tx<'_>, range: &ServiceRequestRange) -> Result<Vec
         sql!(
             Need,
             "SELECT {n}, i.id, i.changed_at, i.at, i.changes, m.number, m.title, i.category, m.lon, m.lat,
-                 m.before_photo_id, p.code, p.name, v.name, t.name, g.name, CASE WHEN r.step = 'answered' THEN r.from_desk END
+                 m.before_photo_id, p.code, p.name, v.name, t.name, g.name, CASE WHEN r.step IN ('answered', 'repaired') THEN r.from_desk END
              FROM inbound_request i CROSS JOIN need n JOIN matter o ON o.county_id = $1 AND o.id = n.matter_id
                  JOIN matter m ON m.county_id = $1 AND m.id = COALESCE(o.merged_into, o.id) JOIN place p ON p.county_id = $1 AND p.id = n.place_id
                  LEFT JOIN place v ON v.county_id = $1 AND v.id = p.village_id LEFT JOIN place t ON t.county_id = $1 AND t.id = p.township_id
                  LEFT JOIN referral r ON r.county_id = $1 AND r.about_id = m.id
                      AND r.nth = (SELECT MAX(x.nth) FROM referral x WHERE x.county_id = $1 AND x.about_id = m.id)
                  LEFT JOIN organisation g ON g.county_id = $1
-                     AND g.id = CASE WHEN r.step = 'answered' THEN r.from_organisation_id ELSE r.organisation_id END
+                     AND g.id = CASE WHEN r.step IN ('answered', 'repaired') THEN r.from_organisation_id ELSE r.organisation_id END
              WHERE i.county_id = $1 AND i.organisation_id = $8 AND i.changed_at >= $2 AND (i.changed_at, i.id) <= ($3, $4)
                  AND n.county_id = $1 AND n.id = i.need_id AND n.raised_on BETWEEN $5 AND $6
              ORDER BY i.changed_at DESC, i.id DESC LIMIT $7"

@@ -43,6 +43,7 @@ entity_table! {
         rung_until: fixed,
         rule: fixed as rule_or_none,
         reason: mutable,
+        photo: fixed "photo_id",
         public: fixed "published",
         day: fixed,
     }

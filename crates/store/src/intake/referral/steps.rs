@@ -211,6 +211,7 @@ pub(crate) fn erase_private_reasons(uow: &mut UnitOfWork<'_, '_>, subject: Uuid)
             rung: step.rung,
             rung_until: step.rung_until,
             rule: step.rule,
+            photo: step.photo,
             public: step.public,
             day: step.day,
         };

@@ -43,6 +43,12 @@ pub(super) async fn list_actions(
         ("project", "project-make", plans, loaded.built.projects.is_empty()),
         ("prepare", "matter-prepare", may(Action::PrepareTopic), is_discussed),
         ("levies", "levy-title", has_levy || may_levy, has_levy),
+        (
+            "follow",
+            "follow-title",
+            !app::lifecycle::matter::followers::is_finished(matter),
+            ctx.principal().standings.is_empty(),
+        ),
         ("card", "share-card-title", true, false),
         ("conversation", "conversation-make", consults, false),
         ("poll", "poll-make", consults, false),

@@ -1,8 +1,10 @@
 //! Lists of matters, and a matter's page with its whole timeline.
 
 mod actions;
+pub(crate) mod follow;
 mod next_steps;
 mod pages;
+pub(crate) mod stage_tabs;
 pub mod timeline;
 
 pub(crate) use pages::DECIDED_STATES;

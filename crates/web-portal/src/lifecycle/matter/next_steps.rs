@@ -38,7 +38,7 @@ pub(super) struct NextStepsView {
 
 impl NextStepsView {
     pub(super) fn from_pending_tasks(waits: &[ListedPendingTask], number: &str, ctx: &RequestContext) -> Self {
-        let (w, here) = (ctx.locale(), format!("/m/{number}"));
+        let here = format!("/m/{number}");
         let mut waits = app::agenda::drop_redundant_pending_tasks(waits, ctx.today);
         // Hide the task "answer the need" from users who cannot do it, because the page already shows an outstanding
         // answer as a badge.
@@ -55,8 +55,7 @@ impl NextStepsView {
             }
             // Do not repeat the matter's title in a step, because it is already the page's heading.
             if one.matter_title.as_ref() == Some(&view.title) {
-                view.title = app::pending_task::format_task_step_label(one, &w);
-                view.text = app::agenda::describe_pending_task(one, "", &w, ctx.today);
+                view.title = std::mem::take(&mut view.text);
             }
             view
         };

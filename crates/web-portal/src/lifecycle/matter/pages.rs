@@ -1,11 +1,9 @@
 //! The list of matters, and the page of a single matter.
 
 use super::next_steps::{self, NextStepsView};
-use super::timeline::take_collapsed_events;
+use super::stage_tabs::{StageView, build_stage_views, describe_decision};
 use crate::lifecycle::picture::load_photo_pairs;
-use crate::stage::timeline as stages;
-use app::decide::meeting::timeline::TimelineFormatContext;
-use app::lifecycle::matter::timeline::{MatterPageData, TimelineEvent, build_stage_events, load_matter_page_data};
+use app::lifecycle::matter::timeline::{MatterPageData, load_matter_page_data};
 use app::list_limits::truncate_to_page;
 use app::{Error, Locale, Result, cells};
 use askama::Template;
@@ -39,6 +37,8 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/p/{code}/matters", Action::ReadPublic, MenuEntry::Matters, list_matters).with_page_caching(),
         Route::get("/m/{number}", Action::ReadPublic, MenuEntry::Matters, show_matter).with_page_caching(),
+        Route::get("/m/{number}/follow", Action::OwnThings, MenuEntry::Matters, super::follow::show_follow_form),
+        Route::post("/m/{number}/follow", Action::OwnThings, super::follow::update_following),
     ]
 }
 
@@ -184,21 +184,6 @@ async fn list_matters(ctx: RequestContext, Path(code): Path<String>, fields: For
     Page(page).render_ok()
 }
 
-/// One of the five stages of a matter, with what happened in it.
-struct StageView {
-    key: &'static str,
-    name: String,
-    text: String,
-    /// The stage's CSS class in the progress bar: `todo`, `now` or `done`.
-    state: &'static str,
-    href: String,
-    span: String,
-    /// The summary shown in place of the collapsed events.
-    summary: String,
-    folded: Vec<TimelineEvent>,
-    events: Vec<TimelineEvent>,
-}
-
 #[derive(Template)]
 #[template(path = "lifecycle/matter/matter.html")]
 struct MatterPage {
@@ -248,10 +233,8 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
     let path: Vec<_> = loaded.line.iter().map(|p| p.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
-    let rules = ctx.app.rules(ctx.county.id).await?;
-    let said = TimelineFormatContext { w: &w, rules: &rules, today: ctx.today, zone: &ctx.zone };
     let number = loaded.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
-    let stages = Stage::ALL.iter().map(|stage| build_stage_view(&loaded, *stage, &number, said)).collect();
+    let stages = build_stage_views(&ctx, &loaded, None).await?;
     let owed = loaded
         .needs
         .iter()
@@ -362,53 +345,9 @@ fn describe_outcome(loaded: &MatterPageData, w: &Locale) -> Option<String> {
         return None;
     }
     if DECIDED_STATES.contains(&loaded.matter.plan) {
-        let standing = civic::effect::filter_valid_resolutions(
-            &loaded.after.resolutions,
-            &loaded.after.postings,
-            &loaded.after.objections,
-        );
-        let texts: Vec<&str> = standing.iter().map(|one| one.text.as_str()).collect();
-        return (!texts.is_empty()).then(|| w.t1("matter-outcome-decided", "text", texts.join("\n")));
+        return describe_decision(loaded, w);
     }
     let answered = loaded.needs.iter().rfind(|need| need.is_public() && !need.is_open() && need.reply.is_some());
     let reply = answered.filter(|_| loaded.matter.plan == DecisionStageState::Answered)?.reply.as_ref()?;
     Some(w.t1("matter-outcome-answered", "text", reply))
-}
-
-fn build_stage_view(loaded: &MatterPageData, stage: Stage, number: &str, said: TimelineFormatContext<'_>) -> StageView {
-    let w = said.w;
-    let mut events = build_stage_events(loaded, stage, said);
-    let span = match (events.first(), events.last()) {
-        (Some(first), Some(last)) if first.day != last.day => {
-            w.t2("matter-span", "from", &first.when, "until", &last.when)
-        }
-        (Some(first), _) => first.when.clone(),
-        _ => String::new(),
-    };
-    let (own, present) = (loaded.matter.stages.get(stage), loaded.matter.stages.current_stage());
-    let (text, state) = match (stage, loaded.matter.plan) {
-        (Stage::Decide, DecisionStageState::Disclosed) if present.is_some() => {
-            (w.enum_label(DecisionStageState::Decided), "done")
-        }
-        (Stage::Decide, plan @ (DecisionStageState::Disclosed | DecisionStageState::Closed)) => {
-            (w.enum_label(plan), "done")
-        }
-        (Stage::Decide, plan) => (w.enum_label(plan), "now"),
-        _ if own == StageState::Ahead => (w.t("stage-later"), "todo"),
-        _ => (w.enum_label(own), stages::state_css_class(own)),
-    };
-    let key = stage.as_str();
-    // A stage that has not begun links to the page that lists its preconditions and opens it.
-    let ahead = stage != Stage::Decide && (events.is_empty() || own == StageState::Ahead);
-    let href = if ahead { stages::entry_conditions_href(number, stage) } else { format!("#{key}") };
-    let finished = present.is_some_and(|present| present != stage);
-    let folded = take_collapsed_events(&mut events, finished);
-    let summary = match folded.last().filter(|_| finished) {
-        None => w.t1("matter-fold-earlier", "n", folded.len()),
-        Some(_) if stage == Stage::Decide && loaded.matter.plan == DecisionStageState::Disclosed => {
-            w.t1("matter-fold-decided", "n", folded.len())
-        }
-        Some(last) => last.say.clone(),
-    };
-    StageView { key, name: w.enum_label(stage), text, state, href, span, summary, folded, events }
 }

@@ -80,14 +80,25 @@ fn group_by_matter(lines: &[TaskListRow]) -> Vec<Vec<&TaskListRow>> {
     groups
 }
 
-/// Links to the kinds of task that occur most often, so that the user can do one kind after the other.
+/// The page that does many tasks of one kind with one form. Signing, approving, paying and answering have none.
+const fn find_batch_path(kind: PendingTaskKind) -> Option<&'static str> {
+    match kind {
+        PendingTaskKind::NeedSort => Some("/needs/sort"),
+        PendingTaskKind::AnswerHand => Some("/needs/answers"),
+        PendingTaskKind::MatterDecide => Some("/meetings/new"),
+        PendingTaskKind::FollowUpCarry => Some("/follow-ups"),
+        _ => None,
+    }
+}
+
+/// Links to the kinds of task that can be done in one go, and then to those that occur most often.
 fn list_similar_work(lines: &[TaskListRow], ctx: &RequestContext) -> Vec<ListItemLinkView> {
     let count = |kind: &PendingTaskKind| (*kind, lines.iter().filter(|line| line.wait.kind == *kind).count());
     let mut counts: Vec<_> = PendingTaskKind::ALL.iter().map(count).filter(|(_, n)| *n > 1).collect();
-    counts.sort_by_key(|(kind, n)| (*kind != PendingTaskKind::NeedSort, Reverse(*n)));
+    counts.sort_by_key(|(kind, n)| (find_batch_path(*kind).is_none(), Reverse(*n)));
     let w = ctx.locale();
     let link = |(kind, n): (PendingTaskKind, usize)| ListItemLinkView {
-        href: format!("/work?who=me&kind={}", kind.as_str()),
+        href: find_batch_path(kind).map_or_else(|| format!("/work?who=me&kind={}", kind.as_str()), str::to_owned),
         name: w.enum_label(kind),
         text: w.t1("stage-n", "n", n),
     };
@@ -115,7 +126,10 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     lines.retain(|line| dangers.iter().all(|one| one.danger.subject.uuid() != line.wait.id));
     if query.has_value("next", "1") {
         let path: Vec<_> = loaded.line.iter().map(|place| place.id).collect();
-        let danger = dangers.iter().find_map(|one| web::parts::danger::list::find_danger_href(ctx, &path, one));
+        let danger = dangers
+            .iter()
+            .filter(|one| one.danger.ended.is_none())
+            .find_map(|one| web::parts::danger::list::find_danger_href(ctx, &path, one));
         if let Some(href) =
             danger.or_else(|| lines.iter().find_map(|line| pending_task::href_for_user(&line.wait, ctx)))
         {
@@ -137,8 +151,11 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     let (today, later) = (build_rows(0, TODAY_ROWS), build_rows(TODAY_ROWS, LATER_ROWS));
     let meetings = meetings
         .iter()
-        .map(view)
-        .filter_map(|row| Some(ListItemLinkView { href: row.href?, name: row.title, text: row.place }))
+        .filter_map(|line| {
+            let row = view(line);
+            let text = w.join_list(&[&row.place, line.wait.about.as_deref().unwrap_or_default()]);
+            Some(ListItemLinkView { href: row.href?, name: row.title, text })
+        })
         .collect();
     let shortcuts = [
         ("/need/help", "desk-note-need", Action::HelpRaise),

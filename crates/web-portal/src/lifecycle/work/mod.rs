@@ -4,6 +4,7 @@ mod desk;
 mod digest;
 mod pages;
 mod row;
+mod sections;
 mod setup;
 
 use civic::people::standing::Action;

@@ -20,11 +20,11 @@ use store::lifecycle::work::{
 use store::people::place;
 use uuid::Uuid;
 use web::parts::place::parse_place_code_param;
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use web::{ExportFormat, FormState, MenuSection, Page, PageLayout, RequestContext, export_list, query_row_limit};
 
 const TASKS_PER_PAGE: u32 = 20;
 /// Without any of these, `/work` shows the desk.
-const LIST_PARAMS: [&str; 7] = ["tab", "sort", "at", "kind", "q", "who", "after"];
+const LIST_PARAMS: [&str; 8] = ["section", "tab", "sort", "at", "kind", "q", "who", "after"];
 const SEARCH_CHARS_MAX: usize = 40;
 /// Maximum number of places offered in the filter.
 const FILTER_PLACES_MAX: u32 = 200;
@@ -34,6 +34,7 @@ const FILTER_PLACES_MAX: u32 = 200;
 struct WorkListParams {
     at: Option<PlaceCode>,
     kind: Option<PendingTaskKind>,
+    section: Option<MenuSection>,
     /// Search text for the title or the number.
     said: String,
     only_mine: bool,
@@ -48,6 +49,7 @@ impl WorkListParams {
         Ok(Self {
             at,
             kind: PendingTaskKind::parse(asked.value("kind")),
+            section: MenuSection::parse(asked.value("section")),
             // Invalid search text matches everything, like an empty field.
             said: text::parse_optional_line(asked.value("q"), SEARCH_CHARS_MAX).ok().flatten().unwrap_or_default(),
             only_mine: asked.has_value("who", "me"),
@@ -65,7 +67,8 @@ impl WorkListParams {
         let said: String = form_urlencoded::byte_serialize(self.said.as_bytes()).collect();
         let said = if said.is_empty() { said } else { format!("&q={said}") };
         let who = if self.only_mine { "&who=me" } else { "" };
-        format!("{page}?tab={}&sort={}&at={at}&kind={kind}{said}{who}", tab.as_str(), sort.as_str())
+        let section = self.section.map(|section| format!("&section={}", section.as_str())).unwrap_or_default();
+        format!("{page}?tab={}&sort={}&at={at}&kind={kind}{said}{who}{section}", tab.as_str(), sort.as_str())
     }
 }
 
@@ -137,7 +140,7 @@ async fn load_work_list(ctx: &RequestContext, wanted: &WorkListParams, rows_max:
                 posts: StaffRole::ALL.iter().copied().filter(holds).collect(),
                 only_mine: asked.only_mine,
                 today,
-                kind: asked.kind,
+                kinds: asked.kind.map_or_else(|| super::sections::list_kinds(asked.section), |kind| vec![kind]),
                 said: asked.said.clone(),
                 tab: asked.tab,
                 sort: asked.sort,
@@ -189,6 +192,7 @@ struct WorkPage {
     /// The kind of task that a link from the desk chose, with its label.
     kind: Option<(&'static str, String)>,
     said: String,
+    sections: [(&'static str, String, bool); 6],
     heads: [SortHeaderView; 3],
     /// The link that turns "only mine" on or off.
     mine: TabView,
@@ -265,6 +269,8 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
             .collect(),
         kind: wanted.kind.map(|kind| (kind.as_str(), w.enum_label(kind))),
         said: wanted.said.clone(),
+        sections: super::sections::SECTIONS
+            .map(|(one, _)| (one.as_str(), w.enum_label(one), wanted.section == Some(one))),
         heads: [head(TaskListSortOrder::Due), head(TaskListSortOrder::Place), head(TaskListSortOrder::Kind)],
         first: wanted.after.is_some().then(|| here.clone()),
         next: loaded.lines.last().filter(|_| more).map(|last| {
@@ -277,7 +283,10 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
             n: format_capped_count(mine),
             here: wanted.only_mine,
         },
-        filtered: wanted.kind.is_some() || !wanted.said.is_empty() || loaded.top.code.to_string() != code,
+        filtered: wanted.section.is_some()
+            || wanted.kind.is_some()
+            || !wanted.said.is_empty()
+            || loaded.top.code.to_string() != code,
         parts: parts.into_iter().filter(|(_, lines)| !lines.is_empty()).collect(),
         file: wanted.href("/work.csv", wanted.tab, wanted.sort, &code),
         none: w.t(if wanted.tab == TaskListTab::All { "work-none" } else { "work-none-tab" }),

@@ -13,7 +13,7 @@ use civic::record::AuditVerb;
 use store::build::contribution;
 use store::lifecycle::matter;
 use store::{RowWithExtraColumn, Tx};
-use web::parts::sign_in_age::check_sign_in_may_change;
+use web::parts::sign_in_age::{check_sign_in_may_change, retain_contributions_of_sign_in};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
 
 const OWN_CONTRIBUTIONS_MAX: u32 = 100;
@@ -53,7 +53,9 @@ pub fn build_own_contribution_items(
             &w.enum_label(one.state),
         ]),
     };
-    Ok(contribution::list_by_resident(tx, who, None, rows_max)?.into_iter().map(line).collect())
+    let mut rows = contribution::list_by_resident(tx, who, None, rows_max)?;
+    retain_contributions_of_sign_in(tx, ctx, &mut rows)?;
+    Ok(rows.into_iter().map(line).collect())
 }
 
 async fn build_list_page(ctx: &RequestContext, f: FormState) -> Result<Page<OwnContributionsPage>> {
@@ -61,8 +63,11 @@ async fn build_list_page(ctx: &RequestContext, f: FormState) -> Result<Page<OwnC
     let mut rows = match who {
         None => Vec::new(),
         Some(who) => {
+            let reader = ctx.clone();
             ctx.read_transaction(move |tx| {
-                Ok(contribution::list_by_resident(tx, who, None, OWN_CONTRIBUTIONS_MAX + 1)?)
+                let mut rows = contribution::list_by_resident(tx, who, None, OWN_CONTRIBUTIONS_MAX + 1)?;
+                retain_contributions_of_sign_in(tx, &reader, &mut rows)?;
+                Ok(rows)
             })
             .await?
         }

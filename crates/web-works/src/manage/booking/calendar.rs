@@ -19,7 +19,7 @@ use store::{RowWithExtraColumn, Tx, UnauditedWriteReason, limit};
 use web::parts::facility::FacilityData;
 use web::parts::matrix_permissions;
 use web::parts::meeting::parse_time_of_day;
-use web::parts::sign_in_age::check_sign_in_may_change;
+use web::parts::sign_in_age::{check_sign_in_may_change, retain_rows_of_sign_in};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_unaudited_write};
 
 /// Days on one page of the calendar.
@@ -129,7 +129,15 @@ async fn build_calendar_page(
 ) -> Result<Page<CalendarPage>> {
     let (w, today, id, me) = (ctx.locale(), ctx.today, one.id, current_resident_id(ctx));
     let after = ctx.zone.start_of_day(today);
-    let all = ctx.read_transaction(move |tx| list_upcoming_bookings(tx, id, after)).await?;
+    let reader = ctx.clone();
+    let read = ctx.read_transaction(move |tx| {
+        let all = list_upcoming_bookings(tx, id, after)?;
+        let mut mine = all.clone();
+        mine.retain(|one| me.is_some() && one.resident == me && one.state != BookingState::Returned);
+        retain_rows_of_sign_in(tx, &reader, &mut mine, |one| one.helper.is_none().then(|| one.id.uuid()))?;
+        Ok((all, mine))
+    });
+    let (all, mine) = read.await?;
     // Show the two weeks that contain the chosen day, so that a refused form shows the conflicting booking.
     let ahead = Day::parse(f.value("day")).map_or(0, |day| today.days_until(day)).clamp(0, ADVANCE_BOOKING_DAYS_MAX)
         / DAYS_PER_PAGE
@@ -138,8 +146,8 @@ async fn build_calendar_page(
     let turn = |days: i32| {
         (0..=ADVANCE_BOOKING_DAYS_MAX).contains(&days).then(|| format!("{here}?day={}#days", today.plus_days(days)))
     };
-    let mine = all.iter().filter(|one| me.is_some() && one.resident == me && one.state != BookingState::Returned);
     let own: Vec<OwnBookingView> = mine
+        .iter()
         .map(|one| OwnBookingView {
             id: one.id,
             text: w.join_list(&[

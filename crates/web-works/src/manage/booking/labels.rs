@@ -51,5 +51,9 @@ pub fn list_own_bookings(tx: &mut Tx<'_>, ctx: &RequestContext, who: ResidentId)
             text,
         })
     };
-    Ok(booking::list_by_resident(tx, who, ctx.now)?.into_iter().filter_map(line).collect())
+    let mut rows = booking::list_by_resident(tx, who, ctx.now)?;
+    web::parts::sign_in_age::retain_rows_of_sign_in(tx, ctx, &mut rows, |row| {
+        row.0.helper.is_none().then(|| row.0.id.uuid())
+    })?;
+    Ok(rows.into_iter().filter_map(line).collect())
 }

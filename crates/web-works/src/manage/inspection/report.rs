@@ -21,6 +21,7 @@ use store::manage::inspection;
 use web::parts::danger::clock::DangerDeadlineCountdown;
 use web::parts::danger::list_hazard_options;
 use web::parts::facility::{FacilityData, load_facility_data_by_id};
+use web::parts::named_staff::ask_about_named_staff;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
 use web::parts::voice_note;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_photos};
@@ -81,6 +82,8 @@ pub(super) async fn submit_report(
     let photos = save_photos(&ctx, &mut f, "photo", (0, 1)).await?;
     let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
     let point = web::map::picker::read_picked_point(&ctx, &mut f).await?;
+    // A question must not delay the alert of a danger.
+    let drops_name = hazard.is_none() && ask_about_named_staff(&ctx, &mut f, "words", &loaded.line).await?;
     // Treat a report as a defect if it has a recording, a text or a photo, but no finding.
     let describes = !photos.is_empty() || spoken.is_some() || !f.value("words").trim().is_empty();
     let finding = if hazard.is_some() || (describes && f.value("finding").is_empty()) {
@@ -100,7 +103,7 @@ pub(super) async fn submit_report(
     // Store the reporter only with consent, or if a helper enters the report. A helper's acts are always attributed.
     let (resident, helper) = match signed {
         Some((account, one)) if !one.own => (Some(one.id), Some(account)),
-        Some((_, one)) if f.has_value("named", "1") => (Some(one.id), None),
+        Some((_, one)) if f.has_value("named", "1") && !drops_name => (Some(one.id), None),
         _ => (None, None),
     };
     let rules = ctx.app.rules(ctx.county.id).await?;
@@ -201,7 +204,7 @@ pub(super) async fn show_fault_report_receipt(
         sent: asked.has_value("sent", "1"),
         code: code.to_string(),
         qr,
-        trail: trail.render_html(&w, today)?,
+        trail: trail.with_photo_path(format!("/s/{}/photo", code.to_digit_string())).render_html(&w, today)?,
         state: w.t(&format!("inspection-slip-{}", note.state.as_str())),
         about: loaded.caption(&w),
         href: loaded.href(),

@@ -21,6 +21,7 @@ use civic::token::StrEnum;
 use store::people::{erasure, place};
 use store::programme::question;
 use store::{Tx, UnitOfWork, limit};
+use web::parts::named_staff::ask_about_named_staff;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
 use web::parts::place::EntityWithPlace;
 use web::parts::{transcript, voice_note};
@@ -129,6 +130,7 @@ fn insert_question(
 pub(super) async fn create_question(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
     let loaded = load_authorised_subject(&ctx, &id).await?;
     let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
+    let drops_phone = ask_about_named_staff(&ctx, &mut f, "text", &loaded.line).await?;
     if !f.is_valid() {
         return build_question_page(&ctx, &loaded, f).await?.render_unprocessable();
     }
@@ -138,7 +140,7 @@ pub(super) async fn create_question(ctx: RequestContext, Path(id): Path<String>,
     } else {
         (QuestionChannel::Web, Actor::ANONYMOUS_OR_SYSTEM)
     };
-    let (text, phone) = (f.value("text").to_owned(), f.value("phone").to_owned());
+    let (text, phone) = (f.value("text").to_owned(), if drops_phone { "" } else { f.value("phone") }.to_owned());
     let asked = QuestionInput { channel, received: ctx.today, text, audio: None, phone };
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (own, id) = (ctx.clone(), loaded.noun.about);

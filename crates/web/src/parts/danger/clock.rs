@@ -40,6 +40,9 @@ struct CountdownPartial<'a> {
 
 /// Formats the time left or overdue, in hours and minutes.
 pub fn format_time_left(danger: &Danger, now: Timestamp, w: &Locale) -> String {
+    if danger.ended.is_some() {
+        return w.t("danger-not-removed");
+    }
     let minutes = danger.minutes_left(now);
     let span = match (minutes.abs() / 60, minutes.abs() % 60) {
         (0, m) => w.t1("danger-minutes", "m", m),
@@ -98,6 +101,7 @@ impl DangerDeadlineCountdown {
         let holder = danger.organisation.map_or(HandlingParty::COMMITTEE, HandlingParty::Organisation);
         let says = match (danger.ended, danger.lowered_by) {
             (Some(at), Some(by)) => w.t2("danger-lowered", "who", who(by), "time", moment(&at)),
+            (Some(at), None) if danger.is_open() => w.t1("danger-answered", "time", moment(&at)),
             (Some(at), None) => w.t2("danger-ended", "from", moment(&danger.begun), "time", moment(&at)),
             (None, _) => w.t2("danger-due", "who", who(holder), "time", moment(&danger.due)),
         };

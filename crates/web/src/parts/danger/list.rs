@@ -59,7 +59,10 @@ fn build_row_view(ctx: &RequestContext, path: &[PlaceId], one: &ListedDanger) ->
             one.village_name.as_deref().unwrap_or_default(),
             &one.place_name,
         ]),
-        due: w.t2("danger-due", "who", holder, "time", w.format_timestamp(&danger.due, &ctx.zone, &ctx.today)),
+        due: match danger.ended {
+            Some(at) => w.t1("danger-answered", "time", w.format_timestamp(&at, &ctx.zone, &ctx.today)),
+            None => w.t2("danger-due", "who", holder, "time", w.format_timestamp(&danger.due, &ctx.zone, &ctx.today)),
+        },
         left: format_time_left(danger, ctx.now, &w),
     }
 }

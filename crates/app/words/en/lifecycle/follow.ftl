@@ -1,0 +1,13 @@
+follow-title = Follow by text message
+follow-saved = Saved.
+follow-lead = When this matter moves on, you get a message the next day. It holds only what is public.
+follow-finished = This matter is finished, so there will be no messages.
+follow-current = Progress goes to the number that ends in { $end }.
+follow-list = Matters that you follow
+follow-too-many = You follow too many matters. Stop one under "Mine" first.
+follow-kept-what = This number, and which matter you follow
+follow-kept-why = Only to send this matter's progress
+follow-kept-until = Until you stop it or the matter is finished
+follow-kept-who = The carrier gets the number and the text. Staff have no list
+follow-message = “{ $title }” has moved on: { $state }. See { $to } To stop: { $stop }
+holding-follower = You can see and stop the matters that you follow under "Mine"

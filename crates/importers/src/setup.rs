@@ -1,0 +1,177 @@
+//! Reads the tables with which an office sets up its villages: staff and hamlets. Both give places by name.
+
+use civic::people::place::{Place, PlaceCode, PlaceLevel};
+use civic::people::standing::{StaffRole, can_grant_role};
+use civic::people::table::{RowError, parse_text_cell};
+use civic::people::{place, resident};
+use civic::text;
+use std::collections::BTreeMap;
+use table::{Cell, Column, Row, Table};
+
+/// More rows would hold the county's write lock for too long.
+const ROWS_MAX: usize = 2000;
+const TOWNSHIP_COLUMN: Column = Column::optional(&["乡镇", "乡镇名称", "所属乡镇", "乡镇街道", "街道", "township"]);
+const PLACE_HEADINGS: &[&str] =
+    &["村", "村名", "行政村", "村社区", "社区", "所在村", "地方", "单位", "工作单位", "任职单位", "place", "village"];
+const REMARK_COLUMN: Column = Column::optional(&["备注", "说明", "remark"]);
+
+pub const STAFF_COLUMNS: &[Column] = &[
+    TOWNSHIP_COLUMN,
+    Column::needed(PLACE_HEADINGS),
+    Column::needed(&["姓名", "名字", "name"]),
+    REMARK_COLUMN,
+    Column::needed(&["职务", "现任职务", "岗位", "职位", "身份", "post"]),
+];
+pub const HAMLET_COLUMNS: &[Column] = &[
+    TOWNSHIP_COLUMN,
+    Column::optional(PLACE_HEADINGS),
+    Column::needed(&[
+        "塆组",
+        "湾组",
+        "塆",
+        "湾",
+        "自然村",
+        "自然湾",
+        "村民小组",
+        "小组",
+        "组别",
+        "小区",
+        "名称",
+        "hamlet",
+    ]),
+    REMARK_COLUMN,
+];
+
+/// The first match wins, because 监委会主任 also contains 主任.
+const ROLE_WORDS: [(StaffRole, &str); 6] = [
+    (StaffRole::Supervision, "监委 监督 supervision"),
+    (StaffRole::Facilitator, "网格员 facilitator"),
+    (StaffRole::Committee, "委会 村委 主任 委员 会计 文书 报账员 支书 书记 committee"),
+    (StaffRole::Township, "乡镇干部 镇长 乡长 包村 township"),
+    (StaffRole::Auditor, "审计 auditor"),
+    (StaffRole::County, "县里干部 county"),
+];
+const FORMER_WORDS: [&str; 8] = ["原", "前任", "离任", "离职", "辞", "退休", "免", "调离"];
+
+/// A person or a hamlet, with the place that it belongs to.
+#[derive(Clone, Debug)]
+pub struct NamedRow {
+    pub place: Place,
+    pub name: String,
+    pub remark: String,
+}
+
+fn shorten_place_name(name: &str) -> String {
+    let name = text::plain(name);
+    let endings = ["村民委员会", "居民委员会", "村委会", "居委会", "人民政府", "政府", "社区", "村"];
+    endings.iter().fold(name.as_str(), |name, end| name.strip_suffix(end).unwrap_or(name)).to_owned()
+}
+
+/// Places by short name and by code.
+struct PlaceIndex<'p>(BTreeMap<String, Vec<&'p Place>>);
+
+impl<'p> PlaceIndex<'p> {
+    fn new(places: &'p [Place]) -> Self {
+        let mut index: BTreeMap<String, Vec<&Place>> = BTreeMap::new();
+        for place in places.iter().filter(|place| place.kind.level() != PlaceLevel::Hamlet) {
+            for key in [&place.name, &place.code.to_string()] {
+                index.entry(shorten_place_name(key)).or_default().push(place);
+            }
+        }
+        Self(index)
+    }
+
+    fn list_named(&self, name: &str) -> Vec<&'p Place> {
+        self.0.get(&shorten_place_name(name)).cloned().unwrap_or_default()
+    }
+
+    fn find_place(&self, cell: Cell<'_>, township: &str, scope: &Place) -> Result<&'p Place, RowError> {
+        let (mut found, townships) = (self.list_named(cell.text), self.list_named(township));
+        found.retain(|place| {
+            is_within(place.code, scope)
+                && (township.is_empty() || townships.iter().any(|one| is_within(place.code, one)))
+        });
+        match found.as_slice() {
+            [place] => Ok(place),
+            [] if cell.text.is_empty() => Err(RowError::at_cell(cell, "row-error-name-missing")),
+            [] => Err(RowError::at_cell(cell, "row-error-place-outside")),
+            _ => Err(RowError::at_cell(cell, "row-error-place-ambiguous")),
+        }
+    }
+}
+
+fn is_within(code: PlaceCode, scope: &Place) -> bool {
+    std::iter::successors(Some(code), |code| code.parent()).any(|code| code == scope.code)
+}
+
+/// Reads the columns that both tables have, and lets `finish` read the rest. Collects the first error of each row.
+fn parse_rows<T>(
+    table: &Table,
+    (places, scope): (&[Place], &Place),
+    name_chars_max: usize,
+    finish: impl Fn(&Row, NamedRow) -> Result<T, RowError>,
+) -> Result<Vec<T>, Vec<RowError>> {
+    if table.rows.len() > ROWS_MAX {
+        return Err(vec![table::Error::TooManyRows { max: ROWS_MAX }.into()]);
+    }
+    let (index, mut seen, mut errors) = (PlaceIndex::new(places), BTreeMap::new(), Vec::new());
+    let mut parse = |row: &Row, cell: Cell<'_>| {
+        let place = table.cell(row, 1).map_or(Ok(scope), |cell| index.find_place(cell, table.text(row, 0), scope))?;
+        let name = parse_text_cell(cell, name_chars_max)?;
+        // Offices pad two-character names with spaces.
+        let name = if name.is_ascii() { name } else { name.split_whitespace().collect() };
+        if name.is_empty() {
+            return Err(RowError::at_cell(cell, "row-error-name-missing"));
+        }
+        if let Some(first) = seen.insert((place.code, text::plain(&name)), row.number) {
+            return Err(RowError::at_cell(cell, "row-error-name-repeated").with_other_row(first));
+        }
+        finish(
+            row,
+            NamedRow {
+                place: place.clone(),
+                name,
+                remark: civic::people::table::mask_long_numbers(table.text(row, 3)),
+            },
+        )
+    };
+    let rows = table
+        .rows
+        .iter()
+        .filter_map(|row| parse(row, table.cell(row, 2)?).map_err(|error| errors.push(error)).ok())
+        .collect();
+    if errors.is_empty() { Ok(rows) } else { Err(errors) }
+}
+
+/// Reads the staff whom `giver` appoints within `scope`. `places` are the county's current places.
+pub fn parse_staff(
+    table: &Table,
+    places: &[Place],
+    scope: &Place,
+    giver: StaffRole,
+) -> Result<Vec<(NamedRow, StaffRole)>, Vec<RowError>> {
+    parse_rows(table, (places, scope), resident::NAME_CHARS_MAX, |row, named| {
+        let title = table.text(row, 4).to_lowercase();
+        let refuse = |key| RowError::new(row.number, table.cell(row, 4).map_or(0, |cell| cell.column), key, &title);
+        if FORMER_WORDS
+            .iter()
+            .any(|word| title.contains(word) || (word.chars().count() > 1 && named.remark.contains(word)))
+        {
+            return Err(refuse("row-error-post-former"));
+        }
+        let roles = civic::people::standing::staff_roles_at_place_level(named.place.kind.level());
+        let found = ROLE_WORDS
+            .iter()
+            .find(|(role, words)| roles.contains(role) && words.split(' ').any(|word| title.contains(word)));
+        let role = found.ok_or_else(|| refuse("row-error-post-unknown"))?.0;
+        if can_grant_role(giver, role) { Ok((named, role)) } else { Err(refuse("row-error-post-not-yours")) }
+    })
+}
+
+/// Reads hamlets within `scope`. Only a village's own table may leave out the village.
+pub fn parse_hamlets(table: &Table, places: &[Place], scope: &Place) -> Result<Vec<NamedRow>, Vec<RowError>> {
+    parse_rows(table, (places, scope), place::NAME_CHARS_MAX, |row, named| match named.place.kind.level() {
+        PlaceLevel::Village => Ok(named),
+        _ => Err(RowError::new(row.number, 0, "row-error-village-missing", &named.name)),
+    })
+}

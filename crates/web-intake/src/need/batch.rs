@@ -1,0 +1,146 @@
+//! Triages several ordinary needs with one form. Dangers, referrals and private cases go through the need's own page.
+
+use super::suggestions::suggest_title;
+use app::intake::need::{check_handler_is_not_named, find_danger_words, refusals_to_error};
+use app::{Error, Result};
+use askama::Template;
+use axum::response::Response;
+use civic::id::AccountId;
+use civic::intake::need::{Need, NeedEntryPoint, TriageDecision, TriageForm, triage_need};
+use civic::lifecycle::matter::{Category, MATTER_TITLE_CHARS_MAX};
+use civic::people::place::Place;
+use civic::people::standing::{StaffRole, Visibility};
+use civic::record::AuditVerb;
+use civic::stage::MatterKind;
+use civic::token::StrEnum;
+use store::UnitOfWork;
+use store::intake::need;
+use store::people::place;
+use web::parts::named_staff::StaffNames;
+use web::parts::need::allocate_public_number;
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
+
+const NEEDS_PER_FORM: usize = 10;
+/// The form chooses among this many of the oldest needs.
+const CANDIDATES_MAX: u32 = 50;
+
+/// One need. Its fields end in its id, so that a colleague's work cannot shift them to another need.
+struct BatchRow {
+    need: Need,
+    sorting_field: String,
+    title_field: String,
+    category_field: String,
+}
+
+#[derive(Template)]
+#[template(path = "intake/need/batch.html")]
+struct BatchPage {
+    v: PageLayout,
+    f: FormState,
+    saved: bool,
+    rows: Vec<BatchRow>,
+    sortings: Vec<(String, String)>,
+    categories: Vec<(String, String)>,
+}
+
+fn list_sortings() -> Vec<TriageDecision> {
+    TriageDecision::ALL.iter().copied().filter(|one| one.is_public() && *one != TriageDecision::Government).collect()
+}
+
+/// Loads the untriaged needs of the village on whose committee the user sits.
+async fn load_rows(ctx: &RequestContext) -> Result<(Vec<Place>, Vec<BatchRow>)> {
+    ctx.authorise_at_any_place()?;
+    let seat = ctx.principal().standings.into_iter().find(|one| one.post == StaffRole::Committee);
+    let (village, today) = (seat.ok_or(Error::Forbidden)?.place, ctx.today);
+    ctx.authorise(&[village], Visibility::Draft)?;
+    let read = ctx.read_transaction(move |tx| {
+        let line = place::ancestors(tx, village)?;
+        Ok((StaffNames::load(tx, &line, today)?, need::list_untriaged(tx, village, CANDIDATES_MAX)?, line))
+    });
+    let (staff, needs, line) = read.await?;
+    let is_ordinary = |need: &Need| {
+        let is_plain = |words: &str| staff.find_named_post(words).is_none() && find_danger_words(words).is_none();
+        need.door != NeedEntryPoint::Danger && need.audio.is_none() && need.what.as_deref().is_some_and(is_plain)
+    };
+    let build_row = |need: Need| {
+        let [sorting_field, title_field, category_field] =
+            ["sorting", "title", "category"].map(|name| format!("{name}-{}", need.id.uuid().as_u128()));
+        BatchRow { need, sorting_field, title_field, category_field }
+    };
+    let rows: Vec<BatchRow> = needs.into_iter().filter(is_ordinary).take(NEEDS_PER_FORM).map(build_row).collect();
+    ctx.set_access_log_subjects(rows.iter().map(|row| row.need.id.uuid()));
+    Ok((line, rows))
+}
+
+fn build_page(ctx: &RequestContext, line: &[Place], rows: Vec<BatchRow>, f: FormState, saved: bool) -> Page<BatchPage> {
+    let w = ctx.locale();
+    let sortings = std::iter::once((String::new(), w.t("needs-batch-later")))
+        .chain(w.enum_select_options(&list_sortings()))
+        .collect();
+    let categories =
+        std::iter::once((String::new(), w.t("choose"))).chain(w.enum_select_options(Category::ALL)).collect();
+    Page(BatchPage { v: PageLayout::for_place(ctx, line), f, saved, rows, sortings, categories })
+}
+
+pub(super) async fn show_batch_form(ctx: RequestContext, query: FormState) -> Result<Response> {
+    let (line, rows) = load_rows(&ctx).await?;
+    let f = rows.iter().fold(FormState::empty(&ctx.app), |f, row| {
+        f.with_value(&row.title_field, suggest_title(&row.need))
+            .with_value(&row.category_field, row.need.category.map_or("", StrEnum::as_str))
+    });
+    build_page(&ctx, &line, rows, f, query.has_value("done", "1")).render_ok()
+}
+
+fn save_triage(
+    uow: &mut UnitOfWork<'_, '_>,
+    (need, sorting, title, category): &(Need, TriageDecision, String, Category),
+    owner: AccountId,
+) -> Result<()> {
+    let need = need::get_excluding_complaints(uow.tx, need.id)?;
+    check_handler_is_not_named(uow, &need)?;
+    let matter = uow.get(need.matter)?.with_place_and_kind(need.place, MatterKind::Works);
+    let line = place::ancestors(uow.tx, need.place)?;
+    let number = allocate_public_number(uow.tx, &line, uow.today)?;
+    let form = TriageForm {
+        sorting: *sorting,
+        title,
+        public_text: title,
+        categories: &[*category],
+        pressing: &need.pressing,
+        owner,
+        referred_to: "",
+        handed: None,
+    };
+    let (need, matter) =
+        triage_need(&need, &matter, &form, number, uow.today).map_err(|faults| refusals_to_error(&faults))?;
+    uow.update(&matter, AuditVerb::Sort)?;
+    uow.update(&need, AuditVerb::Sort)?;
+    Ok(())
+}
+
+pub(super) async fn triage_needs(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+    let ((line, rows), w, owner) = (load_rows(&ctx).await?, ctx.locale(), ctx.account()?);
+    let mut chosen = Vec::new();
+    for row in &rows {
+        let Some(sorting) = list_sortings().into_iter().find(|one| f.has_value(&row.sorting_field, one.as_str()))
+        else {
+            continue;
+        };
+        let title = f.parse_single_line_text(&row.title_field, MATTER_TITLE_CHARS_MAX, &w);
+        let category = f.parse_enum::<Category>(&row.category_field, &w);
+        chosen.extend(title.zip(category).map(|(title, category)| (row.need.clone(), sorting, title, category)));
+    }
+    if !f.is_valid() {
+        return build_page(&ctx, &line, rows, f, false).render_unprocessable();
+    }
+    let written = idempotent_write(&ctx, Some(StaffRole::Committee), &f, move |uow| {
+        if chosen.is_empty() {
+            return Err(Error::invalid("needs-batch-none-chosen", None));
+        }
+        chosen.iter().try_for_each(|one| save_triage(uow, one, owner))?;
+        Ok("/needs/sort?done=1".to_owned())
+    })
+    .await;
+    let first = rows.first().map_or_else(|| "form".to_owned(), |row| row.sorting_field.clone());
+    f.respond_or_redisplay_form(written, &first, &ctx, async |f| Ok(build_page(&ctx, &line, rows, f, false))).await
+}

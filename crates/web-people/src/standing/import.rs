@@ -1,0 +1,100 @@
+//! Appoints staff from a table, after a preview that shows which post each title was read as.
+
+use super::{
+    AppointeeInput, LISTED_APPOINTMENTS_MAX, NewAppointmentDetails, PlaceAppointmentsContext, insert_appointment,
+    load_authorised_place,
+};
+use crate::place::load_current_places;
+use app::{Error, Result};
+use axum::response::Response;
+use civic::people::standing::{Action, StaffRole};
+use civic::time::Day;
+use importers::setup::{NamedRow, STAFF_COLUMNS, parse_staff};
+use store::Tx;
+use store::people::standing;
+use web::parts::import_upload::{ImportPageConfig, parse_upload};
+use web::parts::place::requested_or_own_place_code;
+use web::{FormState, RequestContext, idempotent_write, read_table_upload, staff_role_label};
+
+type StaffRows = Vec<(NamedRow, StaffRole)>;
+
+async fn load_own_place(ctx: &RequestContext) -> Result<PlaceAppointmentsContext> {
+    ctx.authorise_at_any_place()?;
+    load_authorised_place(ctx, &requested_or_own_place_code(ctx, Action::GrantStanding, &FormState::default()).await?)
+        .await
+}
+
+fn configure_page(seat: &PlaceAppointmentsContext) -> ImportPageConfig<'_> {
+    ImportPageConfig::new(
+        ["staff-import", "staff-import-text", "staff-import-hint"],
+        ("/standings".to_owned(), seat.own.name.clone()),
+        &seat.line,
+    )
+}
+
+/// Parts newcomers from people who hold any post there already. A second account would let one person sign twice.
+fn partition_new_staff(tx: &mut Tx<'_>, rows: &StaffRows, today: Day) -> Result<(StaffRows, StaffRows)> {
+    let (mut new, mut old) = (Vec::new(), Vec::new());
+    for (row, post) in rows.iter().cloned() {
+        let holders = standing::list_with_holders(tx, row.place.id, today, LISTED_APPOINTMENTS_MAX)?;
+        let held = holders
+            .iter()
+            .find(|one| one.name.as_ref() == Some(&row.name) && one.standing.until.is_none_or(|until| today <= until));
+        match held {
+            Some(held) => old.push((row, held.standing.post)),
+            None => new.push((row, post)),
+        }
+    }
+    Ok((new, old))
+}
+
+pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
+    configure_page(&load_own_place(&ctx).await?).show_form(&ctx, FormState::empty(&ctx.app))
+}
+
+pub(super) async fn import_staff(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+    let (seat, places, w) = (load_own_place(&ctx).await?, load_current_places(&ctx).await?, ctx.locale());
+    let (scope, giver, today, page) = (seat.own.clone(), seat.giver, ctx.today, configure_page(&seat));
+    let source = read_table_upload(&ctx, &mut f, STAFF_COLUMNS).await?;
+    let rows =
+        match parse_upload(&ctx, source, STAFF_COLUMNS, move |table, _| parse_staff(table, &places, &scope, giver))
+            .await?
+        {
+            _ if f.has_value("back", "1") => return page.show_form(&ctx, f),
+            Ok(rows) => rows,
+            Err(faults) => return page.show_errors(&ctx, f, faults),
+        };
+    if !f.has_value("confirm", "1") {
+        let (new, old) = ctx.read_transaction(move |tx| partition_new_staff(tx, &rows, today)).await?;
+        let describe = |(row, post): &(NamedRow, StaffRole)| {
+            (String::new(), w.join_list(&[&row.place.name, &row.name, &staff_role_label(&w, Some(*post)), &row.remark]))
+        };
+        let sections = vec![
+            (w.t1("staff-import-new", "n", new.len()), new.iter().map(describe).collect()),
+            (w.t("setup-import-existing"), old.iter().map(describe).collect()),
+        ];
+        let confirm = if new.is_empty() { Vec::new() } else { vec![("confirm".to_owned(), "1".to_owned())] };
+        return page.show_report(&ctx, f, Vec::new(), sections, confirm);
+    }
+    let document = Some(ctx.app.locale(app::Lang::Zh).t("staff-import-document"));
+    let written = idempotent_write(&ctx, Some(giver), &f, move |uow| {
+        let (new, _) = partition_new_staff(uow.tx, &rows, today)?;
+        if new.is_empty() {
+            return Err(Error::invalid("setup-import-nothing-new", None));
+        }
+        for (row, post) in new {
+            let details = NewAppointmentDetails {
+                place: row.place,
+                giver,
+                post,
+                from: today,
+                until: None,
+                document: document.clone(),
+            };
+            insert_appointment(uow, &AppointeeInput { name: row.name, login: None }, &details)?;
+        }
+        Ok("/standings/links".to_owned())
+    })
+    .await;
+    f.catch_refusal_as_field_error(written, "table", &ctx)?.map_or_else(|| page.show_errors(&ctx, f, Vec::new()), Ok)
+}

@@ -1,0 +1,91 @@
+//! The five seals of a matter. Each is a tab that opens its stage's page.
+
+use super::timeline::take_collapsed_events;
+use crate::stage::timeline as stages;
+use app::Result;
+use app::decide::meeting::timeline::TimelineFormatContext;
+use app::lifecycle::matter::timeline::{MatterPageData, TimelineEvent, build_stage_events};
+use civic::lifecycle::matter::DecisionStageState;
+use civic::stage::{Stage, StageState};
+use civic::token::StrEnum;
+use web::RequestContext;
+
+/// One of the five stages of a matter, with what happened in it.
+pub struct StageView {
+    pub key: &'static str,
+    pub name: String,
+    pub text: String,
+    /// The stage's CSS class in the progress bar: `todo`, `now` or `done`.
+    pub state: &'static str,
+    pub href: String,
+    pub span: String,
+    /// The summary shown in place of the collapsed events.
+    pub summary: String,
+    pub folded: Vec<TimelineEvent>,
+    pub events: Vec<TimelineEvent>,
+}
+
+/// `opened` is the stage whose tab is shown. It keeps its last events unfolded even if it is finished.
+pub async fn build_stage_views(
+    ctx: &RequestContext,
+    loaded: &MatterPageData,
+    opened: Option<Stage>,
+) -> Result<Vec<StageView>> {
+    let (w, rules) = (ctx.locale(), ctx.app.rules(ctx.county.id).await?);
+    let said = TimelineFormatContext { w: &w, rules: &rules, today: ctx.today, zone: &ctx.zone };
+    let number = loaded.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
+    Ok(Stage::ALL.iter().map(|stage| build_stage_view(loaded, *stage, opened == Some(*stage), &number, said)).collect())
+}
+
+fn build_stage_view(
+    loaded: &MatterPageData,
+    stage: Stage,
+    is_opened: bool,
+    number: &str,
+    said: TimelineFormatContext<'_>,
+) -> StageView {
+    let w = said.w;
+    let mut events = build_stage_events(loaded, stage, said);
+    let span = match (events.first(), events.last()) {
+        (Some(first), Some(last)) if first.day != last.day => {
+            w.t2("matter-span", "from", &first.when, "until", &last.when)
+        }
+        (Some(first), _) => first.when.clone(),
+        _ => String::new(),
+    };
+    let (own, present) = (loaded.matter.stages.get(stage), loaded.matter.stages.current_stage());
+    let (text, state) = match (stage, loaded.matter.plan) {
+        (Stage::Decide, DecisionStageState::Disclosed) if present.is_some() => {
+            (w.enum_label(DecisionStageState::Decided), "done")
+        }
+        (Stage::Decide, plan @ (DecisionStageState::Disclosed | DecisionStageState::Closed)) => {
+            (w.enum_label(plan), "done")
+        }
+        (Stage::Decide, plan) => (w.enum_label(plan), "now"),
+        _ if own == StageState::Ahead => (w.t("stage-later"), "todo"),
+        _ => (w.enum_label(own), stages::state_css_class(own)),
+    };
+    let key = stage.as_str();
+    let href = stages::entry_conditions_href(number, stage);
+    let finished = !is_opened && present.is_some_and(|present| present != stage);
+    let folded = take_collapsed_events(&mut events, finished);
+    let summary = match folded.last().filter(|_| finished) {
+        None => w.t1("matter-fold-earlier", "n", folded.len()),
+        Some(_) if stage == Stage::Decide && loaded.matter.plan == DecisionStageState::Disclosed => {
+            w.t1("matter-fold-decided", "n", folded.len())
+        }
+        Some(last) => last.say.clone(),
+    };
+    StageView { key, name: w.enum_label(stage), text, state, href, span, summary, folded, events }
+}
+
+/// The words of the resolutions in force.
+pub fn describe_decision(loaded: &MatterPageData, w: &app::Locale) -> Option<String> {
+    let standing = civic::effect::filter_valid_resolutions(
+        &loaded.after.resolutions,
+        &loaded.after.postings,
+        &loaded.after.objections,
+    );
+    let texts: Vec<&str> = standing.iter().map(|one| one.text.as_str()).collect();
+    (!texts.is_empty()).then(|| w.t1("matter-outcome-decided", "text", texts.join("\n")))
+}
