@@ -145,7 +145,7 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
     await look(township);
     await field(township, "waiver-reason").fill("奖补批文下月到，汛期不等人");
     await button(township, "waiver-put").click();
-    await says(township, "汛期不等人");
+    await says(township, "同意先特批。理由：奖补批文下月到，汛期不等人");
     await link(township, "waiver-register-read").click();
     await says(township, "李国平 副镇长");
     await look(township);

@@ -192,6 +192,8 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
       await show(answer, html);
       const strip = await evaluate(who, () => [...document.querySelectorAll(".strip")].filter((one) => one.checkVisibility()).map((one) => one.textContent).join());
       assert.ok(strip.includes(t("demo-strip")), `${href} does not show that this is a demo`);
+      const solid = await evaluate(who, () => [...document.querySelectorAll(".btn.go")].filter((one) => one.checkVisibility()).map((one) => one.textContent));
+      if (solid.length > 1) lost.push(`${route} has several solid buttons: ${solid.slice(0, 4)}`);
       await axe(who);
       await noSideways(who);
       // Papers to print are not for fingers.

@@ -54,6 +54,10 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await button(township, "needs-answer-send").click();
     await says(township, t("referral-done-answered"));
     await anybody.reload();
+    await says(anybody, t("danger-not-removed"));
+    await button(township, "referral-step-repaired").click();
+    await says(township, t("referral-done-progress"));
+    await anybody.reload();
     await says(anybody, t("danger-was", { what: t("hazard-wire") }));
     await township.goto("/work");
     await menu(township, "matters", "needs");

@@ -80,7 +80,7 @@ export async function run({ page: anybody, mode, open, step, shot, pdf, axe, noS
   });
   await step("the demo's office has late work, and everybody finds whom to ask", async () => {
     const office = await as("office");
-    assert.ok((await office.locator("#waits .over").count()) > 0);
+    assert.ok((await office.locator("#waits .late").count()) > 0);
     await seen(office, "demo-list");
     await office.locator("#waits .wait a").first().click();
     await link(office, "referral-public").click();

@@ -5,7 +5,7 @@ use civic::people::standing::{StaffRole, can_grant_role};
 use civic::people::table::{RowError, parse_text_cell};
 use civic::people::{place, resident};
 use civic::text;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use table::{Cell, Column, Row, Table};
 
 /// More rows would hold the county's write lock for too long.
@@ -27,6 +27,9 @@ pub const HAMLET_COLUMNS: &[Column] = &[
     Column::optional(PLACE_HEADINGS),
     Column::needed(&[
         "塆组",
+        "塆组名称",
+        "湾组名称",
+        "组名",
         "湾组",
         "塆",
         "湾",
@@ -51,14 +54,26 @@ const ROLE_WORDS: [(StaffRole, &str); 6] = [
     (StaffRole::Auditor, "审计 auditor"),
     (StaffRole::County, "县里干部 county"),
 ];
-const FORMER_WORDS: [&str; 8] = ["原", "前任", "离任", "离职", "辞", "退休", "免", "调离"];
+/// Words that make a title, or a name, mean something else than it seems.
+const DOUBTFUL_TITLE_WORDS: &str = "原 前任 离 辞 退 免 调 停 候选 拟 兼 纪 故";
+const DOUBTFUL_NAME_WORDS: &str = "、 ， , / （ ( 空缺 暂缺 暂无 待定";
+
+fn contains_any(text: &str, words: &str) -> bool {
+    words.split(' ').any(|word| text.contains(word))
+}
 
 /// A person or a hamlet, with the place that it belongs to.
 #[derive(Clone, Debug)]
 pub struct NamedRow {
     pub place: Place,
     pub name: String,
-    pub remark: String,
+    /// The place with its parent, and the name.
+    pub label: String,
+    /// The title and the remark as typed.
+    pub details: String,
+    pub number: usize,
+    /// A doubtful row is imported only if a person says so. The program reads no remark, so each makes its row doubtful.
+    pub is_doubtful: bool,
 }
 
 fn shorten_place_name(name: &str) -> String {
@@ -100,6 +115,16 @@ impl<'p> PlaceIndex<'p> {
     }
 }
 
+fn normalise_ordinal(name: &str) -> String {
+    let to_numeral = |c: char| "123456789".find(c).and_then(|at| "一二三四五六七八九".chars().nth(at)).unwrap_or(c);
+    name.trim_start_matches('第').chars().map(to_numeral).collect()
+}
+
+pub fn list_grantable_roles(place: &Place, giver: StaffRole) -> Vec<StaffRole> {
+    let roles = civic::people::standing::staff_roles_at_place_level(place.kind.level());
+    roles.iter().copied().filter(|role| can_grant_role(giver, *role)).collect()
+}
+
 fn is_within(code: PlaceCode, scope: &Place) -> bool {
     std::iter::successors(Some(code), |code| code.parent()).any(|code| code == scope.code)
 }
@@ -115,6 +140,7 @@ fn parse_rows<T>(
         return Err(vec![table::Error::TooManyRows { max: ROWS_MAX }.into()]);
     }
     let (index, mut seen, mut errors) = (PlaceIndex::new(places), BTreeMap::new(), Vec::new());
+    let mut spellings = BTreeSet::new();
     let mut parse = |row: &Row, cell: Cell<'_>| {
         let place = table.cell(row, 1).map_or(Ok(scope), |cell| index.find_place(cell, table.text(row, 0), scope))?;
         let name = parse_text_cell(cell, name_chars_max)?;
@@ -126,14 +152,14 @@ fn parse_rows<T>(
         if let Some(first) = seen.insert((place.code, text::plain(&name)), row.number) {
             return Err(RowError::at_cell(cell, "row-error-name-repeated").with_other_row(first));
         }
-        finish(
-            row,
-            NamedRow {
-                place: place.clone(),
-                name,
-                remark: civic::people::table::mask_long_numbers(table.text(row, 3)),
-            },
-        )
+        let parent = place.code.parent().and_then(|code| index.list_named(&code.to_string()).pop());
+        let label = format!("{}{} {name}", parent.map_or("", |parent| &parent.name), place.name);
+        let details =
+            civic::people::table::mask_long_numbers([table.text(row, 4), table.text(row, 3)].join(" ").trim());
+        // 一组, 1组 and 第一组 are one hamlet.
+        let is_respelled = !spellings.insert((place.code, normalise_ordinal(&name)));
+        let is_doubtful = is_respelled || !table.text(row, 3).is_empty() || contains_any(&name, DOUBTFUL_NAME_WORDS);
+        finish(row, NamedRow { place: place.clone(), name, label, details, number: row.number, is_doubtful })
     };
     let rows = table
         .rows
@@ -143,28 +169,19 @@ fn parse_rows<T>(
     if errors.is_empty() { Ok(rows) } else { Err(errors) }
 }
 
-/// Reads the staff whom `giver` appoints within `scope`. `places` are the county's current places.
+/// Reads the staff whom `giver` appoints within `scope`. `places` are the county's current places. A doubtful row has no post.
 pub fn parse_staff(
     table: &Table,
     places: &[Place],
     scope: &Place,
     giver: StaffRole,
-) -> Result<Vec<(NamedRow, StaffRole)>, Vec<RowError>> {
+) -> Result<Vec<(NamedRow, Option<StaffRole>)>, Vec<RowError>> {
     parse_rows(table, (places, scope), resident::NAME_CHARS_MAX, |row, named| {
         let title = table.text(row, 4).to_lowercase();
-        let refuse = |key| RowError::new(row.number, table.cell(row, 4).map_or(0, |cell| cell.column), key, &title);
-        if FORMER_WORDS
-            .iter()
-            .any(|word| title.contains(word) || (word.chars().count() > 1 && named.remark.contains(word)))
-        {
-            return Err(refuse("row-error-post-former"));
-        }
-        let roles = civic::people::standing::staff_roles_at_place_level(named.place.kind.level());
-        let found = ROLE_WORDS
-            .iter()
-            .find(|(role, words)| roles.contains(role) && words.split(' ').any(|word| title.contains(word)));
-        let role = found.ok_or_else(|| refuse("row-error-post-unknown"))?.0;
-        if can_grant_role(giver, role) { Ok((named, role)) } else { Err(refuse("row-error-post-not-yours")) }
+        let roles = list_grantable_roles(&named.place, giver);
+        let found = ROLE_WORDS.iter().find(|(role, words)| roles.contains(role) && contains_any(&title, words));
+        let is_sure = !named.is_doubtful && !contains_any(&title, DOUBTFUL_TITLE_WORDS);
+        Ok((named, found.filter(|_| is_sure).map(|(role, _)| *role)))
     })
 }
 

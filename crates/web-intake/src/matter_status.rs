@@ -5,7 +5,7 @@ use app::build::timeline::BuildStageRecords;
 use app::lifecycle::matter::current_stage_translation_key;
 use civic::build::claim::{Payment, confirmed_total};
 use civic::build::project::{Project, ProjectState};
-use civic::decide::promise::{Promise, are_promises_abandoned};
+use civic::decide::promise::{Promise, are_promises_abandoned, source::PromiseSourceKind};
 use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::stage::{MatterKind, Stage, StageState};
 use civic::time::Day;
@@ -32,7 +32,16 @@ pub fn describe_matter_state(
     let running = [ProjectState::Building, ProjectState::Built, ProjectState::Planned].into_iter().find_map(in_state);
     let begun = matter.plan == DecisionStageState::Disclosed || matter.stages.build != StageState::Ahead;
     if let Some(project) = running.filter(|_| begun) {
-        return describe_project_state(project, built, w, today);
+        // The plan of the works may end later than the meeting promised. Both days are public, so say which is which.
+        let promised = promises
+            .iter()
+            .filter(|one| one.is_open() && one.source.kind() == PromiseSourceKind::Resolution)
+            .filter_map(|one| one.due)
+            .max();
+        let earlier = promised
+            .filter(|day| *day < project.plan.until)
+            .map(|day| w.t1("matter-works-promised", "day", w.format_day(&day, &today)));
+        return describe_project_state(project, built, w, today) + &earlier.unwrap_or_default();
     }
     let stopped =
         in_state(ProjectState::Stopped).is_some_and(Project::is_public) && in_state(ProjectState::Accepted).is_none();

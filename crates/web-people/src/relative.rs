@@ -60,7 +60,8 @@ fn list_lasting_tasks() -> Vec<DelegatedTask> {
 /// Loads whom the user helps, and who helps the user.
 fn load_delegations(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Vec<Delegation>> {
     let mut consents = consent::list_by_relative(tx, ctx.account()?)?;
-    if let Some(own) = ctx.signed_in_resident_id()? {
+    // The card of somebody who has a phone may be in the committee's hands.
+    if let Some(own) = ctx.signed_in_resident_id()?.filter(|_| check_sign_in_may_change_setting(tx, ctx).is_ok()) {
         consents.extend(consent::list_by_resident(tx, own)?.into_iter().map(|given| given.consent));
     }
     let mut all: Vec<Delegation> = Vec::new();

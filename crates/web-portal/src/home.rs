@@ -236,7 +236,7 @@ pub async fn render_home_page(ctx: &RequestContext, id: PlaceId) -> Result<Respo
         )?,
         code: own.code.to_string(),
         title: if near && home.contains(&own.id) { w.t("place-near") } else { own.name.clone() },
-        meta: match &v.who {
+        meta: match v.who.as_ref().filter(|who| **who != w.t("nav-mine")) {
             Some(who) => w.t1("place-signed-in", "name", who),
             None => w.t("place-intro"),
         },

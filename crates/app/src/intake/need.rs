@@ -41,13 +41,13 @@ pub fn respell_names(text: &str, names: &[String]) -> String {
 }
 
 /// Whether `text` calls the holder of `account` by name.
-pub fn contains_account_name(tx: &mut Tx<'_>, account: Option<AccountId>, text: &str) -> Result<bool> {
+fn contains_account_name(tx: &mut Tx<'_>, account: Option<AccountId>, text: &str) -> Result<bool> {
     let name = account.map(|account| tx.get(account)).transpose()?.and_then(|account| account.name);
     Ok(name.is_some_and(|name| cues::contains_name(&respell_names(text, std::slice::from_ref(&name)), &name)))
 }
 
-/// Refuses if a fault report, an objection or a question calls its handler by name. A bare title does not count here,
-/// because it would bar the whole committee, and these cannot be passed up.
+/// Refuses if a fault report calls its handler by name. A bare title does not count here, because it would bar the whole
+/// committee from a repair, and often only says where the fault is.
 pub fn check_text_does_not_name_handler(uow: &mut UnitOfWork<'_, '_>, text: &str) -> Result<()> {
     if contains_account_name(uow.tx, uow.actor.account, text)? {
         return Err(Error::refused(&NeedRefusal::HandlerNamed));
@@ -57,21 +57,24 @@ pub fn check_text_does_not_name_handler(uow: &mut UnitOfWork<'_, '_>, text: &str
 
 /// Whether the resident's words name the holder of `account`. The program does not know who bears a title such as 村主任,
 /// so a title without a holder's name counts for everybody with that post.
-pub fn is_account_named(tx: &mut Tx<'_>, account: AccountId, need: &Need, today: Day) -> Result<bool> {
-    let Some(what) = &need.what else { return Ok(false) };
-    if contains_account_name(tx, Some(account), what)? {
+pub fn is_account_named_in_text(tx: &mut Tx<'_>, account: Option<AccountId>, text: &str, today: Day) -> Result<bool> {
+    if contains_account_name(tx, account, text)? {
         return Ok(true);
     }
-    if find_named_post(what, &[]).is_none() {
-        return Ok(false);
+    let Some(account) = account.filter(|_| find_named_post(text, &[]).is_some()) else { return Ok(false) };
+    for post in
+        standing::list_valid_by_account(tx, account, today)?.iter().filter(|one| cues::names_title_of(text, one.post))
+    {
+        let village = find_village(&place::ancestors(tx, post.place)?).map_or(post.place, |village| village.id);
+        if !standing::list_village_staff_names(tx, village, today)?.iter().any(|name| cues::contains_name(text, name)) {
+            return Ok(true);
+        }
     }
-    let Some(village) = find_village(&place::ancestors(tx, need.place)?).map(|village| village.id) else {
-        return Ok(false);
-    };
-    let holder_named =
-        standing::list_village_staff_names(tx, village, today)?.iter().any(|name| cues::contains_name(what, name));
-    let posts = standing::list_valid_by_account(tx, account, today)?;
-    Ok(!holder_named && posts.iter().any(|one| cues::names_title_of(what, one.post)))
+    Ok(false)
+}
+
+pub fn is_account_named(tx: &mut Tx<'_>, account: AccountId, need: &Need, today: Day) -> Result<bool> {
+    is_account_named_in_text(tx, Some(account), need.what.as_deref().unwrap_or_default(), today)
 }
 
 /// Refuses if the need names the person who is about to sort, merge or answer it (Regulations on Petition Work art. 30).

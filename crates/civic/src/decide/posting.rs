@@ -289,9 +289,9 @@ impl PublicNotice {
     pub fn is_display_period_over(&self, today: Day) -> bool {
         today > self.until
     }
-    /// The remaining days of the posting period, including today; 0 once it is over.
+    /// The remaining days of the posting period, including today unless it is the day of posting, which does not count.
     pub fn display_days_left(&self, today: Day) -> i32 {
-        today.days_until(self.until).saturating_add(1).max(0)
+        today.max(self.posted_on.plus_days(1)).days_until(self.until).saturating_add(1).max(0)
     }
     pub fn accepts_objections_on(&self, day: Day) -> bool {
         self.posted_on <= day && day <= self.objections_until

@@ -60,6 +60,6 @@ pub fn delete_by_phone(tx: &mut Tx<'_>, phone: &str) -> Result<()> {
     tx.execute(sql!("DELETE FROM matter_follower WHERE county_id = $1 AND phone = $2"), args![phone]).map(drop)
 }
 
-pub(crate) fn delete_by_account(tx: &mut Tx<'_>, account: AccountId) -> Result<()> {
+pub fn delete_by_account(tx: &mut Tx<'_>, account: AccountId) -> Result<()> {
     tx.execute(sql!("DELETE FROM matter_follower WHERE county_id = $1 AND account_id = $2"), args![account]).map(drop)
 }

@@ -36,7 +36,18 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
         [only] => Some(*only),
         _ => None,
     };
-    let own = MatterId::parse(fields.value("matter")).or(only);
+    let chosen = OptionId::parse(fields.value("option"));
+    let option = ctx.read_transaction(move |tx| Ok(chosen.map(|id| tx.get(id)).transpose()?)).await?;
+    let option = option.filter(|option| loaded.meeting.matters.contains(&option.matter));
+    if let Some(option) = option.as_ref().filter(|_| fields.value("text").trim().is_empty()) {
+        let zh = ctx.app.locale(app::Lang::Zh);
+        let cost = zh.format_money(&option.cost).replace(',', "");
+        fields = fields.with_replaced_value(
+            "text",
+            zh.t3("motion-from-option", "title", &option.title, "cost", cost, "pays", &option.pays),
+        );
+    }
+    let own = MatterId::parse(fields.value("matter")).or(only).or(option.map(|option| option.matter));
     if own.is_none() {
         fields.add_error("matter", w.t("field-choose"));
     }
@@ -44,7 +55,6 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
     let ballot_mode = fields.parse_enum::<BallotMode>("ballot_mode", &w);
     let item = MotionCategory::parse(fields.value("item")).unwrap_or(MotionCategory::General);
     let movers = parse_mover_and_seconder(&mut fields, &w);
-    let chosen = OptionId::parse(fields.value("option"));
     let (Some(own), Some(text), Some(ballot_mode), Some((mover, seconder))) = (own, text, ballot_mode, movers) else {
         return render_motions_page(&ctx, loaded, RejectedMotionForm::Motion(fields)).await;
     };

@@ -3,7 +3,7 @@
 //! (docs/decisions/0020-who-may-object.md).
 
 use super::target::{ObjectionTargetData, ObjectionTargetId, load_authorised_target, load_objection_target};
-use app::intake::need::{check_text_does_not_name_handler, contains_account_name};
+use app::intake::need::is_account_named_in_text;
 use app::lifecycle::matter::progress::handle_overturned_resolution;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
@@ -16,6 +16,7 @@ use civic::decide::objection::{
     ObjectionState, ObjectionTarget,
 };
 use civic::id::{FinalAccountId, ObjectionId, ResidentId};
+use civic::people::standing::Action;
 use civic::people::standing::StaffRole;
 use civic::record::{Actor, AuditVerb};
 use civic::rules::Rules;
@@ -23,7 +24,7 @@ use civic::token::StrEnum;
 use store::lifecycle::matter;
 use store::people::resident;
 use store::{UnitOfWork, limit};
-use web::parts::named_staff::ask_about_named_staff;
+use web::parts::named_staff::{StaffNames, ask_about_named_staff};
 use web::parts::{transcript, voice_note};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, write_unless_duplicate_text};
 
@@ -274,6 +275,7 @@ struct AnswerObjectionPage {
     left: Option<String>,
     over: bool,
     answered: bool,
+    names_user: bool,
     outcomes: Vec<(String, String)>,
 }
 
@@ -281,29 +283,35 @@ struct ObjectionAnswerContext {
     objection: Objection,
     hung: ObjectionTargetData,
     name: Option<String>,
+    names_user: bool,
     post: Option<StaffRole>,
 }
 
 async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<ObjectionAnswerContext> {
-    let reader = ctx.account().ok();
+    let (reader, today) = (ctx.account().ok(), ctx.today);
     let id = ObjectionId::parse(id).ok_or(Error::NotFound)?;
-    let (objection, hung, name) = ctx
+    let (objection, hung, name, names_user, names_staff) = ctx
         .read_transaction(move |tx| {
             let objection = tx.get(id)?;
             let hung = load_objection_target(tx, objection.against)?;
+            let names_user = is_account_named_in_text(tx, reader, &objection.text, today)?;
+            let names_staff = StaffNames::load(tx, &hung.line, today)?.find_named_post(&objection.text).is_some();
             let name = match objection.resident {
-                Some(_) if contains_account_name(tx, reader, &objection.text)? => None,
+                Some(_) if names_user => None,
                 // An erased resident has no name.
                 Some(id) if !resident::is_erased(tx, id)? => Some(tx.get(id)?.name),
                 _ => None,
             };
-            Ok((objection, hung, name))
+            Ok((objection, hung, name, names_user, names_staff))
         })
         .await?;
     // An objection's existence is public, but only the staff who answer it may see its text and author.
-    let post = hung.authorise(ctx)?;
+    // If it names staff, the offices above may answer too, without learning the author.
+    let post =
+        if names_staff { hung.authorise(&ctx.with_checked_action(Action::StepIn))? } else { hung.authorise(ctx)? };
+    let name = name.filter(|_| post == Some(StaffRole::Committee));
     ctx.set_access_log_subjects([id.uuid()]);
-    Ok(ObjectionAnswerContext { objection, hung, name, post })
+    Ok(ObjectionAnswerContext { objection, hung, name, names_user, post })
 }
 
 fn build_answer_page(
@@ -327,6 +335,7 @@ fn build_answer_page(
             "channel",
             w.enum_label(one.channel),
         ),
+        names_user: answering.names_user,
         who: answering.name.clone(),
         due: one.due_on.map(|due| w.t1("objection-owed-by", "day", w.format_day(&due, &ctx.today))),
         left: one.due_on.map(|due| {
@@ -394,13 +403,16 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
             answering.hung.page_href(),
             answering.hung.project_id(),
         );
+        let names_user = answering.names_user;
         let written = idempotent_write(&ctx, answering.post, &f, move |uow| {
             let waiting = uow.get(id)?;
-            // The person named may still give in. Otherwise an objection that names the whole committee would wait for ever.
+            // The person named may still give in.
             // "Changed" alone changes no posting, so there only a new meeting counts as giving in.
             let is_posting = matches!(waiting.against, ObjectionTarget::Posting(_));
-            if outcome == ObjectionOutcome::Stays || (is_posting && outcome == ObjectionOutcome::Changed) {
-                check_text_does_not_name_handler(uow, &waiting.text)?;
+            if names_user
+                && (outcome == ObjectionOutcome::Stays || (is_posting && outcome == ObjectionOutcome::Changed))
+            {
+                return Err(Error::invalid("named-staff-handler", None));
             }
             let answered = law::answer_objection(&waiting, text.clone(), outcome, on, uow.today).refuse()?;
             uow.update(&answered, AuditVerb::Answer)?;

@@ -24,6 +24,8 @@ struct DiscussionPointView {
     became: String,
     /// Whether the page asks the current user to record this discussion point's outcome.
     settles: bool,
+    /// Whether the desk asks for its outcome.
+    promised: bool,
     over: bool,
 }
 
@@ -118,6 +120,7 @@ pub(super) async fn show_informal_meeting(
         id: one.id.to_string(),
         cells: build_discussion_point_cells(one, &w, today),
         became: loaded.point_conversion_label(one, &w),
+        promised: one.due_on.is_some(),
         settles: keeps && is_point_awaiting_outcome(one, talk.state),
         over: one.is_overdue(today),
     });

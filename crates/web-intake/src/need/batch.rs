@@ -1,6 +1,6 @@
 //! Triages several ordinary needs with one form. Dangers, referrals and private cases go through the need's own page.
 
-use super::suggestions::suggest_title;
+use super::suggestions::{suggest_category, suggest_title};
 use app::intake::need::{check_handler_is_not_named, find_danger_words, refusals_to_error};
 use app::{Error, Result};
 use askama::Template;
@@ -86,7 +86,7 @@ pub(super) async fn show_batch_form(ctx: RequestContext, query: FormState) -> Re
     let (line, rows) = load_rows(&ctx).await?;
     let f = rows.iter().fold(FormState::empty(&ctx.app), |f, row| {
         f.with_value(&row.title_field, suggest_title(&row.need))
-            .with_value(&row.category_field, row.need.category.map_or("", StrEnum::as_str))
+            .with_value(&row.category_field, suggest_category(&row.need).map_or("", StrEnum::as_str))
     });
     build_page(&ctx, &line, rows, f, query.has_value("done", "1")).render_ok()
 }

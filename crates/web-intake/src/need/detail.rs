@@ -3,7 +3,7 @@
 use super::filing;
 use super::look_alikes::{SimilarMatterSearch, SimilarMatterView};
 use super::slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view, describe_deadline_rule};
-use super::suggestions::{suggest_public_text, suggest_title};
+use super::suggestions::{suggest_category, suggest_public_text, suggest_title};
 use crate::complaint::hand_over;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
 use crate::need::matter_kind_options;
@@ -299,10 +299,12 @@ fn build_need_page(
         None => fresh(),
     };
     let offices = loaded.offices.iter().map(|one| (one.id.to_string(), one.name.clone()));
+    let categories =
+        if own.categories.is_empty() { Vec::from_iter(suggest_category(need)) } else { own.categories.clone() };
     let part = |part: NeedFormKind, there: bool| {
         (handles && there).then(|| match &shown {
             Some((one, f)) if *one == part => f.clone(),
-            _ => own.categories.iter().fold(fresh(), |f, category| f.with_value("category", category.as_str())),
+            _ => categories.iter().fold(fresh(), |f, category| f.with_value("category", category.as_str())),
         })
     };
     let private = need.is_private();
@@ -317,7 +319,7 @@ fn build_need_page(
     let alike = |matter: &Matter| SimilarMatterView::new(matter, &w, false);
     let village = find_village(line).map(|p| p.code.to_string());
     let presets = line.first().map(|place| place.name.clone()).into_iter().chain([w.enum_label(MatterKind::Works)]);
-    let presets: Vec<String> = presets.chain(own.categories.iter().map(|category| w.enum_label(*category))).collect();
+    let presets: Vec<String> = presets.chain(categories.iter().map(|category| w.enum_label(*category))).collect();
     let trail = loaded.trail.clone();
     let trail = if handles { trail.with_photo_path(format!("/referrals/{}/photo", need.id)) } else { trail };
     Ok(Page(NeedPage {

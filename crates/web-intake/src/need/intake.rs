@@ -177,6 +177,7 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
     if help {
         ctx.authorise_at_any_place()?;
     }
+    let fields = super::prompts::apply_shortcut_button(fields);
     let code = PlaceCode::parse(fields.value("at")).filter(is_village_or_hamlet_code).ok_or(Error::Malformed)?;
     let ground = load_need_context(&ctx, code).await?;
     let post = ctx.authorise(&ground.path, Visibility::Public)?;

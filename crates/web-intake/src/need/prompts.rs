@@ -53,3 +53,24 @@ pub(super) fn ask_about_staff_and_danger(ctx: &RequestContext, mut f: FormState,
     }
     f
 }
+
+/// Completes a form that was sent by a button which stands for some answers. Both such buttons send it unnamed.
+pub(super) fn apply_shortcut_button(f: FormState) -> FormState {
+    let unnamed = NameDisclosure::Anonymous.as_str();
+    match f.value("forward") {
+        "" if f.has_value("recorded", "1") && f.value("who").is_empty() => f.with_replaced_value("who", unnamed),
+        "" => f,
+        // A stopped fault report, objection or question. The button names the field with its words.
+        field => {
+            let what = f.value(field).to_owned();
+            let answers = [
+                ("what", what.as_str()),
+                ("who", unnamed),
+                ("phone", ""),
+                ("reply", ReplyChannel::Slip.as_str()),
+                ("via", SubmissionChannel::Visit.as_str()),
+            ];
+            answers.into_iter().fold(f, |f, (name, value)| f.with_replaced_value(name, value))
+        }
+    }
+}

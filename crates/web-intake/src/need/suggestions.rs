@@ -1,19 +1,29 @@
 //! Suggests the public title and text of a need. The handler reads and changes them before they are published.
 
 use civic::intake::need::Need;
+use civic::lifecycle::matter::Category;
 use civic::transcript::find_transcript;
 
+const TITLE_CHARS_MAX: usize = 24;
 const CLAUSE_ENDS: [char; 8] = ['，', '。', '；', '：', '！', '？', ',', '\n'];
 
-/// The first clause of the resident's words that names a trouble. A title is public, so a clause that speaks of a person or
-/// has a number, such as a house's, is passed over.
-fn find_trouble_clause(words: &str) -> &str {
-    let is_fit = |clause: &&str| {
-        (5..=20).contains(&clause.chars().count())
-            && clause.contains(|c| "不没无缺坏堵漏断淹塌裂臭脏停破烂积".contains(c))
-            && !clause.contains(|c: char| c.is_numeric() || "我俺你他她家".contains(c))
+/// The opening clauses of a text, without greetings. A title is public, so it ends before a clause that speaks of a person
+/// or has a number, such as a house's. A later clause alone would lack its subject.
+fn find_title(words: &str) -> String {
+    let is_greeting = |clause: &&str| {
+        clause.chars().count() < 4 || ["来电", "反映", "我是", "我叫"].iter().any(|word| clause.contains(word))
     };
-    words.split(CLAUSE_ENDS).map(str::trim).find(is_fit).unwrap_or_default()
+    let is_impersonal =
+        |clause: &&str| !clause.is_empty() && !clause.contains(|c: char| c.is_numeric() || "我俺你他她家".contains(c));
+    let mut title = String::new();
+    for clause in words.split(CLAUSE_ENDS).map(str::trim).skip_while(is_greeting).take_while(is_impersonal) {
+        let names_trouble = title.contains(|c| "不没无缺坏堵漏断淹塌裂臭脏停破烂积满".contains(c));
+        if names_trouble || title.chars().count() + clause.chars().count() > TITLE_CHARS_MAX {
+            break;
+        }
+        title.extend([if title.is_empty() { "" } else { "，" }, clause]);
+    }
+    title
 }
 
 /// A transcript is in the handler's words already, so it need not be typed twice. What a resident typed is not offered.
@@ -23,8 +33,11 @@ pub(super) fn suggest_public_text(need: &Need) -> &str {
 }
 
 pub(super) fn suggest_title(need: &Need) -> String {
-    let first = suggest_public_text(need).split(CLAUSE_ENDS).next().unwrap_or_default();
     let words = need.what.as_deref().unwrap_or_default();
-    let trouble = find_trouble_clause(find_transcript(words).unwrap_or(words));
-    if trouble.is_empty() { first } else { trouble }.chars().take(20).collect()
+    find_title(find_transcript(words).unwrap_or(words))
+}
+
+/// An older need, or one that was only spoken, has no category yet.
+pub(super) fn suggest_category(need: &Need) -> Option<Category> {
+    need.category.or_else(|| civic::synonyms::guess_category(need.what.as_deref()?))
 }

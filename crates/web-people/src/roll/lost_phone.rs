@@ -59,6 +59,7 @@ pub(super) async fn detach_lost_phone(ctx: RequestContext, mut f: FormState) -> 
             links.iter().find(|link| link.resident == who && link.is_valid_on(uow.today)).ok_or(Error::NotFound)?;
         account::update_resident_link(uow.tx, &link.end_immediately(uow.today))?;
         let one = uow.get(id)?;
+        store::people::follower::delete_by_account(uow.tx, id)?;
         uow.update(&one, AuditVerb::Change)?;
         Ok("/lost-phone?done=1".to_owned())
     })

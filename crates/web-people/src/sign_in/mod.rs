@@ -271,7 +271,20 @@ fn start_session(
         _ => None,
     };
     let token = begin_session(tx, id, resident, lasting, ctx.now, chance)?;
-    let back = local_path_or_root(back);
+    let is_auditor =
+        |one: &civic::people::standing::Appointment| one.post == civic::people::standing::StaffRole::Auditor;
+    let back = match local_path_or_root(back) {
+        // An auditor has no desk, and a relative no village.
+        "/work"
+            if store::people::standing::list_valid_by_account(tx, id, ctx.today)?.first().is_some_and(is_auditor) =>
+        {
+            "/record"
+        }
+        "/" | "/mine" if serves.is_empty() && !store::people::consent::list_by_relative(tx, id)?.is_empty() => {
+            "/mine/relatives"
+        }
+        back => back,
+    };
     let to = if serves.len() > 1 {
         format!("/sign-in/who?back={}", form_urlencoded::byte_serialize(back.as_bytes()).collect::<String>())
     } else {

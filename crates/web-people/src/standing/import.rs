@@ -9,14 +9,15 @@ use app::{Error, Result};
 use axum::response::Response;
 use civic::people::standing::{Action, StaffRole};
 use civic::time::Day;
-use importers::setup::{NamedRow, STAFF_COLUMNS, parse_staff};
+use civic::token::StrEnum;
+use importers::setup::{NamedRow, STAFF_COLUMNS, list_grantable_roles, parse_staff};
 use store::Tx;
 use store::people::standing;
-use web::parts::import_upload::{ImportPageConfig, parse_upload};
+use web::parts::import_upload::{ImportPageConfig, RowQuestion, parse_upload};
 use web::parts::place::requested_or_own_place_code;
 use web::{FormState, RequestContext, idempotent_write, read_table_upload, staff_role_label};
 
-type StaffRows = Vec<(NamedRow, StaffRole)>;
+type StaffRows = Vec<(NamedRow, Option<StaffRole>)>;
 
 async fn load_own_place(ctx: &RequestContext) -> Result<PlaceAppointmentsContext> {
     ctx.authorise_at_any_place()?;
@@ -41,7 +42,7 @@ fn partition_new_staff(tx: &mut Tx<'_>, rows: &StaffRows, today: Day) -> Result<
             .iter()
             .find(|one| one.name.as_ref() == Some(&row.name) && one.standing.until.is_none_or(|until| today <= until));
         match held {
-            Some(held) => old.push((row, held.standing.post)),
+            Some(held) => old.push((row, Some(held.standing.post))),
             None => new.push((row, post)),
         }
     }
@@ -54,9 +55,9 @@ pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
 
 pub(super) async fn import_staff(ctx: RequestContext, mut f: FormState) -> Result<Response> {
     let (seat, places, w) = (load_own_place(&ctx).await?, load_current_places(&ctx).await?, ctx.locale());
-    let (scope, giver, today, page) = (seat.own.clone(), seat.giver, ctx.today, configure_page(&seat));
+    let (scope, giver, today, mut page) = (seat.own.clone(), seat.giver, ctx.today, configure_page(&seat));
     let source = read_table_upload(&ctx, &mut f, STAFF_COLUMNS).await?;
-    let rows =
+    let mut rows =
         match parse_upload(&ctx, source, STAFF_COLUMNS, move |table, _| parse_staff(table, &places, &scope, giver))
             .await?
         {
@@ -64,21 +65,37 @@ pub(super) async fn import_staff(ctx: RequestContext, mut f: FormState) -> Resul
             Ok(rows) => rows,
             Err(faults) => return page.show_errors(&ctx, f, faults),
         };
+    let own_name = ctx.signed.as_ref().and_then(|signed| signed.shown_name.as_ref());
+    let own = rows.extract_if(.., |(row, _)| Some(&row.name) == own_name && row.place.id != seat.own.id);
+    let notes = own.map(|(row, _)| w.t1("staff-import-self", "row", row.number)).collect();
     if !f.has_value("confirm", "1") {
-        let (new, old) = ctx.read_transaction(move |tx| partition_new_staff(tx, &rows, today)).await?;
-        let describe = |(row, post): &(NamedRow, StaffRole)| {
-            (String::new(), w.join_list(&[&row.place.name, &row.name, &staff_role_label(&w, Some(*post)), &row.remark]))
-        };
-        let sections = vec![
-            (w.t1("staff-import-new", "n", new.len()), new.iter().map(describe).collect()),
-            (w.t("setup-import-existing"), old.iter().map(describe).collect()),
-        ];
+        let (mut new, old) = ctx.read_transaction(move |tx| partition_new_staff(tx, &rows, today)).await?;
         let confirm = if new.is_empty() { Vec::new() } else { vec![("confirm".to_owned(), "1".to_owned())] };
-        return page.show_report(&ctx, f, Vec::new(), sections, confirm);
+        let describe = |row: &NamedRow| w.join_list(&[&row.label, &row.details]);
+        for (row, _) in new.extract_if(.., |(_, post)| post.is_none()) {
+            page.questions.push(RowQuestion::new(
+                &w,
+                row.number,
+                describe(&row),
+                w.enum_select_options(&list_grantable_roles(&row.place, giver)),
+            ));
+        }
+        let list = |rows: &StaffRows| {
+            rows.iter()
+                .map(|(row, post)| (String::new(), format!("{} → {}", describe(row), staff_role_label(&w, *post))))
+                .collect()
+        };
+        let sections =
+            vec![(w.t1("staff-import-new", "n", new.len()), list(&new)), (w.t("setup-import-existing"), list(&old))];
+        return page.show_report(&ctx, f, notes, sections, confirm);
+    }
+    for (row, post) in &mut rows {
+        *post = post.or(StaffRole::parse(RowQuestion::read_answer(&f, row.number)));
     }
     let document = Some(ctx.app.locale(app::Lang::Zh).t("staff-import-document"));
     let written = idempotent_write(&ctx, Some(giver), &f, move |uow| {
         let (new, _) = partition_new_staff(uow.tx, &rows, today)?;
+        let new: Vec<_> = new.into_iter().filter_map(|(row, post)| Some((row, post?))).collect();
         if new.is_empty() {
             return Err(Error::invalid("setup-import-nothing-new", None));
         }

@@ -26,6 +26,25 @@ pub struct ImportPageConfig<'a> {
     /// Select options for the kind of contribution (money, labour or goods) in a gift import; empty for other imports.
     pub ledgers: Vec<(String, String)>,
     pub accounts: Vec<(String, String)>,
+    pub questions: Vec<RowQuestion>,
+}
+
+/// A doubtful row in the report. It is left out unless the user chooses otherwise.
+pub struct RowQuestion {
+    field: String,
+    label: String,
+    options: Vec<(String, String)>,
+}
+
+impl RowQuestion {
+    pub fn new(w: &Locale, row: usize, label: String, mut options: Vec<(String, String)>) -> Self {
+        options.insert(0, (String::new(), w.t("import-row-skip")));
+        Self { field: format!("row-{row}"), label, options }
+    }
+
+    pub fn read_answer(f: &FormState, row: usize) -> &str {
+        f.value(&format!("row-{row}"))
+    }
 }
 
 #[derive(Template)]
@@ -56,6 +75,7 @@ struct ImportReportPage {
     action: String,
     summary: Vec<String>,
     sections: Vec<ReportSection>,
+    questions: Vec<RowQuestion>,
     /// The hidden fields of the confirmation; empty if there is nothing to confirm.
     confirm: Vec<(String, String)>,
 }
@@ -85,7 +105,7 @@ pub async fn parse_upload<T: Send + 'static>(
 
 impl<'a> ImportPageConfig<'a> {
     pub fn new(words: [&'static str; 3], back: (String, String), line: &'a [Place]) -> Self {
-        Self { words, back, line, ledgers: Vec::new(), accounts: Vec::new() }
+        Self { words, back, line, ledgers: Vec::new(), accounts: Vec::new(), questions: Vec::new() }
     }
 
     /// Creates the import pages for a project's subpage, such as `/gifts`.
@@ -98,7 +118,7 @@ impl<'a> ImportPageConfig<'a> {
     }
 
     fn build_upload_page(self, ctx: &RequestContext, f: FormState, problems: Vec<String>) -> Page<ImportUploadPage> {
-        let Self { words, back, line, ledgers, accounts } = self;
+        let Self { words, back, line, ledgers, accounts, .. } = self;
         let [heading, about, columns] = words.map(|key| ctx.locale().t(key));
         Page(ImportUploadPage {
             v: PageLayout::for_place(ctx, line),
@@ -144,6 +164,7 @@ impl<'a> ImportPageConfig<'a> {
             f: f.with_new_idempotency_key(&ctx.app),
             heading: w.t(heading),
             back: self.back,
+            questions: self.questions,
             action,
             summary,
             sections,

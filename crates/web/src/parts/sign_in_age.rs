@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 pub use store::people::sign_in_age::SignInMethodLinkedSince;
 
-/// Refuses to change a resident's row through a sign-in that cannot have written it. A helper passes, because the resident
+/// Refuses to change a resident's row through a sign-in that cannot have written it. Staff who help pass, as the resident
 /// consented and is told. That is also the way for somebody who has lost their phone or card.
 pub fn check_sign_in_may_change(tx: &mut Tx<'_>, ctx: &RequestContext, row: Uuid) -> Result<()> {
     let mut rows = vec![row];
@@ -31,6 +31,10 @@ pub fn retain_rows_of_sign_in<T>(
         return Ok(());
     }
     let signed = ctx.signed.as_deref().ok_or(Error::SignIn)?;
+    // Staff who help read these rows anyway. A relative does not.
+    if signed.helped.is_some() && signed.standings.is_empty() {
+        rows.retain(|row| find_id(row).is_none());
+    }
     let Some(resident) = signed.resident.as_ref().filter(|one| one.own) else { return Ok(()) };
     let age = SignInMethodLinkedSince::load(tx, signed, resident.id)?;
     rows.retain(|row| find_id(row).is_none_or(|id| age.may_have_written_row(id, read_creation_day(id, ctx))));

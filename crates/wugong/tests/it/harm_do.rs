@@ -455,6 +455,7 @@ fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_no
         for outcome in ["stays", "changed"] {
             answer.clone().set("outcome", outcome).send().says("写到了您本人");
         }
+        town.staff(StaffRole::Township, town.township).get(&page.path).ok().says("弟弟").hides("喻红霞");
         answer.set("outcome", "to_meeting").send().is(303);
     });
 }
@@ -475,5 +476,31 @@ fn a_new_card_sees_no_request_for_relief_and_is_not_asked_for_a_verdict() {
         let key = town.id::<()>().to_string();
         card.post(&format!("{promise}/verdict"), &[("form", &key), ("csrf", &card.csrf()), ("is", "done")]).is(403);
         assert!(town.messages().iter().any(|one| one.to == PHONE && one.text.contains("办的是“答应的事”")));
+    });
+}
+
+#[test]
+fn the_committee_neither_answers_a_question_about_its_chair_nor_sees_the_askers_number() {
+    on_both(|town| {
+        let chair = committee(town);
+        let form = chair.get("/announcements/new").ok().form("/announcements/new");
+        let notice = form.set("title", "通知").set("plain", "周六清沟。").send().is(303).follow();
+        let ask = format!("{}/ask", notice.path.split('?').next().unwrap());
+        let stopped = town
+            .visitor()
+            .get(&ask)
+            .form(&ask)
+            .set("text", "村主任是不是贪了水泵钱")
+            .set("phone", PHONE)
+            .send()
+            .is(422);
+        stopped.form(&ask).send().is(303);
+        let path = chair.get("/work?kind=question_answer").ok().click("去答复").says("写到了您本人").path;
+        let answer = |who: &Visitor| {
+            who.get(&path).form(&path).set("public_text", "水泵的钱").set("answer", "账贴出来了。").send()
+        };
+        answer(&chair).is(422);
+        answer(&town.staff(StaffRole::Township, town.township)).is(303).follow().says(PHONE);
+        chair.get(&path).ok().hides(PHONE);
     });
 }

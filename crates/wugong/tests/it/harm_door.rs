@@ -234,7 +234,9 @@ fn a_fault_report_an_objection_and_a_question_that_name_staff_stop_once_and_offe
         for (n, (path, field)) in pages.iter().enumerate() {
             let words = format!("柳主任收了{n}条烟");
             let stopped = town.visitor().get(path).ok().form(path).set(field, &words).send().is(422).says("交给乡镇");
-            let complaint = row(town, code_of(&stopped.form("/need").send().is(303)));
+            let mut upward = stopped.form(path).forge("forward", field);
+            upward.action = "/need".to_owned();
+            let complaint = row(town, code_of(&upward.send().is(303)));
             assert_eq!((complaint.is_complaint(), complaint.name, complaint.what), (true, None, Some(words)));
             stopped.form(path).send().is(303);
         }

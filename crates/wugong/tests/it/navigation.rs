@@ -125,7 +125,8 @@ fn the_desk_has_one_row_for_a_matter_and_one_form_sorts_and_answers_a_need() {
 fn an_empty_desk_names_the_next_step_of_setting_up() {
     on_both(|town| {
         let township = town.staff(StaffRole::Township, town.township);
-        township.get("/work").ok().click("给干部开账号").ok();
+        township.get("/work").ok().click("值班").ok().form("/duty-phones").set("phone", "13900000003").send().is(303);
+        township.get("/work").ok().says("竹溪村还没有人任职").click("给干部开账号").ok();
         let clerk = committee(town);
         township.get("/work").ok().hides("给干部开账号");
         clerk.get("/work").ok().click("导入户册").ok();
@@ -200,5 +201,22 @@ fn seals_are_tabs_help_opens_beside_a_page_and_a_newcomer_reads_what_the_site_is
         visitor.get("/p/429990101201").ok();
         visitor.get(&matter.path).ok().hides("不登录也能看");
         clerk.get("/work").ok().click("怎么办").ok().says("别的问题").click("收起").ok().hides("别的问题");
+    });
+}
+
+#[test]
+fn a_suggested_title_keeps_its_subject_and_names_nobody() {
+    on_both(|town| {
+        for (words, title) in [
+            ("垃圾桶满了，没有人来收", "垃圾桶满了"),
+            ("喂，我是李四。村口那盏路灯，晚上不亮，很黑", "村口那盏路灯，晚上不亮"),
+            ("我家门口的灯，冬天看不见", ""),
+        ] {
+            let need = row(town, code_of(&filled(&town.visitor(), words, "").send().is(303)));
+            assert_eq!(
+                committee(town).get(&format!("/needs/{}", need.id)).form_ending("/sort").value("title"),
+                Some(title)
+            );
+        }
     });
 }

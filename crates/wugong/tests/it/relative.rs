@@ -61,3 +61,23 @@ fn a_follower_gets_one_message_when_the_matter_moves_and_none_after_stopping() {
         assert_eq!(count_on("2026-04-16 9:00"), 1);
     });
 }
+
+#[test]
+fn a_relative_cannot_leave_her_own_turn_and_a_card_cannot_dismiss_him() {
+    on_both(|town| {
+        let roster = crate::manage::roster(town, &crate::resolution::committee(town), &crate::manage::old(town).1, "2");
+        let id = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "喻红霞");
+        let mother = town.session(town.phone(MOTHER, &[id]), Some(id));
+        mother.get(&roster).ok().form_ending("/take").send().is(303);
+        mother.get(PAGE).form(PAGE).set("phone", SON).tick("errand", "turn").send().is(303);
+        let son = town.session(town.read(|tx| store::people::account::find_by_phone(tx, SON)).unwrap().id, None);
+        let form = son.get(PAGE).form(PAGE);
+        form.clone().press("act", form.buttons()[0].1).is(303);
+        son.get(&roster).ok().form_ending("/leave").send().is(422);
+        son.get(&roster).ok().form_ending("/take").send().is(303);
+        let card = town.visitor();
+        card.get("/sign-in?by=card").form("/sign-in/card").set("card", &town.card(id)).send().is(303);
+        card.get(PAGE).ok().hides("5678");
+        card.get("/mine/data").ok().form("/mine/consent").send().is(422);
+    });
+}

@@ -175,7 +175,7 @@ fn without_the_signed_paper_it_is_recorded_and_not_certified() {
         let pages =
             form().upload("photo", "1.jpg", "image/jpeg", &photo(1)).upload("photo", "2.jpg", "image/jpeg", &photo(2));
         pages.send().is(303);
-        anybody.get(&path).ok().says("已核实原件").hides("未核实原件").hides("/scan/");
+        anybody.get(&path).ok().says("已上传原件").hides("未核实原件").hides("/scan/");
         // The sheet bears names: those who keep meetings there see it, and nobody else.
         let seen = who.get(&path).ok().says("第2页").click("第2页").ok();
         assert_eq!(seen.header("content-type"), Some("image/jpeg"));
@@ -218,7 +218,7 @@ fn a_resolution_hangs_fifteen_full_days_and_nobody_can_take_it_down_before() {
         let (who, passed, _, posting) = resolved_and_posted(town);
         assert_eq!(plan(town, &passed), DecisionStageState::Posted);
         let anybody = town.visitor();
-        anybody.get(&posting).ok().says("4月13日到4月28日").says("还剩16天").says("有异议，4月28日24点前提");
+        anybody.get(&posting).ok().says("4月13日到4月28日").says("还剩15天").says("有异议，4月28日24点前提");
 
         // There is no way to withdraw it, not even one that is refused.
         for end in ["withdraw", "delete", "cancel"] {
@@ -546,7 +546,7 @@ fn postings_of_a_place_stand_in_a_list_the_open_ones_first() {
         let (_, _, _, posting) = resolved_and_posted(town);
         let anybody = town.visitor();
         for at in ["429990101201-H01", "429990101201", "429990101000", "429990000000"] {
-            anybody.get(&format!("/postings?at={at}")).ok().says("正在公示").says("西巷水泥路").says("还有16天");
+            anybody.get(&format!("/postings?at={at}")).ok().says("正在公示").says("西巷水泥路").says("还有15天");
         }
         anybody.get("/postings?at=429990101201-H02").ok().says("这里还没有公示");
         anybody.get("/postings?at=429990101202").ok().says("这里还没有公示");

@@ -209,7 +209,7 @@ fn the_decision_hangs_out(here: &Village<'_>, number: &str) -> String {
     here.anybody.get(resolution).ok().says("已记录，未核实原件");
     let sheet = here.committee.get(&format!("{resolution}/certify")).ok().form_ending("/certify");
     sheet.upload("photo", "sheet.jpg", "image/jpeg", &photo(5)).send().is(303);
-    let page = here.anybody.get(resolution).ok().says("已核实原件").hides("未核实原件").says(MOTION);
+    let page = here.anybody.get(resolution).ok().says("已上传原件").hides("未核实原件").says(MOTION);
     page.says("党员大会审议：12人，到9人，同意8人");
     let posting = post(&here.committee, resolution, "2026-04-28");
     here.anybody.get(&posting).ok().says("4月28日到5月13日");

@@ -311,7 +311,7 @@ fn one_transcript_fills_the_title_the_public_words_and_the_point() {
         let form = clerk.get("/work").ok().click("受理").ok().form_ending("/transcript");
         let form = form.set("heard", "村口的路灯不亮，晚上看不见。").send().is(303).follow().form_ending("/sort");
         assert_eq!(form.value("title"), Some("村口的路灯不亮"));
-        form.set("sorting", "at_once").tick("category", "light").send().is(303);
+        form.set("sorting", "at_once").send().is(303);
         clerk.get(&format!("{talk}/note")).ok().says("晚上看不见").hides("照录音记");
         assert_eq!(town.verify().problems, []);
     });

@@ -110,3 +110,13 @@ fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn a_chosen_option_words_its_motion() {
+    on_both(|town| {
+        let (who, meeting, _) = crate::room::opened(town, 12);
+        crate::room::come(&who, &meeting, 10);
+        let form = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+        form.clone().set("option", form.values("option")[1]).send().is(303).follow().ok().says("元。谁出钱：");
+    });
+}

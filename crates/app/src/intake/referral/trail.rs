@@ -169,8 +169,15 @@ impl ReferralHistory {
         }
     }
 
-    /// A sentence that names the responsible office.
+    /// A sentence with the latest progress, or else the responsible office.
     pub fn format_responsible_sentence(&self, w: &Locale) -> Option<String> {
+        let is_progress = |last: &&ReferralStep| {
+            matches!(last.step, ReferralStepKind::Received | ReferralStepKind::OnTheWay)
+                || (last.step == ReferralStepKind::Repaired && !self.open)
+        };
+        if let Some(last) = self.steps.last().filter(is_progress) {
+            return Some(self.build_step_view(last, w, last.day).say);
+        }
         self.responsible_office().map(|office| w.t1("referral-lies", "who", &office.name))
     }
 

@@ -1,6 +1,6 @@
 # Resolutions
 resolution-state-recorded = Recorded, not certified
-resolution-state-certified = Certified
+resolution-state-certified = signed original uploaded
 resolution-state-void = Void
 resolution-note-recorded = Nobody has handed in a photo of the sheet that was signed at the meeting, so this only says "recorded". The resolution is binding all the same; once the sheet is here it will say "certified".
 resolution-note-certified = The sheet that was signed at the meeting has been photographed and handed in.

@@ -115,3 +115,5 @@ refusal-motion-no-reason = Please write why it is counted again
 refusal-motion-not-counted = Not counted yet
 refusal-motion-same-numbers = The numbers are the same as before
 meeting-name-erased = (name erased)
+motion-from-option = { $title }, for at most { $cost }. Who pays: { $pays }
+motion-option-hint = With an option you may leave the words empty. Its title, cost and payer are then put to the vote

@@ -87,5 +87,6 @@ duty-phone-others = Other duty phones here
 gateway-duty = The county's message company gets this number and the text, only to send alerts. The number stays until it is changed or deleted. Your own body and those above can see it.
 duty-phone-not-kept = We keep no person's mobile number for this kind of organisation. The committee gets the alerts.
 refusal-duty-phone = Enter a mobile number of 11 digits. A landline cannot get messages.
-danger-answered = Answered at { $time }.
+danger-answered = Answered at { $time }. { $who } must repair it.
 danger-not-removed = Not repaired yet
+danger-still-there = Still dangerous: report it again

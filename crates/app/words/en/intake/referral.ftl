@@ -84,3 +84,4 @@ referral-progress-photo = Photo of the work (optional)
 referral-progress-photo-hint = The reporter and the village see it. It is not public
 referral-done-progress = Saved. The reporter can see it.
 refusal-referral-too-many-notes = This has too many steps. Answer it, or note when it is repaired.
+referral-progress-more = Add a note or a photo

@@ -11,3 +11,4 @@ follow-kept-until = Until you stop it or the matter is finished
 follow-kept-who = The carrier gets the number and the text. Staff have no list
 follow-message = “{ $title }” has moved on: { $state }. See { $to } To stop: { $stop }
 holding-follower = You can see and stop the matters that you follow under "Mine"
+follow-own-phone = Messages go only to the number with which you sign in.

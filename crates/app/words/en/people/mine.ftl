@@ -132,3 +132,5 @@ mine-fault = Fault reported on { $day }
 mine-turn = Your turn on { $day }. If you cannot come, offer it to others
 mine-needs-this-sign-in = What you said before you got this number or card is not shown here. Look it up with its slip number.
 refusal-other-sign-in = This sign-in cannot change that. Use your phone if you have one. If your number or card has changed, ask a facilitator or the committee.
+mine-matter-now = The matter now: { $state }
+mine-promise-now = The promise: { $state }

@@ -6,14 +6,11 @@ staff-import-hint = It needs the columns "place", "name" and "post". Add "townsh
 staff-import-new = New accounts: { $n }
 staff-import-document = Imported list of staff
 setup-import-existing = Already there, and left unchanged
-setup-import-nothing-new = Everything in the table is there already.
+setup-import-nothing-new = There is nothing to add: it exists already, or nothing was chosen.
 row-error-place-outside = Row { $row }, column { $column }: "{ $found }" is not among your places, or not in this row's township.
 row-error-place-ambiguous = Row { $row }, column { $column }: several places are called "{ $found }". Add the column "township".
 row-error-name-repeated = Row { $row }: "{ $found }" already stands in row { $other }.
 row-error-village-missing = Row { $row }: name the village of "{ $found }" in the column "village".
-row-error-post-former = Row { $row }: this person seems to have left the post. Remove the row if they need no account.
-row-error-post-unknown = Row { $row }: "{ $found }" is no post of this place. Write committee, supervision, facilitator, township, county or auditor.
-row-error-post-not-yours = Row { $row }: only the county appoints a "{ $found }".
 county-create-exists = { $name } is there already
 county-create-sqlite = a SQLite file holds one county; several need PostgreSQL
 county-create-needs-host = several counties are told apart by host name: say which with --host
@@ -30,3 +27,7 @@ county-create-steps =
 county-create-next =
     The link works once, for seven days. It opens the account of the county officer: hand it over yourself.
     The first page then proposes deadlines for answers, which the officer can change and adopt.
+import-row-skip = Leave it out
+import-row-add = Add it
+import-row-questions = Please decide on these rows
+staff-import-self = Row { $row } has your own name. Let somebody else appoint you, or add a namesake singly.

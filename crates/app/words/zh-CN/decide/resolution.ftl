@@ -1,6 +1,6 @@
 # 决议
 resolution-state-recorded = 已记录，未核实原件
-resolution-state-certified = 已核实原件
+resolution-state-certified = 已上传原件
 resolution-state-void = 作废
 resolution-note-recorded = 会上签字的那张纸还没有拍照交上来，所以只能说“已记录”。决议照样有效，原件到了再写成“已核实”。
 resolution-note-certified = 会上签字的纸已经拍照交上来了。

@@ -115,3 +115,5 @@ refusal-motion-no-reason = 重数要写为什么
 refusal-motion-not-counted = 还没有数过票
 refusal-motion-same-numbers = 跟上次的数一样，不用重记
 meeting-name-erased = （名字已删）
+motion-from-option = { $title }，最多花{ $cost }。谁出钱：{ $pays }
+motion-option-hint = 选了办法，下面可以不写，照它的名称、钱数和谁出钱表决

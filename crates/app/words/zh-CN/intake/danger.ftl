@@ -87,5 +87,6 @@ duty-phone-others = 这里别的值班电话
 gateway-duty = 县里委托的短信公司会拿到这个号码和短信内容，只用来通知危险。号码留到换掉或删掉为止，本单位和上级看得到。
 duty-phone-not-kept = 这类组织不登记个人的手机号。有危险时，短信发给村委会。
 refusal-duty-phone = 请写11位的手机号。座机收不到短信。
-danger-answered = { $time }答复过。
+danger-answered = { $time }答复过，归{ $who }修。
 danger-not-removed = 还没修好
+danger-still-there = 还有危险，再报一次

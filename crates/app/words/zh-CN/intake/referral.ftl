@@ -84,3 +84,4 @@ referral-progress-photo = 现场照片（可以不传）
 referral-progress-photo-hint = 给反映的人和村里看，不公开
 referral-done-progress = 记下了，反映的人看得到。
 refusal-referral-too-many-notes = 这件事记的步骤太多了。请答复，或者修好了再记。
+referral-progress-more = 捎句话，拍张照

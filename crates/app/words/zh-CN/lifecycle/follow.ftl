@@ -11,3 +11,4 @@ follow-kept-until = 到您停掉，或者这件事办完
 follow-kept-who = 短信公司拿到号码和内容。干部那里没有名单
 follow-message = 您关注的“{ $title }”有进展：{ $state }。详见 { $to } 不想收：{ $stop }
 holding-follower = 您用短信关注的事，在“我的”里能看、能停
+follow-own-phone = 只能发到您登录用的手机号。

@@ -116,3 +116,4 @@ matter-about = 在哪里，谁来办，由谁定
 matter-more-actions = 出主意、转发和别的
 matter-outcome-decided = 会上定的：{ $text }
 matter-outcome-answered = 答复：{ $text }
+matter-works-promised = 会上答应的是{ $day }。

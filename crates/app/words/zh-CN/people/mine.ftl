@@ -129,3 +129,5 @@ mine-fault = { $day }报修
 mine-turn = { $day }轮到您，来不了可以找人接
 mine-needs-this-sign-in = 换手机号、换登录卡以前说的事，这里看不到，请凭查询号查。
 refusal-other-sign-in = 这一条不能用现在这个登录改。有手机的请用手机；换了号或者换了卡的，请找网格员或村委会。
+mine-matter-now = 这件事现在：{ $state }
+mine-promise-now = 答应的事：{ $state }

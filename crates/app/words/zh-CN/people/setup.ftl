@@ -6,14 +6,11 @@ staff-import-hint = 要有“村”（或“单位”）、“姓名”、“职
 staff-import-new = 新开账号：{ $n }人
 staff-import-document = 导入的干部名单
 setup-import-existing = 已经有的，不动
-setup-import-nothing-new = 表里的都已经有了。
+setup-import-nothing-new = 没有要添的：已经有了，或者都没选。
 row-error-place-outside = 第{ $row }行第{ $column }列：您管的地方里没有“{ $found }”，或者它不在这一行写的乡镇。
 row-error-place-ambiguous = 第{ $row }行第{ $column }列：叫“{ $found }”的不止一个，请加一栏“乡镇”。
 row-error-name-repeated = 第{ $row }行：“{ $found }”在第{ $other }行写过了。
 row-error-village-missing = 第{ $row }行：不知道“{ $found }”是哪个村的，请在“村”一栏写上。
-row-error-post-former = 第{ $row }行：这个人好像不在任了。不开账号的，请去掉这一行。
-row-error-post-unknown = 第{ $row }行：不知道“{ $found }”该给什么身份。村里的写村委会、监委会或网格员；上面的写乡镇干部、县里干部或审计。
-row-error-post-not-yours = 第{ $row }行：“{ $found }”的账号要由县里开。
 county-create-exists = 已经有{ $name }了
 county-create-sqlite = 一个 SQLite 文件只放一个县；几个县要用 PostgreSQL
 county-create-needs-host = 几个县靠域名区分，请用 --host 写明
@@ -30,3 +27,7 @@ county-create-steps =
 county-create-next =
     链接七天内有效，只能用一次。它能进县里干部的账号，请亲手交给本人。
     登录后，第一页会建议答复期限，可以改了再用。
+import-row-skip = 不导入
+import-row-add = 添上
+import-row-questions = 这几行拿不准，请您定
+staff-import-self = 第{ $row }行和您同名。自己的任职请别人来办，同名的人请单独添。

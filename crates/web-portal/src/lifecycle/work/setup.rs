@@ -23,9 +23,6 @@ pub(super) async fn find_next_step(ctx: &RequestContext, place: &Place) -> Resul
         _ if !done.has_child_places && !done.has_households => {
             ("/places".to_owned(), "setup-places", "setup-places-text")
         }
-        PlaceLevel::County | PlaceLevel::Township if !done.has_staff_in_child_places => {
-            ("/standings".to_owned(), "setup-staff", "setup-staff-text")
-        }
         PlaceLevel::Village if !done.has_households => {
             (format!("/roll/import?village={}", place.code), "setup-roll", "setup-roll-text")
         }
@@ -36,8 +33,16 @@ pub(super) async fn find_next_step(ctx: &RequestContext, place: &Place) -> Resul
             ("/duty-phones".to_owned(), "noun-duty_phone", "setup-duty-phone-text")
         }
         PlaceLevel::Village => (format!("/p/{}/leaflet", place.code), "leaflet-title", "setup-leaflet-text"),
+        // Last, because a county may begin with a few villages and leave this step open.
+        PlaceLevel::County | PlaceLevel::Township if done.unstaffed_child_place.is_some() => {
+            ("/standings".to_owned(), "setup-staff", "setup-staff-text")
+        }
         _ => return Ok(None),
     };
     let w = ctx.locale();
-    Ok(Some(ListItemLinkView { href, name: w.t(name), text: w.t(text) }))
+    Ok(Some(ListItemLinkView {
+        href,
+        name: w.t(name),
+        text: w.t1(text, "place", done.unstaffed_child_place.unwrap_or_default()),
+    }))
 }

@@ -191,7 +191,9 @@ pub(super) fn build_consent_views(ctx: &RequestContext, kept: &OwnPersonalData) 
         .iter()
         .map(|given| {
             let day = w.format_full_day(&ctx.zone.local_day_of(given.consent.given));
-            let helper = given.helper_name.clone().unwrap_or_else(|| w.t("data-helper-gone"));
+            let helper = given.helper_name.clone().unwrap_or_else(|| {
+                w.t(if given.consent.names_relative() { "relative-one" } else { "data-helper-gone" })
+            });
             let open = given.consent.is_valid_at(ctx.now.max(given.consent.given));
             ConsentView {
                 id: given.consent.id.to_string(),

@@ -107,10 +107,14 @@ pub(super) async fn withdraw_consent(ctx: RequestContext, fields: FormState) -> 
     ctx.authorise(&[], Visibility::Public)?;
     let who = current_account_and_resident(&ctx)?.1.ok_or(Error::NotFound)?;
     let id = ConsentId::parse(fields.value("consent")).ok_or(Error::Malformed)?;
+    let writer = ctx.clone();
     idempotent_write(&ctx, None, &fields, move |uow| {
         let given = uow.get(id)?;
         if given.resident != Some(who) {
             return Err(Error::NotFound);
+        }
+        if given.names_relative() {
+            web::parts::sign_in_age::check_sign_in_may_change_setting(uow.tx, &writer)?;
         }
         let withdrawn = given.withdraw(uow.now).refuse()?;
         uow.update(&withdrawn, AuditVerb::End)?;

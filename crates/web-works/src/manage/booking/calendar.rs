@@ -254,8 +254,11 @@ pub(super) async fn withdraw_booking(ctx: RequestContext, Path(id): Path<String>
     idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Booking, move |tx| {
         let one =
             list_upcoming_bookings(tx, id, after)?.into_iter().find(|one| one.id == own && one.resident == Some(me));
-        one.ok_or(Error::NotFound)?.check_can_withdraw().refuse()?;
-        check_sign_in_may_change(tx, &writer, own.uuid())?;
+        let one = one.ok_or(Error::NotFound)?;
+        one.check_can_withdraw().refuse()?;
+        if one.helper.is_none() {
+            check_sign_in_may_change(tx, &writer, own.uuid())?;
+        }
         booking::delete(tx, own)?;
         Ok(format!("/bookables/{id}?done=left"))
     })

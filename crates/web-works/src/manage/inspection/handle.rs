@@ -1,6 +1,6 @@
 //! The committee's handling of a fault report: read it, answer it, mark it mended or dismiss it.
 
-use app::intake::need::contains_account_name;
+use app::intake::need::is_account_named_in_text;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -29,12 +29,12 @@ struct FaultData {
 
 async fn load_authorised_fault(ctx: &RequestContext, id: &str) -> Result<FaultData> {
     let id = InspectionId::parse(id).ok_or(Error::NotFound)?;
-    let reader = ctx.account().ok();
+    let (reader, today) = (ctx.account().ok(), ctx.today);
     let (note, loaded, who, clock) = ctx
         .read_transaction(move |tx| {
             let note = tx.get(id)?;
             let loaded = load_facility_data_by_id(tx, note.facility)?;
-            let names_reader = contains_account_name(tx, reader, note.words.as_deref().unwrap_or_default())?;
+            let names_reader = is_account_named_in_text(tx, reader, note.words.as_deref().unwrap_or_default(), today)?;
             let who = note.resident.filter(|_| !names_reader).map(|id| tx.get(id)).transpose()?.map(|one| one.name);
             Ok((
                 note,

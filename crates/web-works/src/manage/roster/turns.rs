@@ -165,7 +165,9 @@ pub(super) async fn set_shift_offered_to_others(
     let writer = ctx.clone();
     apply_shift_change(&ctx, (&id, &slot), f, if offered { "offered" } else { "kept" }, move |tx, _, _, taken, _| {
         let own = law::find_own_sign_up(taken, me).refuse()?;
-        check_sign_in_may_change(tx, &writer, own.id.uuid())?;
+        if own.helper.is_none() {
+            check_sign_in_may_change(tx, &writer, own.id.uuid())?;
+        }
         roster::update_takeover_offer(tx, &own.with_offered_for_takeover(offered))?;
         Ok(())
     })

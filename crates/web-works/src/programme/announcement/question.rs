@@ -2,7 +2,7 @@
 //! asker's receipt (slip).
 
 use super::subject::{self, QuestionSubjectView, load_subject_from_url};
-use app::intake::need::check_text_does_not_name_handler;
+use app::intake::need::is_account_named_in_text;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -248,6 +248,7 @@ struct AnswerPage {
     left: Option<String>,
     over: bool,
     waits: bool,
+    names_user: bool,
     /// The phone number on which to call the asker back. `tell` is the URL of the form that records the call.
     phone: Option<String>,
     tell: Option<String>,
@@ -257,6 +258,7 @@ struct AnswerPage {
 }
 
 struct AnswerContext {
+    names_user: bool,
     question: Question,
     loaded: QuestionSubjectWithPlace,
     post: Option<StaffRole>,
@@ -264,16 +266,17 @@ struct AnswerContext {
 
 async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<AnswerContext> {
     let (w, id) = (ctx.locale(), QuestionId::parse(id).ok_or(Error::NotFound)?);
-    let (question, loaded) = ctx
+    let (reader, today) = (ctx.account().ok(), ctx.today);
+    let (names_user, question, loaded) = ctx
         .read_transaction(move |tx| {
             let question = tx.get(id)?;
             let loaded = subject::load_subject(tx, &w, question.about)?;
-            Ok((question, loaded))
+            Ok((is_account_named_in_text(tx, reader, &question.text, today)?, question, loaded))
         })
         .await?;
     // A question's existence is public. Its original text and callback number are only for answering staff.
     let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
-    Ok(AnswerContext { question, loaded, post })
+    Ok(AnswerContext { question, loaded, names_user, post })
 }
 
 fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, f: FormState) -> Page<AnswerPage> {
@@ -296,8 +299,9 @@ fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, f: FormSta
         left: due.map(|due| w.t1(if over { "days-over" } else { "days-left" }, "n", today.days_until(due).abs())),
         over,
         waits,
-        phone: one.phone.clone().filter(|_| one.state == QuestionState::Answered),
-        tell: (one.state == QuestionState::Answered && one.phone.is_some())
+        names_user: answering.names_user,
+        phone: one.phone.clone().filter(|_| one.state == QuestionState::Answered && !answering.names_user),
+        tell: (one.state == QuestionState::Answered && one.phone.is_some() && !answering.names_user)
             .then(|| format!("/questions/{}/told", one.id)),
         answer: one.answer.clone(),
         question_max: QUESTION_CHARS_MAX,
@@ -345,10 +349,12 @@ pub(super) async fn publish_answer(ctx: RequestContext, Path(id): Path<String>, 
     let answering = load_answer_context(&ctx, &id).await?;
     let (id, about) = (answering.question.id, answering.loaded.noun.href.clone());
     let (public_text, answer) = (f.value("public_text").to_owned(), f.value("answer").to_owned());
-    let calls_back = answering.question.phone.is_some();
+    let (calls_back, names_user) = (answering.question.phone.is_some(), answering.names_user);
     let written = idempotent_write(&ctx, answering.post, &f, move |uow| {
         let waiting = uow.get(id)?;
-        check_text_does_not_name_handler(uow, &waiting.text)?;
+        if names_user {
+            return Err(Error::invalid("named-staff-handler", None));
+        }
         let answered = waiting.publish_answer(&public_text, &answer, uow.today)?;
         uow.update(&answered, AuditVerb::Answer)?;
         let to = if calls_back { format!("/questions/{id}") } else { format!("{about}#q-{}", id.public_alias()) };

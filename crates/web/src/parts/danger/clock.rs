@@ -7,6 +7,7 @@ use app::{Error, Locale, Result};
 use askama::Template;
 use civic::intake::danger::{AlertState, Danger};
 use civic::intake::referral::{HandlingParty, TicketId};
+use civic::people::place::PlaceCode;
 use civic::time::Timestamp;
 use civic::token::StrEnum;
 use store::Tx;
@@ -22,6 +23,8 @@ pub struct DangerDeadlineCountdown {
     /// The name of the office that is responsible for the danger, or that decided that it is not one.
     office: Option<String>,
     numbers: Vec<EmergencyNumber>,
+    /// On the slip of an ended danger: its place, so that the reporter can say at once that it is still there.
+    report_again_at: Option<PlaceCode>,
 }
 
 #[derive(Template)]
@@ -36,6 +39,7 @@ struct CountdownPartial<'a> {
     /// A link to reload this page; set while an alert message has not been sent yet.
     again: Option<&'a str>,
     numbers: &'a [EmergencyNumber],
+    report_again_at: Option<PlaceCode>,
 }
 
 /// Formats the time left or overdue, in hours and minutes.
@@ -68,6 +72,7 @@ impl DangerDeadlineCountdown {
             alerts: alert::list_by_danger(tx, danger.id)?,
             office: office.map(|id| tx.get(id)).transpose()?.map(|one| one.name),
             numbers: Vec::new(),
+            report_again_at: None,
             danger: Some(danger),
         })
     }
@@ -81,6 +86,8 @@ impl DangerDeadlineCountdown {
                 let line = place::ancestors(tx, danger.place)?;
                 clock.numbers = super::load_emergency_numbers(tx, &line)?;
                 clock.numbers.retain(|one| one.covers_hazard(danger.hazard));
+            } else if let Some(danger) = &clock.danger {
+                clock.report_again_at = Some(tx.get(danger.place)?.code);
             }
             Ok(clock)
         })
@@ -101,7 +108,7 @@ impl DangerDeadlineCountdown {
         let holder = danger.organisation.map_or(HandlingParty::COMMITTEE, HandlingParty::Organisation);
         let says = match (danger.ended, danger.lowered_by) {
             (Some(at), Some(by)) => w.t2("danger-lowered", "who", who(by), "time", moment(&at)),
-            (Some(at), None) if danger.is_open() => w.t1("danger-answered", "time", moment(&at)),
+            (Some(at), None) if danger.is_open() => w.t2("danger-answered", "who", who(holder), "time", moment(&at)),
             (Some(at), None) => w.t2("danger-ended", "from", moment(&danger.begun), "time", moment(&at)),
             (None, _) => w.t2("danger-due", "who", who(holder), "time", moment(&danger.due)),
         };
@@ -126,6 +133,7 @@ impl DangerDeadlineCountdown {
             alerts: self.alerts.iter().map(alert).collect(),
             again: self.alerts.iter().any(|one| one.state == AlertState::Waiting).then_some(ctx.path.as_str()),
             numbers: &self.numbers,
+            report_again_at: self.report_again_at,
         };
         part.render().map_err(|error| Error::Internal(error.to_string()))
     }

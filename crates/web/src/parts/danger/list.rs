@@ -60,7 +60,7 @@ fn build_row_view(ctx: &RequestContext, path: &[PlaceId], one: &ListedDanger) ->
             &one.place_name,
         ]),
         due: match danger.ended {
-            Some(at) => w.t1("danger-answered", "time", w.format_timestamp(&at, &ctx.zone, &ctx.today)),
+            Some(at) => w.t2("danger-answered", "who", holder, "time", w.format_timestamp(&at, &ctx.zone, &ctx.today)),
             None => w.t2("danger-due", "who", holder, "time", w.format_timestamp(&danger.due, &ctx.zone, &ctx.today)),
         },
         left: format_time_left(danger, ctx.now, &w),
