@@ -99,3 +99,4 @@ leaflet-free = Using it is your choice, and this site never takes money.
 help-close = Close
 help-more = Other questions
 list-files = Save as a table
+search-in-records = In the public records

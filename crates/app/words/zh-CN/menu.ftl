@@ -99,3 +99,4 @@ leaflet-free = 用不用随您，这个网站不收钱。
 help-close = 收起
 help-more = 别的问题
 list-files = 存成表格
+search-in-records = 在公开的记录里

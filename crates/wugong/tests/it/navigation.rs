@@ -128,7 +128,7 @@ fn an_empty_desk_names_the_next_step_of_setting_up() {
         township.get("/work").ok().click("值班").ok().form("/duty-phones").set("phone", "13900000003").send().is(303);
         township.get("/work").ok().says("竹溪村还没有人任职").click("给干部开账号").ok();
         let clerk = committee(town);
-        township.get("/work").ok().hides("给干部开账号");
+        township.get("/work").ok().hides("竹溪村还没有人任职");
         clerk.get("/work").ok().click("导入户册").ok();
         town.household(town.hamlet, "南巷1号");
         clerk

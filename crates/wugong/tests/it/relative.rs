@@ -73,7 +73,7 @@ fn a_relative_cannot_leave_her_own_turn_and_a_card_cannot_dismiss_him() {
         let son = town.session(town.read(|tx| store::people::account::find_by_phone(tx, SON)).unwrap().id, None);
         let form = son.get(PAGE).form(PAGE);
         form.clone().press("act", form.buttons()[0].1).is(303);
-        son.get(&roster).ok().form_ending("/leave").send().is(422);
+        son.get(&roster).ok().form(&mother.get(&roster).form_ending("/leave").action).send().is(422);
         son.get(&roster).ok().form_ending("/take").send().is(303);
         let card = town.visitor();
         card.get("/sign-in?by=card").form("/sign-in/card").set("card", &town.card(id)).send().is(303);
