@@ -223,7 +223,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await button(p, "poll-close").click();
     await says(p, t("poll-stamp-in"));
     await anybody.goto(talk);
-    await says(anybody, t("conversation-all"));
+    await says(anybody, t("conversation-key-pass"));
     await look(anybody);
     await shot("talk", anybody);
   });

@@ -5,6 +5,7 @@ mod forms;
 mod map;
 mod pages;
 mod review;
+mod verdict;
 
 use app::decide::conversation::{ConversationWithStatements, load_conversation};
 use app::{Error, Result};

@@ -1,5 +1,6 @@
 //! The page of a conversation.
 
+use super::verdict::{VERDICT_HEADINGS, judge_statement};
 use super::{load_authorised_conversation, map};
 use app::decide::conversation::{ConversationWithStatements, describe_conversation_state};
 use app::{Error, Locale, Result};
@@ -12,7 +13,7 @@ use civic::people::standing::Action;
 use store::decide::conversation;
 use web::{FormState, Page, PageLayout, RequestContext, download_response};
 
-/// Maximum number of statements in each section of the page.
+/// Maximum number of statements that describe one group.
 const SECTION_STATEMENTS_MAX: usize = 6;
 
 /// A statement with its totals.
@@ -38,7 +39,6 @@ struct ConversationPage {
     title: String,
     said: String,
     parts: Vec<StatementSectionView>,
-    all: Vec<StatementView>,
     /// Statements that too few people answered.
     few: Vec<String>,
     too_few: String,
@@ -63,21 +63,26 @@ fn build_statement_view(w: &Locale, one: &Statement, sums: StanceCounts) -> Stat
     }
 }
 
-/// Groups the analysis into sections, starting with the consensus.
-fn build_sections(w: &Locale, statements: &[Statement], answer: &map::OpinionAnalysis) -> Vec<StatementSectionView> {
+/// Lists every counted statement under its verdict, and then what sets each group apart.
+fn build_sections(
+    w: &Locale,
+    statements: &[Statement],
+    answer: Option<&map::OpinionAnalysis>,
+) -> Vec<StatementSectionView> {
     let view = |position: i64| {
         let one = statements.iter().find(|one| one.position == position)?;
         Some(build_statement_view(w, one, one.sums?))
     };
-    let named = |all: &[map::StatementRef]| {
-        all.iter().take(SECTION_STATEMENTS_MAX).filter_map(|one| view(one.statement)).collect()
-    };
-    let mut parts = vec![
-        StatementSectionView { title: w.t("conversation-common"), statements: named(&answer.common_ground) },
-        StatementSectionView { title: w.t("conversation-common-no"), statements: named(&answer.common_rejection) },
-        StatementSectionView { title: w.t("conversation-divisive"), statements: named(&answer.divisive) },
-    ];
-    if answer.groups.len() > 1 {
+    let mut parts = Vec::from(VERDICT_HEADINGS.map(|(verdict, heading)| {
+        let shown = statements.iter().filter(|one| one.state == StatementState::Shown);
+        let statements: Vec<_> = shown
+            .filter_map(|one| Some((one, one.sums?)))
+            .filter(|(one, sums)| judge_statement(one.position, *sums, answer) == verdict)
+            .map(|(one, sums)| build_statement_view(w, one, sums))
+            .collect();
+        StatementSectionView { title: w.t1(heading, "n", statements.len()), statements }
+    }));
+    if let Some(answer) = answer.filter(|answer| answer.groups.len() > 1) {
         for group in &answer.groups {
             let own = answer.representative.iter().filter(|one| one.group == group.id).take(SECTION_STATEMENTS_MAX);
             let own = own.filter_map(|one| {
@@ -122,8 +127,7 @@ pub(super) async fn show_conversation(
         place: format_full_place_name(&loaded.about.line),
         title: one.title.clone(),
         said: describe_conversation_state(one, &w, today),
-        parts: answer.as_ref().map(|answer| build_sections(&w, &loaded.statements, answer)).unwrap_or_default(),
-        all: shown().filter_map(|one| Some(build_statement_view(&w, one, one.sums?))).collect(),
+        parts: build_sections(&w, &loaded.statements, answer.as_ref()),
         few: shown()
             .filter(|said| one.public_outcome().is_some() && said.sums.is_none())
             .map(|said| said.text.clone())

@@ -92,7 +92,11 @@ fn of_many_people_there_is_a_map_and_of_few_nothing() {
                 say(person, &few, "aaaaa").is(303);
             }
         }
-        let shown = over(town, &many).says("32人说了看法").says("大家都同意的").says("水沟要先修");
+        let shown = over(town, &many)
+            .says("32人说了看法")
+            .says("大多数人同意的：2句")
+            .says("看法不一的：2句")
+            .says("水沟要先修");
         assert!(shown.html().contains("/map.svg\""));
         town.visitor().get(&few).ok().says("说看法的不到10人").hides("人同意，");
         let result = town.visitor().get(&format!("{many}/result.json")).ok().html();
