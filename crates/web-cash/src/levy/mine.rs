@@ -96,8 +96,10 @@ async fn build_own_page(
         .await?;
     let (w, (v, frame), grown) =
         (ctx.locale(), super::build_levy_header(&loaded, ctx), is_adult(&papers, who, ctx.today));
+    let contents = load_summary_view(ctx, &loaded).await?;
+    let is_frozen = contents.has_passed && papers.due.signature.is_some() && f.is_valid();
     Ok(Page(OwnLevyPage {
-        contents: load_summary_view(ctx, &loaded).await?,
+        contents,
         standing: papers.status_view(&w, &loaded.levy, ctx.today),
         exemption: papers
             .due
@@ -111,7 +113,7 @@ async fn build_own_page(
         } else {
             w.t("levy-signed-elsewhere")
         },
-        opinions: if opens && grown && loaded.levy.state == LevyState::Posted {
+        opinions: if opens && grown && !is_frozen && loaded.levy.state == LevyState::Posted {
             w.enum_select_options(HouseholdLevyOpinion::ALL)
         } else {
             Vec::new()

@@ -108,6 +108,7 @@ pub(super) async fn list_levies(ctx: RequestContext, Path(number): Path<String>)
 /// The public contents of a levy, for its page and its sheet.
 pub(super) struct LevySummaryView {
     pub rate: String,
+    pub has_passed: bool,
     /// The current state in one sentence.
     pub now: String,
     pub reason: Option<String>,
@@ -115,6 +116,11 @@ pub(super) struct LevySummaryView {
     pub sums: Vec<(String, String)>,
     pub facts: Vec<(String, String)>,
     pub steps: Vec<(String, String)>,
+}
+
+pub(super) async fn has_passed_vote(ctx: &RequestContext, levy: &Levy) -> Result<bool> {
+    let levy = levy.clone();
+    Ok(ctx.read_transaction(move |tx| app::cash::levy::operations::find_passed_vote_day(tx, &levy)).await?.is_some())
 }
 
 pub(super) async fn load_summary_view(
@@ -138,9 +144,11 @@ pub(super) async fn load_summary_view(
     }
     let until = |day: Option<civic::time::Day>| day.map(|day| w.format_full_day(&day)).unwrap_or_default();
     let (posted, due) = (one.posted.map(|(_, until)| until), one.reviewed.map(|(_, due)| due));
+    let has_passed = has_passed_vote(ctx, one).await?;
     let now = match one.state {
         LevyState::Draft => w.t("levy-now-draft"),
         LevyState::Posted if posted >= Some(ctx.today) => w.t1("levy-now-posted", "day", until(posted)),
+        LevyState::Posted if has_passed => w.t("levy-now-voted"),
         LevyState::Posted => w.t("levy-now-vote"),
         LevyState::Adopted => w.t("levy-now-adopted"),
         LevyState::Reviewed if due >= Some(ctx.today) => w.t1("levy-now-reviewed", "day", until(due)),
@@ -154,6 +162,7 @@ pub(super) async fn load_summary_view(
     Ok(LevySummaryView {
         rate: describe_rate(&w, one.plan.rate),
         now,
+        has_passed,
         reason: one.reason.as_ref().map(|reason| w.t1(key, "reason", reason)),
         sums,
         facts: list_plan_detail_rows(&w, one, loaded.line.first().map_or("", |place| &place.name)),
@@ -189,18 +198,19 @@ pub(super) async fn show_levy(ctx: RequestContext, Path(id): Path<String>, asked
         && (ctx.signed.is_none() || ctx.signed_in_resident_id().is_ok_and(|who| who.is_some()));
     let hangs = one.objection_period().is_some_and(|hanging| hanging.accepts_objections_on(ctx.today));
     let posted = state == LevyState::Posted;
+    let contents = load_summary_view(&ctx, &loaded).await?;
     let ways = [
         (state != LevyState::Ended && could(Action::KeepLevy), format!("{href}/keep"), "levy-keep"),
         (state == LevyState::Adopted && could(Action::ReviewLevy), format!("{href}/review"), "levy-review"),
         (state == LevyState::Reviewed && could(Action::ApproveLevy), format!("{href}/approve"), "levy-approve"),
         (state == LevyState::Collecting && could(Action::CheckLevy), format!("{href}/checks"), "levy-checks"),
         (
-            one.adopted.is_some() && state != LevyState::Ended && could(Action::CheckLevySignatures),
+            contents.has_passed && state != LevyState::Ended && could(Action::CheckLevySignatures),
             format!("{href}/signed"),
             "levy-signature-check",
         ),
         (posted && could(Action::AskLevy), format!("{href}/households"), "levy-signatures"),
-        (own, format!("/mine/levies/{id}"), if posted { "levy-sign" } else { "levy-own" }),
+        (own, format!("/mine/levies/{id}"), if posted && !contents.has_passed { "levy-sign" } else { "levy-own" }),
         (hangs && posted, format!("{href}/object"), "objection-make"),
         (posted && could(Action::RecordObjection), format!("{href}/object-for"), "objection-record"),
         (one.is_public(), format!("{href}/sheet"), "levy-sheet-print"),
@@ -214,7 +224,7 @@ pub(super) async fn show_levy(ctx: RequestContext, Path(id): Path<String>, asked
         answers: objections.iter().any(|one| one.state == ObjectionState::Answered),
         objections: build_objection_views(&objections, &w, ctx.today, could(Action::AnswerObjection)),
         number: loaded.number(),
-        contents: load_summary_view(&ctx, &loaded).await?,
+        contents,
         terms: load_terms_view(&ctx, &path).await?,
         v,
         frame,

@@ -21,7 +21,7 @@ struct SignatureCheckPage {
 
 pub(super) async fn list_signatures(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let ((loaded, _), w) = (load_authorised_levy(&ctx, &id).await?, ctx.locale());
-    let voted = loaded.levy.adopted.is_some();
+    let voted = super::pages::has_passed_vote(&ctx, &loaded.levy).await?;
     let dues = if voted { load_dues_with_household_names(&ctx, loaded.levy.id).await? } else { Vec::new() };
     ctx.set_access_log_subjects(dues.iter().map(|(due, _)| due.household.uuid()));
     let describe = |due: &civic::cash::levy::HouseholdLevyDue| {

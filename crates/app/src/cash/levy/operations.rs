@@ -396,20 +396,28 @@ pub fn confirm_receipt(uow: &mut UnitOfWork<'_, '_>, id: ReceiptId) -> Result<()
     Ok(())
 }
 
-/// Refuses to change a signature on which a meeting has relied. The committee links the resolution to the plan only later,
-/// so any motion on the matter counts that passed after the posting period. A first signature may still be entered.
+/// The last day on which a meeting passed the plan. The committee links the resolution to the plan only later, so until
+/// then any motion on the matter counts that passed after the posting period.
+pub fn find_passed_vote_day(tx: &mut store::Tx<'_>, levy: &Levy) -> Result<Option<civic::time::Day>> {
+    let mut last = levy.adopted.map(|(_, day)| day);
+    let Some((_, posted_until)) = levy.posted.filter(|_| levy.state == LevyState::Posted) else { return Ok(last) };
+    for motion in store::decide::motion::list_by_matter(tx, levy.matter)? {
+        if let Some(count) = motion.count.filter(|_| motion.needs_resolution()) {
+            last = last.max(Some(tx.get(count)?.counted_on));
+        }
+    }
+    Ok(last.filter(|day| *day > posted_until))
+}
+
+/// Refuses to change a signature on which a meeting has relied. A first signature may still be entered.
 pub fn check_signature_is_not_frozen(
     tx: &mut store::Tx<'_>,
     levy: &Levy,
     due: &civic::cash::levy::HouseholdLevyDue,
 ) -> Result<()> {
-    let (Some(signature), Some((_, posted_until))) = (&due.signature, levy.posted) else { return Ok(()) };
-    for motion in store::decide::motion::list_by_matter(tx, levy.matter)? {
-        let Some(count) = motion.count.filter(|_| motion.needs_resolution()) else { continue };
-        let voted_on = tx.get(count)?.counted_on;
-        if voted_on > posted_until && signature.on <= voted_on {
-            return Err(civic::cash::levy::LevyRefusal::SignatureFrozen).refuse();
-        }
+    let Some(signature) = &due.signature else { return Ok(()) };
+    if Some(signature.on) <= find_passed_vote_day(tx, levy)? {
+        return Err(civic::cash::levy::LevyRefusal::SignatureFrozen).refuse();
     }
     Ok(())
 }

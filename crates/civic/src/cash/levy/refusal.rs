@@ -59,9 +59,9 @@ refusals! {
         /// The representatives present speak for too few households (R-LV-1).
         Represented { have: i64, needed: i64, source: BilingualText, rule: Box<RuleRef> } => Conflict("refusal-levy-represented")
             .values(have, needed, source).rule(&**rule),
-        /// Too few households signed their agreement by the day of the meeting (R-LV-1).
-        Signatures { have: i64, needed: i64, source: BilingualText, rule: Box<RuleRef> } => Conflict("refusal-levy-signatures")
-            .values(have, needed, source).rule(&**rule),
+        /// Too few households signed their agreement by the day of the meeting (R-LV-1). Their number would reveal online opinions.
+        Signatures { needed: i64, source: BilingualText, rule: Box<RuleRef> } => Conflict("refusal-levy-signatures")
+            .values(needed, source).rule(&**rule),
         /// The project belongs to another matter, is not published, or has ended.
         Project => Invalid("refusal-levy-project").field("project"),
         /// The day is outside `from..=until`.

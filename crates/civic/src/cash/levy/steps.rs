@@ -131,11 +131,12 @@ impl Levy {
         if n > 0 {
             return Err(LevyRefusal::Unanswered { n });
         }
-        let (mut all, mut counted, mut agreed) = (0, 0, 0);
+        let (mut all, mut counted, mut agreed, mut online) = (0, 0, 0, 0);
         for due in dues.iter().filter(|due| !due.heads.is_empty()) {
             let counts = vote.represented.is_none_or(|those| those.contains(&due.household));
             let signed = due.signature.as_ref().filter(|one| one.on <= resolution.resolved_on);
             all += 1;
+            online += i64::from(counts && signed.is_some_and(|one| one.how == super::SignatureSource::Own));
             counted += i64::from(counts);
             agreed += i64::from(counts && signed.is_some_and(|one| one.opinion == HouseholdLevyOpinion::Agree));
         }
@@ -146,12 +147,16 @@ impl Levy {
         }
         let needed = to_fraction(terms.value.agree, true).min_count_needed(counted);
         if agreed < needed {
-            return Err(LevyRefusal::Signatures { have: agreed, needed, source, rule: rule.into() });
+            return Err(LevyRefusal::Signatures { needed, source, rule: rule.into() });
         }
+        // Staff know the paper signatures, and could subtract them from the total.
+        let hides_online_opinions = small_counts::zero_if_too_few(online) == online;
         Ok(Self {
             state: LevyState::Adopted,
             adopted: Some((resolution.id, resolution.resolved_on)),
-            agreed: small_counts::publishable_ratio((agreed, counted)).unwrap_or_default(),
+            agreed: small_counts::publishable_ratio((agreed, counted))
+                .filter(|_| hides_online_opinions)
+                .unwrap_or_default(),
             ..self.clone()
         })
     }
