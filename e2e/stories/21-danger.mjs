@@ -55,6 +55,8 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await says(township, t("referral-done-answered"));
     await anybody.reload();
     await says(anybody, t("danger-not-removed"));
+    await township.locator("#progress summary").first().click();
+    await township.locator("#progress [name=note]").fill("换了新线。");
     await button(township, "referral-step-repaired").click();
     await says(township, t("referral-done-progress"));
     await anybody.reload();

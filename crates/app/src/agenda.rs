@@ -41,11 +41,7 @@ pub fn find_first_day(one: &ListedPendingTask) -> Option<Day> {
 /// Like `describe_pending_task`, with the day already formatted, or without one.
 pub fn format_task_sentence(one: &ListedPendingTask, day: Option<String>, w: &Locale) -> String {
     let whole = one.about.as_ref().or(one.title.as_ref()).map_or("", |text| text.trim_end_matches(['。', '.']));
-    let what: String = whole
-        .chars()
-        .take(TASK_DETAILS_CHARS_MAX)
-        .chain(whole.chars().nth(TASK_DETAILS_CHARS_MAX).map(|_| '…'))
-        .collect();
+    let what = civic::text::truncate(whole, TASK_DETAILS_CHARS_MAX);
     let key = match one.kind {
         PendingTaskKind::RosterTurn if one.took_part => "duty-own-turn".to_owned(),
         _ if one.took_part => "duty-took-part".to_owned(),

@@ -160,9 +160,27 @@ pub fn parse_phone(raw: &str) -> Option<String> {
         .then(|| digits.to_owned())
 }
 
+/// Shortens `text` to at most `max` characters and an ellipsis. Never cuts a number, because 30… is not 3000.
+pub fn truncate(text: &str, max: usize) -> String {
+    let Some((at, next)) = text.char_indices().nth(max) else { return text.to_owned() };
+    let is_in_number = |c: char| c.is_numeric() || ".,零一二两三四五六七八九十百千万亿".contains(c);
+    let start = text.get(..at).unwrap_or_default();
+    let whole = start.trim_end_matches(|c| is_in_number(next) && is_in_number(c));
+    format!("{}…", if whole.is_empty() { start } else { whole })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_shortened_text_holds_a_number_whole_or_not_at_all() {
+        for sum in ["3000", "3.5万", "1,200", "两千五"] {
+            let (text, end) = (format!("集体出{sum}元"), 3 + sum.chars().count());
+            assert!((3..end).all(|max| truncate(&text, max) == "集体出…"));
+            assert_eq!((truncate(&text, end), truncate(&text, end + 1)), (format!("集体出{sum}…"), text));
+        }
+    }
 
     #[test]
     fn a_text_that_hides_or_turns_characters_is_not_taken() {

@@ -45,17 +45,20 @@ pub const HAMLET_COLUMNS: &[Column] = &[
     REMARK_COLUMN,
 ];
 
-/// The first match wins, because 监委会主任 also contains 主任.
-const ROLE_WORDS: [(StaffRole, &str); 6] = [
-    (StaffRole::Supervision, "监委 监督 supervision"),
-    (StaffRole::Facilitator, "网格员 facilitator"),
-    (StaffRole::Committee, "委会 村委 主任 委员 会计 文书 报账员 支书 书记 committee"),
-    (StaffRole::Township, "乡镇干部 镇长 乡长 包村 township"),
-    (StaffRole::Auditor, "审计 auditor"),
-    (StaffRole::County, "县里干部 county"),
+/// For each role: the words that name it, and the words that may stand beside them.
+const ROLE_WORDS: [(StaffRole, &str, &str); 6] = [
+    (StaffRole::Supervision, "监委 监督 supervision", "村务 居务 主任 委员 成员 社区 村 会 副 员"),
+    (StaffRole::Facilitator, "网格员 facilitator", "专职 社区 村"),
+    (
+        StaffRole::Committee,
+        "委员会 委会 委员 村委 主任 会计 文书 报账员 支书 书记 committee",
+        "村民 居民 社区 支部 妇联 妇女 治保 党 村 居 副 兼 、 （ ）",
+    ),
+    (StaffRole::Township, "乡镇干部 镇长 乡长 包村 township", "干部 副"),
+    (StaffRole::Auditor, "审计 auditor", "人员 员"),
+    (StaffRole::County, "县里干部 county", ""),
 ];
-/// Words that make a title, or a name, mean something else than it seems.
-const DOUBTFUL_TITLE_WORDS: &str = "原 前任 离 辞 退 免 调 停 候选 拟 兼 纪 故";
+/// Words that make a name mean something else than it seems.
 const DOUBTFUL_NAME_WORDS: &str = "、 ， , / （ ( 空缺 暂缺 暂无 待定";
 
 fn contains_any(text: &str, words: &str) -> bool {
@@ -108,16 +111,17 @@ impl<'p> PlaceIndex<'p> {
         });
         match found.as_slice() {
             [place] => Ok(place),
-            [] if cell.text.is_empty() => Err(RowError::at_cell(cell, "row-error-name-missing")),
+            [] if cell.text.is_empty() => Err(RowError::at_cell(cell, "row-error-place-empty")),
             [] => Err(RowError::at_cell(cell, "row-error-place-outside")),
             _ => Err(RowError::at_cell(cell, "row-error-place-ambiguous")),
         }
     }
 }
 
-fn normalise_ordinal(name: &str) -> String {
+/// 一组, 1组 and 第一组 are one hamlet, and so are 柳塆 and 柳湾.
+fn normalise_spelling(name: &str) -> String {
     let to_numeral = |c: char| "123456789".find(c).and_then(|at| "一二三四五六七八九".chars().nth(at)).unwrap_or(c);
-    name.trim_start_matches('第').chars().map(to_numeral).collect()
+    name.trim_start_matches('第').replace(['湾', '垸'], "塆").chars().map(to_numeral).collect()
 }
 
 pub fn list_grantable_roles(place: &Place, giver: StaffRole) -> Vec<StaffRole> {
@@ -140,7 +144,8 @@ fn parse_rows<T>(
         return Err(vec![table::Error::TooManyRows { max: ROWS_MAX }.into()]);
     }
     let (index, mut seen, mut errors) = (PlaceIndex::new(places), BTreeMap::new(), Vec::new());
-    let mut spellings = BTreeSet::new();
+    let mut spellings: BTreeSet<_> =
+        places.iter().map(|place| (place.parent, normalise_spelling(&place.name))).collect();
     let mut parse = |row: &Row, cell: Cell<'_>| {
         let place = table.cell(row, 1).map_or(Ok(scope), |cell| index.find_place(cell, table.text(row, 0), scope))?;
         let name = parse_text_cell(cell, name_chars_max)?;
@@ -156,9 +161,11 @@ fn parse_rows<T>(
         let label = format!("{}{} {name}", parent.map_or("", |parent| &parent.name), place.name);
         let details =
             civic::people::table::mask_long_numbers([table.text(row, 4), table.text(row, 3)].join(" ").trim());
-        // 一组, 1组 and 第一组 are one hamlet.
-        let is_respelled = !spellings.insert((place.code, normalise_ordinal(&name)));
-        let is_doubtful = is_respelled || !table.text(row, 3).is_empty() || contains_any(&name, DOUBTFUL_NAME_WORDS);
+        let is_respelled = !spellings.insert((Some(place.id), normalise_spelling(&name)));
+        let is_doubtful = is_respelled
+            || name.chars().count() < 2
+            || !table.text(row, 3).is_empty()
+            || contains_any(&name, DOUBTFUL_NAME_WORDS);
         finish(row, NamedRow { place: place.clone(), name, label, details, number: row.number, is_doubtful })
     };
     let rows = table
@@ -179,9 +186,13 @@ pub fn parse_staff(
     parse_rows(table, (places, scope), resident::NAME_CHARS_MAX, |row, named| {
         let title = table.text(row, 4).to_lowercase();
         let roles = list_grantable_roles(&named.place, giver);
-        let found = ROLE_WORDS.iter().find(|(role, words)| roles.contains(role) && contains_any(&title, words));
-        let is_sure = !named.is_doubtful && !contains_any(&title, DOUBTFUL_TITLE_WORDS);
-        Ok((named, found.filter(|_| is_sure).map(|(role, _)| *role)))
+        // Every word must be explained, because 原主任 and 卫生室主任 do not sit on the committee.
+        let found = ROLE_WORDS.iter().find(|(role, words, beside)| {
+            let rest =
+                words.split(' ').chain(beside.split(' ')).fold(title.clone(), |rest, word| rest.replace(word, ""));
+            !named.is_doubtful && roles.contains(role) && contains_any(&title, words) && rest.trim().is_empty()
+        });
+        Ok((named, found.map(|(role, ..)| *role)))
     })
 }
 

@@ -12,6 +12,5 @@ pub(super) fn format_note_heading(w: &Locale, note: &BillHistoryEntry, today: Da
 
 /// Truncates a text to 40 characters.
 pub(super) fn truncate_text(text: &str) -> String {
-    let start: String = text.chars().take(40).collect();
-    if start.len() < text.len() { format!("{start}…") } else { start }
+    civic::text::truncate(text, 40)
 }

@@ -107,11 +107,16 @@ pub(super) async fn record_reviewer_agreements(
     f: FormState,
 ) -> Result<Response> {
     let found = load_authorised_bill(&ctx, &id).await?;
-    run_bill_step(&ctx, &found, f, ("agreed", &["body", "day", "minutes"]), |uow, step| {
+    let minutes = if f.has_value("in_minutes", "1") && f.value("minutes").trim().is_empty() {
+        ctx.app.locale(app::Lang::Zh).t("bill-in-minutes")
+    } else {
+        f.value("minutes").to_owned()
+    };
+    run_bill_step(&ctx, &found, f, ("agreed", &["body", "day", "minutes"]), move |uow, step| {
         let (old, typed) = (uow.get(step.id)?, &step.typed);
         let review = bill::load_requirements(uow.tx, &step.rules, &old, uow.today)?.review;
         let bodies: Vec<ReviewingBody> = typed.all_values("body").filter_map(ReviewingBody::parse).collect();
-        let said = (bodies.as_slice(), Day::parse(typed.value("day")), typed.value("minutes"));
+        let said = (bodies.as_slice(), Day::parse(typed.value("day")), minutes.as_str());
         let agreed =
             uow.update(&old.record_reviewing_body_consents(&review, said, step.by).refuse()?, AuditVerb::Change)?;
         if !typed.has_value("step", "approve") {

@@ -156,7 +156,11 @@ pub(super) async fn show_new_bill_form(
     if let Some(like) = civic::id::BillId::parse(asked.value("like")) {
         let earlier = ctx.read_transaction(move |tx| Ok(tx.get(like)?)).await?;
         if earlier.cashbook == loaded.book.id && !earlier.says.personal {
-            f = f.with_value("purpose", earlier.says.purpose).with_value("payee", earlier.says.payee);
+            f = f
+                .with_value("purpose", earlier.says.purpose)
+                .with_value("payee", earlier.says.payee)
+                .with_value("purse", earlier.says.purse.to_string())
+                .with_value("item", earlier.says.item.as_str());
         }
     }
     build_form_page(&ctx, &loaded, parse_bill_target(&asked)?, None, f).await?.render_ok()

@@ -46,7 +46,7 @@ struct MapPage {
 }
 
 fn shorten_title(title: &str) -> String {
-    title.chars().take(TITLE_CHARS_MAX).chain(title.chars().nth(TITLE_CHARS_MAX).map(|_| '…')).collect()
+    civic::text::truncate(title, TITLE_CHARS_MAX)
 }
 
 /// Groups items into pins, numbered from north to south. The `bool` of an item is true for a facility.

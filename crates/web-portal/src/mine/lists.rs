@@ -21,7 +21,7 @@ const LISTED_CONTRIBUTIONS_MAX: u32 = 10;
 const EXCERPT_CHARS_MAX: usize = 30;
 
 pub(super) fn truncate_excerpt(words: &str) -> String {
-    words.chars().take(EXCERPT_CHARS_MAX).chain(words.chars().nth(EXCERPT_CHARS_MAX).map(|_| '…')).collect()
+    civic::text::truncate(words, EXCERPT_CHARS_MAX)
 }
 
 /// Loads the user's latest objections, as far as this session may see them under "my data". A session opened with a

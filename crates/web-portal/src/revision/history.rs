@@ -59,10 +59,7 @@ fn build_revision_view(one: &Revision, author: Option<String>, w: &Locale, today
 
 fn build_revisable_item_link(item: &RevisableItem, source: &RevisablePageContext, w: &Locale) -> ListItemLinkView {
     let (name, field): (String, _) = match &item.content {
-        RevisableItemContent::Text(part, text) => {
-            let more = text.chars().nth(EXCERPT_CHARS_MAX).map(|_| '…');
-            (text.chars().take(EXCERPT_CHARS_MAX).chain(more).collect(), Some(part.field))
-        }
+        RevisableItemContent::Text(part, text) => (civic::text::truncate(text, EXCERPT_CHARS_MAX), Some(part.field)),
         RevisableItemContent::Photo(_, n) => (w.t1("revision-photo-n", "n", *n), None),
     };
     ListItemLinkView {

@@ -94,10 +94,7 @@ fn find_title_for_path_segment(step: &str, w: &Locale) -> Option<String> {
 
 /// The first line of `text` that differs from the title, truncated.
 fn build_first_line_excerpt(text: &str, title: &str) -> String {
-    let mut chars = text.lines().find(|line| *line != title).unwrap_or_default().chars();
-    let mut line: String = chars.by_ref().take(QUOTE_CHARS_MAX).collect();
-    line.extend(chars.next().map(|_| '…'));
-    line
+    civic::text::truncate(text.lines().find(|line| *line != title).unwrap_or_default(), QUOTE_CHARS_MAX)
 }
 
 fn load_entity_summary(

@@ -15,6 +15,8 @@ pub(super) enum ExtraModeratedTextSource {
     Draft(EntityKind),
     /// The form approves a resident's conversation statement, which makes its stored text public.
     Statement,
+    /// The form publishes only the rows for which a way of triage was chosen.
+    TriagedRows,
 }
 
 /// The moderation declaration for a group of forms that share their fields.
@@ -158,7 +160,13 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         stored: ExtraModeratedTextSource::Need,
         ..EMPTY_MODERATION_SPEC
     },
-    FormModerationSpec { routes: "/needs/sort", pages: "intake/need/batch", public: "title-", ..EMPTY_MODERATION_SPEC },
+    FormModerationSpec {
+        routes: "/needs/sort",
+        pages: "intake/need/batch",
+        public: "title-",
+        stored: ExtraModeratedTextSource::TriagedRows,
+        ..EMPTY_MODERATION_SPEC
+    },
     FormModerationSpec {
         routes: "/referrals/{id}/answer /referrals/{id}/hand-on /referrals/{id}/progress",
         pages: "intake/referral/referral intake/referral/progress",

@@ -161,6 +161,17 @@ impl FormModerationCheck {
             |noun| entries.iter().find(|(of, verb, _)| *of == noun && *verb != AuditVerb::End).map(|(.., id)| *id);
         match self.form.stored {
             ExtraModeratedTextSource::Nothing => {}
+            ExtraModeratedTextSource::TriagedRows => {
+                for (name, value) in self.fields.pairs() {
+                    if name
+                        .strip_prefix("title-")
+                        .is_some_and(|row| self.fields.all_values(&format!("sorting-{row}")).any(|way| !way.is_empty()))
+                    {
+                        add(Some(name), value, FieldVisibility::Public);
+                    }
+                }
+                return Ok(parts);
+            }
             ExtraModeratedTextSource::Need => {
                 if let Some(id) = written(EntityKind::Need)
                     && tx.get(NeedId::from(id))?.shown() == DossierTextVisibility::Nothing

@@ -50,10 +50,7 @@ pub fn display_title(hit: &SearchHit, w: &Locale) -> String {
 
 /// The beginning of the hit's text.
 pub fn summarise_text(hit: &SearchHit) -> String {
-    let mut chars = hit.text.chars();
-    let mut summary: String = chars.by_ref().take(SUMMARY_CHARS_MAX).collect();
-    summary.extend(chars.next().map(|_| '…'));
-    summary
+    civic::text::truncate(&hit.text, SUMMARY_CHARS_MAX)
 }
 
 /// A stable alias of the search result's id, for API clients. A matter's real id would reveal the order in which needs

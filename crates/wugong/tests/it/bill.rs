@@ -370,7 +370,7 @@ fn an_approver_notes_the_agreement_and_signs_with_one_form() {
         let (bill, clerk) =
             (written(town, cash, "", "桥头五金店", "300"), town.staff(StaffRole::Committee, town.village));
         step(&town.staff(StaffRole::Supervision, town.village), &bill, "check").send().is(303);
-        let form = step(&clerk, &bill, "agreed").set("minutes", "记录本第12页");
+        let form = step(&clerk, &bill, "agreed").tick("in_minutes", "1");
         let form = form.values("body").into_iter().fold(form.clone(), |form, body| form.tick("body", body));
         assert_ne!(form.clone().forge("edition", "9").press("step", "approve").status, 303);
         form.press("step", "approve").is(303);

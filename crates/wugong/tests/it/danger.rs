@@ -127,6 +127,7 @@ fn a_live_wire_reaches_the_power_stations_duty_phone_within_a_minute_and_is_clos
         slip(town, &need).says("供电所答复了").says("线接好了").says("还没修好").hides("了结");
         office.get("/dangers").ok().says("还没修好");
         let form = open(&office, &need).says(WORDS).form_ending("/progress");
+        form.clone().press("step", "repaired").is(422).says("请拍张照");
         form.upload("work_photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1))
             .press("step", "repaired")
             .is(303);
@@ -181,7 +182,12 @@ fn a_danger_stands_on_top_of_every_list_and_climbs_when_its_hours_run_out() {
         assert_eq!(alerted(town), [""; 0]);
         answer(&committee(town), &need, "围起来了。").is(303);
         committee(town).get("/work").ok().says("还没修好");
-        page_of(&committee(town), &need).ok().form_ending("/progress").press("step", "repaired").is(303);
+        page_of(&committee(town), &need)
+            .ok()
+            .form_ending("/progress")
+            .set("note", "接好了")
+            .press("step", "repaired")
+            .is(303);
         committee(town).get("/work").ok().hides("有危险，先办");
     });
 }
@@ -435,7 +441,7 @@ fn an_office_that_is_on_its_way_neither_ends_a_danger_nor_stops_its_climb() {
         slip(town, &need).says("供电所收到了").says("在路上了").says("半小时到").says("还有2小时");
         town.wait_minutes(121);
         assert!(alerted(town).contains(&TOWNSHIP.to_owned()));
-        open(&office, &need).form_ending("/progress").press("step", "repaired").is(303);
+        open(&office, &need).form_ending("/progress").set("note", "接好了").press("step", "repaired").is(303);
         office.get("/dangers").ok().says("现在没有");
         assert!(!row(town, need.code).is_open());
         assert_eq!(town.verify().problems, []);

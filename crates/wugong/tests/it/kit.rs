@@ -483,3 +483,22 @@ fn a_point_that_a_phone_marked_as_a_need_reaches_the_committee() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn a_phone_does_not_vouch_for_a_point_that_was_noted_online() {
+    on_both(|town| {
+        let (keeper, talk) = called_talk(town);
+        let mut phone = Phone::takes(town, &keeper, &talk, 0);
+        keeper
+            .get(&format!("{talk}/note").replace("meetings", "talks"))
+            .ok()
+            .form_ending("/point")
+            .set("point", "塘要清")
+            .send()
+            .is(303);
+        phone.says("路灯要修");
+        assert_eq!(phone.ends("close").sends()["entered"], false);
+        settled(&join(&keeper, &talk).says("大家也说对吗"), &["not_agreed"]).send().is(303);
+        assert!(!stands(town, &talk).0.agreed);
+    });
+}

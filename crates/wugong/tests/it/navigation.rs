@@ -183,7 +183,13 @@ fn one_form_triages_several_needs_and_leaves_out_dangers_and_accusations() {
         let form = form.set(&field("sorting", 0), "at_once").set(&field("sorting", 1), "at_once");
         form.clone().set(&field("title", 1), "不交钱的罚款一百元").send().is(422);
         assert_eq!(row(town, needs[0].code), needs[0]);
-        form.send().is(303).follow().ok().says("东头的路面破了").hides("水沟堵了");
+        form.set(&field("title", 2), "不交钱的罚款一百元")
+            .send()
+            .is(303)
+            .follow()
+            .ok()
+            .says("东头的路面破了")
+            .hides("水沟堵了");
         town.visitor().get("/p/429990101201/matters").ok().says("村口的路灯不亮").says("西巷的水沟堵了");
         clerk.get("/work?tab=all&section=matters").ok().says("水沟堵了");
         clerk.get("/work?tab=all&section=money").ok().hides("水沟堵了");

@@ -267,7 +267,11 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
         }
         let form = again.form_ending("/sort");
         assert_eq!(form.value("title"), Some("长".repeat(41).as_str()));
-        let form = form.untick("category", "waste").untick("category", "light").set("referred_to", "镇水利站").set("title", "沟堵了");
+        let form = form
+            .untick("category", "waste")
+            .untick("category", "light")
+            .set("referred_to", "镇水利站")
+            .set("title", "沟堵了");
         let sent = form.set("public_text", "西巷沟堵了。").send().is(303);
         // A refused form takes no number.
         assert!(number_of(town, &need).ends_with("-001"));

@@ -78,6 +78,7 @@ fn a_relative_cannot_leave_her_own_turn_and_a_card_cannot_dismiss_him() {
         let card = town.visitor();
         card.get("/sign-in?by=card").form("/sign-in/card").set("card", &town.card(id)).send().is(303);
         card.get(PAGE).ok().hides("5678");
-        card.get("/mine/data").ok().form("/mine/consent").send().is(422);
+        let form = card.get("/mine/data").ok().form("/mine/consent");
+        form.clone().press("consent", form.buttons()[0].1).is(422);
     });
 }

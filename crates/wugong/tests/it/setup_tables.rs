@@ -13,7 +13,8 @@ fn a_township_appoints_its_villages_staff_from_a_list_once() {
     on_both(|town| {
         let (officer, path) = (town.staff(StaffRole::Township, town.township), "/standings/import");
         let table = "序号,村,姓名,职务,政治面貌\n1,竹溪村,孟 霞,村委会主任,党员\n2,竹溪,潘丽琴,监委会主任,群众\n";
-        for (row, why) in [("3,河东村,任兰,会计", "没有“河东村”"), ("3,竹溪村,孟霞,监委", "写过了")]
+        for (row, why) in
+            [("3,,任兰,会计", "合并的格子"), ("3,河东村,任兰,会计", "没有“河东村”"), ("3,竹溪村,孟霞,监委", "写过了")]
         {
             preview(&officer, path, &format!("{table}{row},\n")).is(422).says(why);
         }
@@ -32,7 +33,7 @@ fn a_township_appoints_its_villages_staff_from_a_list_once() {
 fn a_committee_adds_its_hamlets_from_a_column_of_names() {
     on_both(|town| {
         let (clerk, path, table) =
-            (crate::resolution::committee(town), "/places/hamlets", "塆组\n柳塆\n新屋塆\n三组\n第3组\n");
+            (crate::resolution::committee(town), "/places/hamlets", "塆组\n柳塆\n新屋塆\n三组\n第3组\n无\n柳湾\n");
         preview(&town.staff(StaffRole::Township, town.township), path, table).is(422).says("哪个村");
         preview(&clerk, path, table)
             .ok()
@@ -57,5 +58,21 @@ fn a_row_with_a_remark_or_an_odd_title_gets_no_account_unless_somebody_chooses_i
         assert_ne!(form.clone().forge("row-5", "township").send().status, 303);
         form.set("row-3", "supervision").send().is(303);
         officer.get("/standings?at=429990101201").ok().says("任兰").hides("钱老").hides("空缺");
+    });
+}
+
+#[test]
+fn a_title_gives_a_post_only_if_every_word_of_it_is_known() {
+    on_both(|town| {
+        let officer = town.staff(StaffRole::Township, town.township);
+        let read =
+            |title: &str| preview(&officer, "/standings/import", &format!("村,姓名,职务\n竹溪村,任兰,{title}\n")).ok();
+        for title in "卫生室主任 村主任助理 原村主任 村委委员、监委会委员 村主任兼监委".split(' ')
+        {
+            read(title).hides("新开账号");
+        }
+        for title in "支书兼主任 村委委员 村民委员会副主任 村务监督委员会委员".split(' ') {
+            read(title).says("新开账号");
+        }
     });
 }

@@ -36,8 +36,7 @@ fn build_answer_message(
     if reply.is_empty() {
         return PRIVATE_NEED_ANSWERED.build_message(w, phone, [sender, &day, to]);
     }
-    let short: String = reply.chars().take(SMS_QUOTE_CHARS_MAX).collect();
-    let short = if short.len() < reply.len() { format!("{short}…") } else { short };
+    let short = civic::text::truncate(reply, SMS_QUOTE_CHARS_MAX);
     PUBLIC_NEED_ANSWERED.build_message(w, phone, [sender, &day, &short, to])
 }
 

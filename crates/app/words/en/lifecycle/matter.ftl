@@ -116,4 +116,4 @@ matter-about = Where, who acts, who decides
 matter-more-actions = Ideas, sharing and more
 matter-outcome-decided = The meeting decided: { $text }
 matter-outcome-answered = The answer: { $text }
-matter-works-promised = {" "}The meeting was promised { $day }.
+matter-works-promised = {" "}At the meeting it was promised for { $day }.

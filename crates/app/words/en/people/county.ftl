@@ -6,6 +6,7 @@ row-error-characters = Row { $row }, column { $column }: there are invisible cha
 row-error-column-missing = Row { $row }: the column "{ $found }" is missing.
 row-error-column-twice = Row { $row }, column { $column }: the column "{ $found }" is there twice.
 row-error-name-missing = Row { $row }, column { $column }: the name is missing.
+row-error-place-empty = Row { $row }, column { $column }: the place is missing. Split merged cells, and name it in every row.
 row-error-place-code = Row { $row }, column { $column }: "{ $found }" is no code of a place. It has 12 digits, a hamlet's ends in -H01 and the like.
 row-error-code-twice = Row { $row }, column { $column }: the code "{ $found }" is in row { $other } already.
 row-error-abbreviation = Row { $row }, column { $column }: "{ $found }" is no abbreviation. It has 2 to 6 letters.

@@ -6,6 +6,7 @@ row-error-characters = 第{ $row }行第{ $column }列：里面有看不见的�
 row-error-column-missing = 第{ $row }行：表头里少了“{ $found }”这一列。
 row-error-column-twice = 第{ $row }行第{ $column }列：表头里有两列“{ $found }”。
 row-error-name-missing = 第{ $row }行第{ $column }列：没有写名称。
+row-error-place-empty = 第{ $row }行第{ $column }列：没有写地方。合并的格子请拆开，每一行都写上。
 row-error-place-code = 第{ $row }行第{ $column }列：“{ $found }”不是地方代码。应为12位数字，塆组在后面加 -H01 这样的号。
 row-error-code-twice = 第{ $row }行第{ $column }列：代码“{ $found }”在第{ $other }行已经有了。
 row-error-abbreviation = 第{ $row }行第{ $column }列：“{ $found }”不能做简称。应为2到6个字母。

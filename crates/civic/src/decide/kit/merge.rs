@@ -353,6 +353,13 @@ fn build_close_step(
         }
     }
     let says_agreed = |one: &TimedOfflineEvent<'_>| *one.what == OfflineEventPayload::Close { agreed: true };
-    let agreed = if formal { closing.is_some_and(says_agreed) } else { confirm_read_back(all, None, desk) };
+    // A phone reads back only its own points, and not those that were noted online.
+    let has_online_points =
+        called.is_some() && !ground.points.is_empty() && phones.iter().all(|one| one.kit.entered == 0);
+    let agreed = if formal {
+        closing.is_some_and(says_agreed)
+    } else {
+        confirm_read_back(all, has_online_points.then_some(false), desk)
+    };
     Some(closing.or(all.last())?.build_replay_step(ReplayAction::Close { agreed }))
 }

@@ -142,9 +142,7 @@ pub fn are_promises_abandoned(promises: &[Promise]) -> bool {
 impl Promise {
     /// The start of the promised text, on one line.
     pub fn title(&self) -> String {
-        let words = self.what.replace('\n', " ");
-        let short: String = words.chars().take(PROMISE_TITLE_CHARS_MAX).collect();
-        if short.len() < words.len() { format!("{short}…") } else { short }
+        crate::text::truncate(&self.what.replace('\n', " "), PROMISE_TITLE_CHARS_MAX)
     }
 
     pub fn is_open(&self) -> bool {

@@ -78,7 +78,7 @@ impl Need {
         let line = self.what.as_deref().filter(|_| !self.is_private())?.lines().next()?;
         // Allow twice as many ASCII characters, because two are as wide as one Chinese character.
         let max = if line.is_ascii() { 2 * RECEIPT_EXCERPT_CHARS_MAX } else { RECEIPT_EXCERPT_CHARS_MAX };
-        Some(line.chars().take(max).chain(line.chars().nth(max).map(|_| '…')).collect())
+        Some(crate::text::truncate(line, max))
     }
 
     /// Builds the view for the holder of the need's receipt. `matter` is the need's matter after merges.

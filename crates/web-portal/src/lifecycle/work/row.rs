@@ -86,8 +86,7 @@ pub(super) fn log_quoted_needs<'l>(ctx: &RequestContext, lines: impl Iterator<It
 }
 
 fn format_quote(text: &str, w: &Locale) -> String {
-    let short: String = text.chars().take(QUOTE_CHARS_MAX).collect();
-    w.t1("work-quoted", "words", if short.len() < text.len() { format!("{short}…") } else { short })
+    w.t1("work-quoted", "words", civic::text::truncate(text, QUOTE_CHARS_MAX))
 }
 
 /// Formats the details that distinguish a work list row from other rows with the same title.

@@ -19,7 +19,7 @@ use store::{RowWithExtraColumn, Tx, UnauditedWriteReason, limit};
 use web::parts::facility::FacilityData;
 use web::parts::matrix_permissions;
 use web::parts::meeting::parse_time_of_day;
-use web::parts::sign_in_age::{check_sign_in_may_change, retain_rows_of_sign_in};
+use web::parts::sign_in_age::{check_sign_in_may_change, check_sign_in_may_change_setting, retain_rows_of_sign_in};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_unaudited_write};
 
 /// Days on one page of the calendar.
@@ -258,6 +258,8 @@ pub(super) async fn withdraw_booking(ctx: RequestContext, Path(id): Path<String>
         one.check_can_withdraw().refuse()?;
         if one.helper.is_none() {
             check_sign_in_may_change(tx, &writer, own.uuid())?;
+        } else {
+            check_sign_in_may_change_setting(tx, &writer)?;
         }
         booking::delete(tx, own)?;
         Ok(format!("/bookables/{id}?done=left"))
