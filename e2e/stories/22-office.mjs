@@ -82,7 +82,7 @@ export async function run({ page: anybody, mode, open, step, shot, pdf, axe, noS
     const office = await as("office");
     assert.ok((await office.locator("#waits .late").count()) > 0);
     await seen(office, "demo-list");
-    await office.locator("#waits .wait a").first().click();
+    await office.locator("#waits li:has(.late) a").first().click();
     await link(office, "referral-public").click();
     await says(office, t("referral-where"));
     await seen(office, "climbed");

@@ -498,6 +498,9 @@ fn a_phone_does_not_vouch_for_a_point_that_was_noted_online() {
             .is(303);
         phone.says("路灯要修");
         assert_eq!(phone.ends("close").sends()["entered"], false);
+        town.at("2026-05-10 9:00");
+        crate::resolution::sweep(town);
+        let keeper = crate::resolution::committee(town);
         settled(&join(&keeper, &talk).says("大家也说对吗"), &["not_agreed"]).send().is(303);
         assert!(!stands(town, &talk).0.agreed);
     });

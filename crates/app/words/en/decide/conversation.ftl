@@ -73,3 +73,4 @@ refusal-conversation-looked = It was looked at already
 refusal-conversation-running = It runs until { $day }
 conversation-unclear = Unclear: { $n }
 conversation-few-sided = Too few took a side: { $n }
+conversation-verdict-rule = A statement is an open difference once the smaller side is a quarter of those who took a side.

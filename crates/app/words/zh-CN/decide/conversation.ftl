@@ -73,3 +73,4 @@ refusal-conversation-looked = 已经看过了
 refusal-conversation-running = { $day }才截止
 conversation-unclear = 还看不准的：{ $n }句
 conversation-few-sided = 表态的人太少的：{ $n }句
+conversation-verdict-rule = 表了态的人里，少的一边够四分之一，就算看法不一。

@@ -321,6 +321,9 @@ fn build_close_step(
     if merged.has_conflict_resolution(SimpleConflictResolution::StayOpen) {
         return None;
     }
+    // A phone reads back only its own points, and not those that were noted online.
+    let has_online_points =
+        called.is_some() && !ground.points.is_empty() && phones.iter().all(|one| one.kit.entered == 0);
     if !called.is_none_or(Meeting::is_convened_or_open) {
         // A late phone can bring the approval after a background job has closed the talk, or contradict an earlier phone.
         let speaks = |one: &&TimedOfflineEvent<'_>| {
@@ -329,7 +332,7 @@ fn build_close_step(
         let last = all.iter().rfind(speaks).filter(|_| !formal)?;
         let stands = called.is_some_and(|talk| talk.agreed);
         let others = phones.iter().any(|phone| phone.kit.entered > 0 && phone.kit.id != last.kit);
-        let agreed = confirm_read_back(all, (stands || others).then_some(stands), desk);
+        let agreed = confirm_read_back(all, (stands || others || has_online_points).then_some(stands), desk);
         return (agreed != stands).then(|| last.build_replay_step(ReplayAction::Close { agreed }));
     }
     let closing = pick_opening_or_closing_event(
@@ -353,9 +356,6 @@ fn build_close_step(
         }
     }
     let says_agreed = |one: &TimedOfflineEvent<'_>| *one.what == OfflineEventPayload::Close { agreed: true };
-    // A phone reads back only its own points, and not those that were noted online.
-    let has_online_points =
-        called.is_some() && !ground.points.is_empty() && phones.iter().all(|one| one.kit.entered == 0);
     let agreed = if formal {
         closing.is_some_and(says_agreed)
     } else {
