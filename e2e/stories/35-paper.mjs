@@ -67,6 +67,19 @@ export async function run({ page: anybody, copy, mode, open, step, axe, noSidewa
     await p.locator('main a[href*="?page="]').click();
     await says(p, t("pile-page-sums", { came: 4, proxy: 0, absent: rows - 4 }));
   });
+  await step("python-docx opens the Word files of a notice and of minutes", async () => {
+    const reader = fileURLToPath(new URL("../formats/read_docx.py", import.meta.url));
+    const before = p.url();
+    for (const [sheet, pictures] of [["notice", 1], ["minutes", 0]]) {
+      await p.goto(`${meeting}/${sheet}`);
+      const [file] = await Promise.all([p.waitForEvent("download"), link(p, "sheet-docx").click()]);
+      await file.saveAs(`${out}${sheet}.docx`);
+      const found = JSON.parse((await promisify(execFile)(process.env.WUGONG_PYTHON ?? "python3", [reader, `${out}${sheet}.docx`])).stdout);
+      assert.deepEqual([found.margins, found.pictures, found.tables > 0], [[37, 26, 35, 28], pictures, true]);
+      await says(p, found.title[0]);
+    }
+    await p.goto(before);
+  });
   await step("both prints of a secret ballot give a second count", async () => {
     await p.goto(`${meeting}/motions`);
     const put = p.locator('form[action$="/motions"]');

@@ -83,7 +83,7 @@ pub use idempotency::{
 pub use layout::{ListItemLinkView, NavLink, Page, PageLayout, download_response, staff_role_label};
 pub use layout::{local_path_or_root, render_pending_form};
 pub use menu::{Menu, MenuEntry, MenuSection};
-pub use pdf_response::{pdf_response, render_pdf, run_typesetter, wants_pdf};
+pub use pdf_response::{pdf_response, render_pdf, render_pdf_or_docx, run_typesetter, wants_pdf, wants_pdf_or_docx};
 pub use photo::{StoredPhoto, save_photos, serve_file as photo_file};
 pub use photo::{check_upload_limit, save_documents, save_photo_bytes, serve_private_photo};
 pub use preview::serve_photo;

@@ -1,5 +1,5 @@
 //! PDF output: every printable sheet is also available as a file under the same URL with `?as=pdf`, so the same
-//! authorisation covers both.
+//! authorisation covers both. Sheets that offices edit also take `?as=docx`.
 
 use super::form_state::FormState;
 use super::request_context::RequestContext;
@@ -37,6 +37,29 @@ pub async fn render_pdf(ctx: &RequestContext, name: &str, mut sheet: PrintableDo
         sheet.mark = ctx.locale().t("demo-strip");
     }
     Ok(pdf_response(name, run_typesetter(ctx, move |fonts| pdf::document::render_sheet_pdf(&sheet, fonts)).await?))
+}
+
+pub fn wants_pdf_or_docx(asked: &FormState) -> bool {
+    wants_pdf(asked) || asked.has_value("as", "docx")
+}
+
+/// Renders a sheet in the format that the query asks for.
+pub async fn render_pdf_or_docx(
+    ctx: &RequestContext,
+    asked: &FormState,
+    name: &str,
+    mut sheet: PrintableDocument,
+) -> Result<Response> {
+    if wants_pdf(asked) {
+        return render_pdf(ctx, name, sheet).await;
+    }
+    if ctx.app.setup().demo {
+        sheet.mark = ctx.locale().t("demo-strip");
+    }
+    sheet.foot.push(ctx.locale().t("sheet-docx-editable"));
+    let bytes = run_blocking(move || pdf::document::render_docx(&sheet)).await?;
+    let media_type = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+    Ok(crate::download_response(&format!("{name}.docx"), media_type, bytes))
 }
 
 /// Wraps the bytes of a PDF in an inline response.

@@ -131,3 +131,5 @@ post-township = township officer
 post-county = county officer
 post-organisation = organisation in charge
 post-auditor = auditor
+sheet-docx = Word file
+sheet-docx-editable = This file can be edited. The web page is authoritative.

@@ -131,3 +131,5 @@ post-township = 乡镇干部
 post-county = 县里干部
 post-organisation = 承办单位
 post-auditor = 审计
+sheet-docx = 下载Word
+sheet-docx-editable = 这份文件可以改动，以网页上的为准。

@@ -1,9 +1,10 @@
-//! Renders documents as PDF. A document is plain data, a [`PrintableDocument`] of [`DocumentPart`]s.
+//! Renders documents as PDF or as Word files. A document is plain data, a [`PrintableDocument`] of [`DocumentPart`]s.
 //!
 //! No text is interpreted as markup, so user input is printed as typed. Rendering fails instead of printing unreadable
 //! text: with [`PdfError::NoFont`] if no Chinese font is installed, and with [`PdfError::NoGlyph`] for a character that
 //! no installed font has.
 
+mod docx;
 mod form;
 mod parts;
 mod table;
@@ -13,6 +14,7 @@ use crate::writer::write_pdf;
 
 pub use crate::error::PdfError;
 pub use crate::fonts::{Fonts, SYSTEM_FONT_FOLDERS};
+pub use docx::render_docx;
 
 /// The size limit for a document's data. A sign-in sheet of ten thousand households stays below it.
 pub const DOCUMENT_BYTES_MAX: usize = 2 * 1024 * 1024;
@@ -168,7 +170,7 @@ fn count_bytes<'a>(texts: impl IntoIterator<Item = &'a String>) -> usize {
     texts.into_iter().map(|text| text.len() + 3).sum()
 }
 
-fn lay_out_document(sheet: &PrintableDocument, fonts: &Fonts) -> Result<PagedDocument, PdfError> {
+fn check_size(sheet: &PrintableDocument) -> Result<(), PdfError> {
     let PrintableDocument { name, organ, title, about, parts, foot, chop, mark, .. } = sheet;
     let rows = parts.iter().map(DocumentPart::count_rows).fold(0, usize::saturating_add);
     let around = count_bytes([name, organ, title, mark].into_iter().chain(about).chain(foot).chain(chop));
@@ -176,6 +178,11 @@ fn lay_out_document(sheet: &PrintableDocument, fonts: &Fonts) -> Result<PagedDoc
     {
         return Err(PdfError::TooLong);
     }
+    Ok(())
+}
+
+fn lay_out_document(sheet: &PrintableDocument, fonts: &Fonts) -> Result<PagedDocument, PdfError> {
+    check_size(sheet)?;
     form::lay_out_sheet(sheet, fonts)
 }
 

@@ -21,7 +21,7 @@ use store::decide::roll::{self, NamedVoterRow};
 use store::decide::{annex, point, resolution};
 use web::parts::meeting::sort_register_entries_by_name;
 use web::parts::place::format_letterhead;
-use web::{FormState, Page, PageLayout, RequestContext, render_pdf, wants_pdf};
+use web::{FormState, Page, PageLayout, RequestContext, render_pdf_or_docx, wants_pdf_or_docx};
 
 /// The number of blank lines for handwritten notes, if no points were typed.
 const BLANK_NOTE_LINES: u32 = 8;
@@ -270,5 +270,9 @@ pub(super) async fn show_minutes(ctx: RequestContext, Path(id): Path<String>, as
             .collect::<Result<_>>()?,
         v: PageLayout::new(&ctx).with_print_style("sheet rows"),
     };
-    if wants_pdf(&asked) { render_pdf(&ctx, "minutes", page.to_pdf_sheet()).await } else { Page(page).render_ok() }
+    if wants_pdf_or_docx(&asked) {
+        render_pdf_or_docx(&ctx, &asked, "minutes", page.to_pdf_sheet()).await
+    } else {
+        Page(page).render_ok()
+    }
 }

@@ -12,7 +12,7 @@ use civic::decide::motion::MotionState;
 use civic::rules::VoteCountingMode;
 use pdf::document::{ColumnLayout, DocumentPart, PrintableDocument};
 use web::parts::place::format_letterhead;
-use web::{FormState, Page, PageLayout, RequestContext, render_pdf, wants_pdf};
+use web::{FormState, Page, PageLayout, RequestContext, render_pdf, render_pdf_or_docx, wants_pdf, wants_pdf_or_docx};
 
 /// Blank blocks on a tally sheet, for motions moved during the meeting.
 const BLANK_MOTION_BLOCKS_PER_SHEET: usize = 2;
@@ -144,7 +144,11 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         },
         v: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
     };
-    if wants_pdf(&asked) { render_pdf(&ctx, "notice", page.to_notice_sheet()).await } else { Page(page).render_ok() }
+    if wants_pdf_or_docx(&asked) {
+        render_pdf_or_docx(&ctx, &asked, "notice", page.to_notice_sheet()).await
+    } else {
+        Page(page).render_ok()
+    }
 }
 
 /// The header of a sheet that is filled in by hand.

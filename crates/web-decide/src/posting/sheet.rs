@@ -12,7 +12,7 @@ use civic::rules::RuleRef;
 use pdf::document::{DocumentPart, PrintableDocument};
 use store::record::entry;
 use web::parts::place::format_letterhead;
-use web::{FormState, Page, PageLayout, RequestContext, render_pdf, wants_pdf};
+use web::{FormState, Page, PageLayout, RequestContext, render_pdf_or_docx, wants_pdf_or_docx};
 
 /// Above this many characters, the sheet uses a smaller font.
 const SMALL_FONT_THRESHOLD_CHARS: usize = 150;
@@ -166,5 +166,9 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
         }),
         v: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
     };
-    if wants_pdf(&asked) { render_pdf(&ctx, "posting", page.to_pdf_sheet()).await } else { Page(page).render_ok() }
+    if wants_pdf_or_docx(&asked) {
+        render_pdf_or_docx(&ctx, &asked, "posting", page.to_pdf_sheet()).await
+    } else {
+        Page(page).render_ok()
+    }
 }

@@ -12,7 +12,7 @@ use civic::decide::meeting::MeetingState;
 use civic::lifecycle::matter::DecisionStageState;
 use pdf::document::{ColumnLayout, DocumentPart, PrintableDocument};
 use web::parts::place::format_letterhead;
-use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other, render_pdf, wants_pdf};
+use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other, render_pdf_or_docx, wants_pdf_or_docx};
 
 const INVITATIONS_PER_SHEET: usize = 6;
 /// Above this many characters a sheet uses smaller type, and above twice as many it may take several pages.
@@ -89,7 +89,7 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         ]),
         v,
     };
-    if !wants_pdf(&asked) {
+    if !wants_pdf_or_docx(&asked) {
         return Page(page).render_ok();
     }
     let sheet = PrintableDocument {
@@ -105,7 +105,7 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         large: page.size == "a4",
         ..PrintableDocument::default()
     };
-    render_pdf(&ctx, "notice", sheet).await
+    render_pdf_or_docx(&ctx, &asked, "notice", sheet).await
 }
 
 /// The invitation as sentences, for the loudspeaker and door notes.
@@ -270,7 +270,11 @@ pub(super) async fn print_notice_board_summary(
         rows,
         v,
     };
-    if wants_pdf(&asked) { render_pdf(&ctx, "talk", page.into_sheet()).await } else { Page(page).render_ok() }
+    if wants_pdf_or_docx(&asked) {
+        render_pdf_or_docx(&ctx, &asked, "talk", page.into_sheet()).await
+    } else {
+        Page(page).render_ok()
+    }
 }
 
 #[derive(Template)]

@@ -66,7 +66,7 @@ pub fn everything(who: &Visitor, seeds: &[String], searches: &[&str]) -> Vec<See
     while let Some(path) = next.pop_front() {
         let route = route_of("GET", &path).unwrap_or_else(|| panic!("no route for {path}")).path;
         // `/set` would change the language half-way.
-        if ["/set", "/assets/{name}"].contains(&route) || path.contains("as=pdf") {
+        if ["/set", "/assets/{name}"].contains(&route) || path.contains("as=pdf") || path.contains("as=docx") {
             continue;
         }
         let page = who.get(&path);

@@ -135,8 +135,10 @@ fn assert_gateway_forms_and_private_downloads_name_their_purpose(town: &Town, wa
     pages.push(ways.iter().find(|way| way.route == "/record/export").unwrap().who.get("/record"));
     let (mut seen, mut downloads) = (BTreeSet::new(), 0);
     for page in pages.iter().filter(|page| !page.visitor.csrf().is_empty() && page.bytes.starts_with(b"<!doctype")) {
-        // A PDF is the page itself on paper.
-        let own = |link: &String| link.starts_with('/') && !link.starts_with("/set?") && !link.contains("as=pdf");
+        // A PDF or a Word file is the page itself on paper.
+        let own = |link: &String| {
+            link.starts_with('/') && !link.starts_with("/set?") && !link.contains("as=pdf") && !link.contains("as=docx")
+        };
         for link in page.links("").into_iter().filter(own).filter(|link| seen.insert(link.clone())) {
             let saved =
                 page.visitor.get(&link).header("content-disposition").is_some_and(|how| how.starts_with("attachment"));

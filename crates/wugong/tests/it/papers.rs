@@ -47,6 +47,10 @@ fn the_papers_of_a_meeting_and_its_posting_are_files_for_the_same_readers() {
             let elsewhere = town.staff(StaffRole::Committee, town.village_2);
             elsewhere.get(&format!("{meeting}/{sheet}?as=pdf")).is(403);
         }
+        anybody.get(&format!("{meeting}/minutes?as=docx")).is(303);
+        let [one, other] = [(); 2].map(|()| anybody.get(&format!("{posting}/print?as=docx")).ok());
+        assert!(one.bytes.starts_with(b"PK") && one.bytes == other.bytes);
+        assert_eq!(other.header("content-disposition"), Some("attachment; filename=\"posting.docx\""));
         // In English, and as often as somebody asks.
         anybody.set_cookie("lang", "en");
         let first = anybody.get(&format!("{posting}/print?as=pdf"));
