@@ -177,6 +177,7 @@ struct NeedPage {
     state: String,
     clock: Option<DeadlineView>,
     rule: Option<String>,
+    spot: Option<String>,
     facts: Vec<(String, String)>,
     what: Option<String>,
     voice: Option<VoiceNoteView>,
@@ -251,7 +252,6 @@ fn build_detail_rows(loaded: &NeedData, w: &Locale, today: Day) -> Vec<(String, 
             facts.push((w.t(&format!("needs-{key}")), value));
         }
     };
-    add("spot", need.spot.clone());
     add("place", Some(format_full_place_name(&loaded.line)));
     add("who", (!loaded.names_user).then(|| need.name.clone().unwrap_or_else(|| w.enum_label(need.who))));
     add("helper", loaded.helper.clone());
@@ -340,6 +340,7 @@ fn build_need_page(
             .map(|clock| clock.with_responsible_office(need, &loaded.trail, &w, today)),
         state: if need.is_reopened() { w.t("follow-up-is-back") } else { w.enum_label(need.state) },
         rule: None,
+        spot: need.spot.clone(),
         facts: build_detail_rows(loaded, &w, today),
         what: need.what.clone(),
         voice: loaded.media_type.as_deref().map(|media_type| VoiceNoteView {
