@@ -73,12 +73,16 @@ fn build_sections(
         let one = statements.iter().find(|one| one.position == position)?;
         Some(build_statement_view(w, one, one.sums?))
     };
+    let judged: Vec<_> = statements
+        .iter()
+        .filter(|one| one.state == StatementState::Shown)
+        .filter_map(|one| one.sums.map(|sums| (judge_statement(one.position, sums, answer), one, sums)))
+        .collect();
     let mut parts = Vec::from(VERDICT_HEADINGS.map(|(verdict, heading)| {
-        let shown = statements.iter().filter(|one| one.state == StatementState::Shown);
-        let statements: Vec<_> = shown
-            .filter_map(|one| Some((one, one.sums?)))
-            .filter(|(one, sums)| judge_statement(one.position, *sums, answer) == verdict)
-            .map(|(one, sums)| build_statement_view(w, one, sums))
+        let statements: Vec<_> = judged
+            .iter()
+            .filter(|(own, ..)| *own == verdict)
+            .map(|(_, one, sums)| build_statement_view(w, one, *sums))
             .collect();
         StatementSectionView { title: w.t1(heading, "n", statements.len()), statements }
     }));
