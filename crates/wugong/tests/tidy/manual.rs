@@ -24,3 +24,12 @@ fn the_manual_quotes_only_the_programs_words() {
     assert!(quotes > 100);
     none(&unknown);
 }
+
+#[test]
+fn no_manual_page_has_more_than_five_steps() {
+    let is_step = |line: &str| line.trim_start().split_once(". ").is_some_and(|(n, _)| n.parse::<u32>().is_ok());
+    for (file, text) in tree::texts(&["md"]).filter(|(file, _)| file.path.starts_with("docs/manual/")) {
+        let steps = text.lines().filter(|line| is_step(line)).count();
+        assert!(steps <= 5, "{}: {steps} numbered steps", file.path);
+    }
+}
