@@ -61,7 +61,11 @@ fn list_lasting_tasks() -> Vec<DelegatedTask> {
 fn load_delegations(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Vec<Delegation>> {
     let mut consents = consent::list_by_relative(tx, ctx.account()?)?;
     // The card of somebody who has a phone may be in the committee's hands.
-    if let Some(own) = ctx.signed_in_resident_id()?.filter(|_| check_sign_in_may_change_setting(tx, ctx).is_ok()) {
+    let may_change = match check_sign_in_may_change_setting(tx, ctx) {
+        Err(app::Error::Refused(_)) => false,
+        other => other.map(|()| true)?,
+    };
+    if let Some(own) = ctx.signed_in_resident_id()?.filter(|_| may_change) {
         consents.extend(consent::list_by_resident(tx, own)?.into_iter().map(|given| given.consent));
     }
     let mut all: Vec<Delegation> = Vec::new();

@@ -59,7 +59,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
     Some(match wait.kind {
         K::NeedSort | K::NeedAnswer | K::AnswerHand => format!("/needs/{of}"),
         K::ComplaintAnswer => format!("/complaints/{of}"),
-        K::StepIn => format!("/referrals/{of}"),
+        K::StepIn => format!("/referrals/{of}#answer"),
         K::TextClear => format!("/clearances/{of}"),
         K::TextSend | K::TextAgree => "/mine/texts".to_owned(),
         K::PromiseKeep => format!("/promises/{of}/done"),
@@ -220,9 +220,12 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         K::MonthClose | K::AccountWrite | K::ClaimSettle => "wait-go-settle",
         K::PollCount | K::SurveyCount => "wait-go-count",
         K::PollLot | K::PanelDraw => "wait-go-draw",
-        K::LevyStart | K::ProjectBegin | K::MatterBuild | K::MatterManage | K::MatterEvaluate | K::MatterShare => {
-            "wait-go-begin"
-        }
+        K::LevyStart => "wait-go-collect",
+        K::ProjectBegin => "wait-go-begin",
+        K::MatterBuild => "wait-go-build",
+        K::MatterManage => "wait-go-manage",
+        K::MatterEvaluate => "wait-go-evaluate",
+        K::MatterShare => "wait-go-share",
         K::ProjectAccept => "wait-go-accept",
         K::InspectionDue => "wait-go-inspect",
         K::TermRenew | K::ConventionEnd => "wait-go-renew",

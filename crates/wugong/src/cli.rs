@@ -241,7 +241,8 @@ pub enum DemoSize {
 /// Runs the program and says how it ended.
 pub fn main(args: impl Iterator<Item = OsString>) -> ExitCode {
     let args: Vec<OsString> = args.collect();
-    let matches = crate::help::hide_setting_flags(Cli::command()).try_get_matches_from(&args);
+    let matches = crate::help::hide_setting_flags(crate::help::translate_county_create(Cli::command()))
+        .try_get_matches_from(&args);
     let cli = match matches.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,
         Err(error) => {

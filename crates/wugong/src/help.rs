@@ -26,3 +26,20 @@ pub(crate) fn hide_setting_flags(command: Command) -> Command {
 fn is_setting(arg: &Arg) -> bool {
     settings::ALL.iter().any(|setting| arg.get_id().as_str() == setting.name)
 }
+
+/// Gives `county create` its Chinese help where the locale is Chinese. A county's own staff run that command.
+pub(crate) fn translate_county_create(command: Command) -> Command {
+    if settings::select_language(None) != app::Lang::Zh {
+        return command;
+    }
+    let w = installation::new_county::operator_locale();
+    let translate = |arg: Arg| {
+        let help = w.t(&format!("county-help-{}", arg.get_id()));
+        arg.help(help)
+    };
+    command.mut_subcommand("county", |county| {
+        county.mut_subcommand("create", |create| {
+            create.about(w.t("county-help-about")).long_about(None).mut_args(translate)
+        })
+    })
+}

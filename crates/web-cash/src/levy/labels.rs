@@ -89,7 +89,7 @@ pub(super) fn describe_history(w: &Locale, levy: &Levy) -> Vec<(String, String)>
     }
     if let Some((agreed, asked)) = civic::small_counts::publishable_ratio(levy.agreed) {
         steps.push((String::new(), w.t2("levy-step-agreed", "n", agreed, "all", asked)));
-    } else if levy.adopted.is_some() {
+    } else if levy.reviewed.is_some() {
         steps.push((String::new(), w.t("levy-step-agreed-enough")));
     }
     if let Some((on, due)) = &levy.reviewed {

@@ -1,6 +1,8 @@
 //! One form that turns all passed motions of a meeting into resolutions, attaches the signed sheets and posts them.
 
-use super::forms::{ResolutionTerms, SIGNED_SHEET_PHOTOS_MAX, attach_signed_sheets, parse_who_acts, save_resolution};
+use super::forms::{
+    ResolutionTerms, SIGNED_SHEET_PHOTOS_MAX, attach_signed_sheets, parse_sum, parse_who_acts, save_resolution,
+};
 use crate::posting::forms::{parse_hangs_at, save_posting};
 use app::{Error, Result};
 use askama::Template;
@@ -19,9 +21,11 @@ struct PassedMotion {
     /// The names of the motion's fields end in its position among all of the meeting's motions, which never changes.
     who_field: String,
     deadline_field: String,
+    /// Only for a motion that names an amount, because no other sum was voted.
+    sum_field: Option<String>,
     /// Once the resolution exists: the URL of its next step, and that link's translation key.
     next_step: Option<(String, &'static str)>,
-    /// The form for this motion alone, which also takes a sum and a later start.
+    /// The form for this motion alone, which also takes a later start.
     single_form: String,
 }
 
@@ -42,6 +46,9 @@ fn load_passed_motions(tx: &mut Tx<'_>, id: MeetingId) -> Result<EntityWithPlace
         passed.push(PassedMotion {
             who_field: format!("who_acts{position}"),
             deadline_field: format!("deadline{position}"),
+            sum_field: importers::cues::list_amounts(motion.current_wording())
+                .first()
+                .map(|_| format!("sum{position}")),
             single_form: format!("/m/{}/resolve?motion={}", matter.number.ok_or(Error::NotFound)?, motion.id),
             next_step,
             motion,
@@ -87,10 +94,15 @@ pub(super) async fn resolve_and_post_motions(
     let mut chosen = Vec::new();
     // A motion whose fields stay empty waits, so that one refused motion does not hold back the others.
     for one in &loaded.noun {
-        if [&one.who_field, &one.deadline_field].iter().any(|name| !f.value(name).trim().is_empty()) {
+        if [&one.who_field, &one.deadline_field]
+            .into_iter()
+            .chain(&one.sum_field)
+            .any(|name| !f.value(name).trim().is_empty())
+        {
             let who_acts = parse_who_acts(&mut f, &one.who_field, &w).unwrap_or_default();
             let deadline = f.parse_optional_day(&one.deadline_field, &w).flatten();
-            chosen.push((one.motion.id, ResolutionTerms { who_acts, deadline, ..ResolutionTerms::default() }));
+            let sum = one.sum_field.as_ref().and_then(|name| parse_sum(&mut f, name, &w));
+            chosen.push((one.motion.id, ResolutionTerms { who_acts, sum, deadline, ..ResolutionTerms::default() }));
         }
     }
     if chosen.is_empty() {
@@ -125,7 +137,11 @@ pub(super) async fn resolve_and_post_motions(
         let reached = reached.lock().ok().and_then(|reached| *reached);
         match (written, loaded.noun.iter().find(|one| Some(one.motion.id) == reached && one.next_step.is_none())) {
             (Err(Error::Refused(refusal)), Some(one)) => {
-                let field = if refusal.field == Some("deadline") { &one.deadline_field } else { &one.who_field };
+                let field = match (refusal.field, &one.sum_field) {
+                    (Some("deadline"), _) => &one.deadline_field,
+                    (Some("sum"), Some(field)) => field,
+                    _ => &one.who_field,
+                };
                 f.add_error(field, w.translate_with_domain_values(refusal.key, &refusal.values, &ctx.today));
             }
             (written, _) => return written,

@@ -230,10 +230,7 @@ pub(super) async fn create_resolution(
     // Older clients send the words. They must be the voted ones.
     let text = f.parse_optional_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
     let who_acts = parse_who_acts(&mut f, "who_acts", &w);
-    let sum = Some(f.value("sum").trim()).filter(|typed| !typed.is_empty()).map(Fen::parse_yuan);
-    if sum == Some(None) {
-        f.add_error("sum", w.t("resolve-sum-wrong"));
-    }
+    let sum = parse_sum(&mut f, "sum", &w);
     let deadline = f.parse_optional_day("deadline", &w);
     let effective_on = f.parse_optional_day("effective_on", &w);
     let motion = MotionId::parse(f.value("motion"));
@@ -251,13 +248,7 @@ pub(super) async fn create_resolution(
             if of.merge_target_or_own_id() != living {
                 return Err(Error::NotFound);
             }
-            let terms = ResolutionTerms {
-                text: text.clone(),
-                who_acts: who_acts.clone(),
-                sum: sum.flatten(),
-                deadline,
-                effective_on,
-            };
+            let terms = ResolutionTerms { text: text.clone(), who_acts: who_acts.clone(), sum, deadline, effective_on };
             let id = save_resolution(uow, &rules, &put, terms)?;
             Ok(format!("/r/{id}?made=1"))
         })
@@ -347,4 +338,12 @@ pub(super) fn attach_signed_sheets(
     uow.update(&certified, AuditVerb::Certify)?;
     uow.touch_matter_last_activity(made.matter)?;
     Ok(())
+}
+
+pub(super) fn parse_sum(f: &mut FormState, name: &str, w: &app::Locale) -> Option<Fen> {
+    let sum = Fen::parse_yuan(Some(f.value(name).trim()).filter(|typed| !typed.is_empty())?);
+    if sum.is_none() {
+        f.add_error(name, w.t("resolve-sum-wrong"));
+    }
+    sum
 }

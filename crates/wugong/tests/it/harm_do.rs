@@ -504,3 +504,13 @@ fn the_committee_neither_answers_a_question_about_its_chair_nor_sees_the_askers_
         chair.get(&path).ok().hides(PHONE);
     });
 }
+
+#[test]
+fn a_title_in_a_fault_report_bars_the_committee_from_dismissing_it() {
+    on_both(|town| {
+        let report = town.visitor().get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
+        report.set("words", "窗户破了，村主任不修").forge("asked", "staff").send().is(303);
+        let dismiss = committee(town).get("/work?kind=fault_mend").ok().click("记结果").ok().form_ending("/dismiss");
+        dismiss.clone().set(dismiss.typed()[0], "没有这回事").send().says("不能答复或驳回");
+    });
+}

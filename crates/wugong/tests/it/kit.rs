@@ -480,6 +480,11 @@ fn a_point_that_a_phone_marked_as_a_need_reaches_the_committee() {
         );
         assert_eq!(phone.ends("close").sends()["entered"], true);
         crate::resolution::committee(town).get("/needs/sort").ok().says("塘要清").hides("今天人来得齐");
+        let id = civic::id::MeetingId::parse(talk.rsplit('/').next().unwrap()).unwrap();
+        let points = town.read(move |tx| store::decide::point::list_by_meeting(tx, id));
+        let slip = format!("/talks/{id}/point/{}/slip", points.iter().find(|one| one.need.is_some()).unwrap().id);
+        keeper.get(&slip).is(303).follow().says("查询号");
+        town.visitor().get(&slip).ok().hides("查询号");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -220,7 +220,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         answer.set("answer", "有困难可以申请减免。").set("outcome", "stays").send().is(303);
         adopt().is(422).says("签字同意的不够，要有7户");
         typed(&who, &levy, &homes[6..7], "2026-04-19").is(303);
-        adopt().is(303).follow().says("户数够了").hides("7户");
+        adopt().is(303).follow().hides("户数够了").hides("7户");
         for n in [0, 3] {
             let forms = who.get(&home(n)).ok().forms();
             let form = forms.into_iter().find(|form| form.buttons().contains(&("verdict", "granted"))).unwrap();
@@ -236,6 +236,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             .send()
             .is(303)
             .follow()
+            .says("户数够了")
             .says("应在2026年4月29日前答复");
         town.at("2026-04-30 9:00");
         anybody.get(&levy).ok().says("还没有答复。现在不用交");

@@ -238,6 +238,24 @@ pub fn save_signature(
     Ok(uow.update(&before.set_signature(one, signature, uow.today).refuse()?, AuditVerb::Change)?)
 }
 
+/// The households whose representatives came; `None` for a meeting of another body.
+fn list_represented_households(
+    tx: &mut Tx<'_>,
+    meeting: &civic::decide::meeting::Meeting,
+    village: civic::id::PlaceId,
+    day: civic::time::Day,
+) -> Result<Option<BTreeSet<HouseholdId>>> {
+    let (Some(DecisionBody::VillagersReps), Some(roll)) = (meeting.sort.deciding_body(), meeting.roll) else {
+        return Ok(None);
+    };
+    let came = attendance::list_by_voter_list(tx, roll)?;
+    let came: BTreeSet<_> =
+        came.iter().filter(|one| one.state != AttendanceState::Mistaken).map(|one| one.unit).collect();
+    let there =
+        list_active_representatives(tx, village, day)?.into_iter().filter(|seat| came.contains(&seat.resident.uuid()));
+    Ok(Some(there.flat_map(|seat| seat.represents).collect()))
+}
+
 /// Links the resolution that adopts the plan, if its body may decide a levy and enough households signed.
 pub fn adopt_levy_plan(
     uow: &mut UnitOfWork<'_, '_>,
@@ -253,16 +271,7 @@ pub fn adopt_levy_plan(
         own.iter().find(|one| one.id == resolution && unused(one.id)).ok_or(LevyRefusal::Resolution).refuse()?;
     let (meeting, path, day) = (uow.get(resolution.meeting)?, loaded.place_and_ancestor_ids(), resolution.resolved_on);
     let MeetingKind::Formal { body, .. } = meeting.sort else { return Err(Error::refused(&LevyRefusal::Resolution)) };
-    let mut represented = None;
-    if let (DecisionBody::VillagersReps, Some(roll)) = (body, meeting.roll) {
-        let came = attendance::list_by_voter_list(uow.tx, roll)?;
-        let came: BTreeSet<_> =
-            came.iter().filter(|one| one.state != AttendanceState::Mistaken).map(|one| one.unit).collect();
-        let there = list_active_representatives(uow.tx, loaded.village_id(), day)?
-            .into_iter()
-            .filter(|seat| came.contains(&seat.resident.uuid()));
-        represented = Some(there.flat_map(|seat| seat.represents).collect::<BTreeSet<_>>());
-    }
+    let represented = list_represented_households(uow.tx, &meeting, loaded.village_id(), day)?;
     let objections = objection::list_by_target(uow.tx, ObjectionTarget::Levy(id))?;
     let vote = AdoptionVote { resolution, path: &path, represented: represented.as_ref(), objections: &objections };
     let in_force = rules.rules_in_force_at(&path, day);
@@ -290,6 +299,15 @@ pub fn review_levy(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: LevyId) -> R
         .levy
         .record_township_review(&rules.rules_in_force_at(&loaded.place_and_ancestor_ids(), uow.today))
         .refuse()?;
+    if let Some((resolution, day)) = loaded.levy.adopted {
+        let (resolution, path) = (uow.get(resolution)?, loaded.place_and_ancestor_ids());
+        let meeting = uow.get(resolution.meeting)?;
+        let represented = list_represented_households(uow.tx, &meeting, loaded.village_id(), day)?;
+        let vote =
+            AdoptionVote { resolution: &resolution, path: &path, represented: represented.as_ref(), objections: &[] };
+        let dues = due::list_by_levy(uow.tx, id)?;
+        loaded.levy.check_withheld_signatures(&vote, &dues, &rules.rules_in_force_at(&path, day)).refuse()?;
+    }
     save_levy_state_change(uow, &loaded, &reviewed, AuditVerb::Confirm)
 }
 

@@ -90,9 +90,19 @@ fn load_merge_context(
     path: &[PlaceId],
     rules: &Rules,
 ) -> Result<ServerMeetingState> {
-    let points =
-        point::list_by_meeting(tx, meeting.id)?.into_iter().map(|one| one.text).filter(|text| !text.is_empty());
-    let mut ground = ServerMeetingState { points: points.collect(), ..ServerMeetingState::default() };
+    let saved = point::list_by_meeting(tx, meeting.id)?;
+    let entered = phones.iter().flat_map(|phone| &phone.jottings).filter(|one| one.entered);
+    let from_phones: BTreeSet<_> = entered
+        .filter_map(|one| match &one.read {
+            Some((_, _, civic::decide::kit::jotting::OfflineEventPayload::Point(said))) => Some(said.key),
+            _ => None,
+        })
+        .collect();
+    let mut ground = ServerMeetingState {
+        has_online_points: saved.iter().filter(|one| **one != one.clear_content()).count() > from_phones.len(),
+        points: saved.into_iter().map(|one| one.text).filter(|text| !text.is_empty()).collect(),
+        ..ServerMeetingState::default()
+    };
     if let (MeetingKind::Formal { body, mode }, Some(id)) = (meeting.sort, meeting.roll) {
         let own = tx.get(id)?;
         let quorum = rules.rules_in_force_at(path, own.day).quorum(body, mode).refuse()?;

@@ -76,7 +76,13 @@ pub fn save_fault_report_answer(
     after: &Inspection,
     verb: AuditVerb,
 ) -> Result<()> {
-    crate::intake::need::check_text_does_not_name_handler(uow, after.words.as_deref().unwrap_or_default())?;
+    let words = after.words.as_deref().unwrap_or_default();
+    crate::intake::need::check_text_does_not_name_handler(uow, words)?;
+    if after.state != civic::manage::inspection::InspectionState::Mended
+        && crate::intake::need::is_account_named_in_text(uow.tx, uow.actor.account, words, uow.today)?
+    {
+        return Err(crate::Error::refused(&civic::intake::need::NeedRefusal::TitleNamedInFault));
+    }
     uow.update(after, verb)?;
     referral::record_answering_handler(uow, referral::TicketId::Fault(after.id), by)?;
     let facility = uow.get(after.facility)?;

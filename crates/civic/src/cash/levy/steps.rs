@@ -36,6 +36,49 @@ pub struct AdoptionVote<'a> {
     pub objections: &'a [Objection],
 }
 
+/// The households of a levy, and how they had signed by the day of its vote.
+#[derive(Clone, Copy, Debug, Default)]
+struct SignatureCount {
+    all: i64,
+    /// Those that the meeting spoke for.
+    counted: i64,
+    agreed: i64,
+    online: i64,
+    online_not_agreed: i64,
+}
+
+impl SignatureCount {
+    fn new(vote: &AdoptionVote<'_>, dues: &[HouseholdLevyDue]) -> Self {
+        let mut count = Self::default();
+        for due in dues.iter().filter(|due| !due.heads.is_empty()) {
+            let counts = vote.represented.is_none_or(|those| those.contains(&due.household));
+            let signed = due.signature.as_ref().filter(|one| counts && one.on <= vote.resolution.resolved_on);
+            let online = signed.is_some_and(|one| one.how == super::SignatureSource::Own);
+            let agreed = signed.is_some_and(|one| one.opinion == HouseholdLevyOpinion::Agree);
+            count.all += 1;
+            count.counted += i64::from(counts);
+            count.agreed += i64::from(agreed);
+            count.online += i64::from(online);
+            count.online_not_agreed += i64::from(online && !agreed);
+        }
+        count
+    }
+
+    fn check_majority(self, rules: &RulesInForce<'_>) -> Result<(), LevyRefusal> {
+        let terms = require_levy_terms(rules)?;
+        let (source, rule) = (rules.legal_source(&terms.rule), terms.rule);
+        let needed = to_fraction(terms.value.represented, false).min_count_needed(self.all);
+        if self.counted < needed {
+            return Err(LevyRefusal::Represented { have: self.counted, needed, source, rule: rule.into() });
+        }
+        let needed = to_fraction(terms.value.agree, true).min_count_needed(self.counted);
+        if self.agreed < needed {
+            return Err(LevyRefusal::Signatures { needed, source, rule: rule.into() });
+        }
+        Ok(())
+    }
+}
+
 impl Levy {
     /// Creates a draft. `others` are the matter's existing levies.
     pub fn new_draft(
@@ -120,7 +163,7 @@ impl Levy {
         rules: &RulesInForce<'_>,
     ) -> Result<Self, LevyRefusal> {
         self.check_state(&[LevyState::Posted])?;
-        let (terms, resolution) = (require_levy_terms(rules)?, vote.resolution);
+        let resolution = vote.resolution;
         if resolution.state == ResolutionState::Void || !vote.path.contains(&resolution.place) {
             return Err(LevyRefusal::Resolution);
         }
@@ -131,34 +174,30 @@ impl Levy {
         if n > 0 {
             return Err(LevyRefusal::Unanswered { n });
         }
-        let (mut all, mut counted, mut agreed, mut online) = (0, 0, 0, 0);
-        for due in dues.iter().filter(|due| !due.heads.is_empty()) {
-            let counts = vote.represented.is_none_or(|those| those.contains(&due.household));
-            let signed = due.signature.as_ref().filter(|one| one.on <= resolution.resolved_on);
-            all += 1;
-            online += i64::from(counts && signed.is_some_and(|one| one.how == super::SignatureSource::Own));
-            counted += i64::from(counts);
-            agreed += i64::from(counts && signed.is_some_and(|one| one.opinion == HouseholdLevyOpinion::Agree));
-        }
-        let (source, rule) = (rules.legal_source(&terms.rule), terms.rule);
-        let needed = to_fraction(terms.value.represented, false).min_count_needed(all);
-        if counted < needed {
-            return Err(LevyRefusal::Represented { have: counted, needed, source, rule: rule.into() });
-        }
-        let needed = to_fraction(terms.value.agree, true).min_count_needed(counted);
-        if agreed < needed {
-            return Err(LevyRefusal::Signatures { needed, source, rule: rule.into() });
-        }
-        // Staff know the paper signatures, and could subtract them from the total.
-        let hides_online_opinions = small_counts::zero_if_too_few(online) == online;
+        let count = SignatureCount::new(vote, dues);
+        // Staff know the paper signatures. They could subtract them from the total, or hold some back until a refusal
+        // shows how few online opinions went. So those count as agreeing here, and the township gets the true count.
+        let hides_online_opinions = small_counts::zero_if_too_few(count.online) == count.online;
+        let assumed = if hides_online_opinions { 0 } else { count.online_not_agreed };
+        SignatureCount { agreed: count.agreed + assumed, ..count }.check_majority(rules)?;
         Ok(Self {
             state: LevyState::Adopted,
             adopted: Some((resolution.id, resolution.resolved_on)),
-            agreed: small_counts::publishable_ratio((agreed, counted))
+            agreed: small_counts::publishable_ratio((count.agreed, count.counted))
                 .filter(|_| hides_online_opinions)
                 .unwrap_or_default(),
             ..self.clone()
         })
+    }
+
+    /// Counts the signatures exactly, unless the adoption did so and published the result. `rules` are those of the vote.
+    pub fn check_withheld_signatures(
+        &self,
+        vote: &AdoptionVote<'_>,
+        dues: &[HouseholdLevyDue],
+        rules: &RulesInForce<'_>,
+    ) -> Result<(), LevyRefusal> {
+        if self.agreed == (0, 0) { SignatureCount::new(vote, dues).check_majority(rules) } else { Ok(()) }
     }
 
     /// Records the township's review, which starts the county's deadline (R-L-15).

@@ -509,3 +509,24 @@ fn a_change_of_the_sum_keeps_its_day_once_collection_has_begun() {
     assert_eq!(changed.collection_start_day_and_amount(), Some((day("2026-04-30"), Fen::new(9000))));
     assert_eq!(Levy::parse_amount_changes(&changed.serialise_amount_changes()), Some(changed.changes));
 }
+
+#[test]
+fn no_number_of_paper_signatures_lets_the_committee_tell_a_lone_online_opinion() {
+    let (rules, resolution) = (rules(county()), resolution("2026-04-10"));
+    let vote = AdoptionVote { resolution: &resolution, path: &[id(1)], represented: None, objections: &[] };
+    let in_force = on(&rules, "2026-04-10");
+    for paper in 0..12 {
+        let [yes, no] = [HouseholdLevyOpinion::Agree, HouseholdLevyOpinion::Disagree].map(|opinion| {
+            let (one, mut dues) = levy(LevyState::Posted);
+            dues.iter_mut().take(paper).for_each(|due| due.signature = agree(SignatureSource::Typed, "2026-04-10"));
+            dues[11].signature =
+                agree(SignatureSource::Own, "2026-04-10").map(|own| HouseholdSignature { opinion, ..own });
+            (
+                one.adopt_by_resolution(&vote, &dues, &in_force),
+                one.check_withheld_signatures(&vote, &dues, &in_force).is_ok(),
+            )
+        });
+        assert_eq!(yes.0, no.0);
+        assert_eq!((yes.1, no.1), (paper >= 6, paper >= 7), "the township gets the true count");
+    }
+}

@@ -50,6 +50,8 @@ pub struct ServerMeetingState {
     pub motions: Vec<(Motion, Option<VoteCountInput>)>,
     /// The texts of the discussion points already saved on the server.
     pub points: BTreeSet<String>,
+    /// Whether some of the saved points came from no phone.
+    pub has_online_points: bool,
     /// The names of the observers already recorded.
     pub observers: BTreeSet<String>,
 }
@@ -322,8 +324,7 @@ fn build_close_step(
         return None;
     }
     // A phone reads back only its own points, and not those that were noted online.
-    let has_online_points =
-        called.is_some() && !ground.points.is_empty() && phones.iter().all(|one| one.kit.entered == 0);
+    let has_online_points = called.is_some() && ground.has_online_points;
     if !called.is_none_or(Meeting::is_convened_or_open) {
         // A late phone can bring the approval after a background job has closed the talk, or contradict an earlier phone.
         let speaks = |one: &&TimedOfflineEvent<'_>| {

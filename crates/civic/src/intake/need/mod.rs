@@ -294,6 +294,8 @@ refusals! {
         ReplyCarried => Invalid("refusal-need-reply-carried").field("reply"),
         /// The need names the person who wants to handle it.
         HandlerNamed => Forbidden("refusal-need-handler-named"),
+        /// A fault report has a title of the post of the person who would answer or dismiss it.
+        TitleNamedInFault => Conflict("refusal-need-title-in-fault"),
         /// The resident has not allowed the photo and the map point to be published.
         MediaPrivate => Conflict("refusal-need-media-private"),
         /// The need cannot be escalated to that level.
