@@ -94,8 +94,12 @@ fn generate_activities(book: &mut WriteQueue, world: &CountyModel) -> Result<()>
             let purpose = match kind {
                 ActivityKind::Service => branch.offers.to_owned(),
                 ActivityKind::MatterHandled => format!("上门看了现场，{}", branch.offers),
-                ActivityKind::Study => (*book.draw.pick_random_item(BRANCH_STUDY_TOPICS)?).to_owned(),
-                ActivityKind::Activity => (*book.draw.pick_random_item(BRANCH_ACTIVITY_TEXTS)?).to_owned(),
+                ActivityKind::Study | ActivityKind::Training => {
+                    (*book.draw.pick_random_item(BRANCH_STUDY_TOPICS)?).to_owned()
+                }
+                ActivityKind::Activity | ActivityKind::Deployment | ActivityKind::Fellowship => {
+                    (*book.draw.pick_random_item(BRANCH_ACTIVITY_TEXTS)?).to_owned()
+                }
             };
             let open_to = *book.draw.pick_random_item(&[
                 ActivityAudience::Everybody,

@@ -9,6 +9,7 @@ pub mod ledger;
 pub mod places;
 pub mod roll;
 pub mod setup;
+pub mod work_plan;
 
 #[expect(clippy::expect_used, reason = "the patterns are constants, and the tests use each of them")]
 fn compile_pattern(source: &str) -> regex::Regex {

@@ -10,7 +10,8 @@ use table::{Cell, Column, Row, Table};
 
 /// More rows would hold the county's write lock for too long.
 const ROWS_MAX: usize = 2000;
-const TOWNSHIP_COLUMN: Column = Column::optional(&["乡镇", "乡镇名称", "所属乡镇", "乡镇街道", "街道", "township"]);
+pub(crate) const TOWNSHIP_COLUMN: Column =
+    Column::optional(&["乡镇", "乡镇名称", "所属乡镇", "乡镇街道", "街道", "township"]);
 const PLACE_HEADINGS: &[&str] =
     &["村", "村名", "行政村", "村社区", "社区", "所在村", "地方", "单位", "工作单位", "任职单位", "place", "village"];
 const REMARK_COLUMN: Column = Column::optional(&["备注", "说明", "remark"]);
@@ -86,10 +87,10 @@ fn shorten_place_name(name: &str) -> String {
 }
 
 /// Places by short name and by code.
-struct PlaceIndex<'p>(BTreeMap<String, Vec<&'p Place>>);
+pub(crate) struct PlaceIndex<'p>(BTreeMap<String, Vec<&'p Place>>);
 
 impl<'p> PlaceIndex<'p> {
-    fn new(places: &'p [Place]) -> Self {
+    pub(crate) fn new(places: &'p [Place]) -> Self {
         let mut index: BTreeMap<String, Vec<&Place>> = BTreeMap::new();
         for place in places.iter().filter(|place| place.kind.level() != PlaceLevel::Hamlet) {
             for key in [&place.name, &place.code.to_string()] {
@@ -103,7 +104,7 @@ impl<'p> PlaceIndex<'p> {
         self.0.get(&shorten_place_name(name)).cloned().unwrap_or_default()
     }
 
-    fn find_place(&self, cell: Cell<'_>, township: &str, scope: &Place) -> Result<&'p Place, RowError> {
+    pub(crate) fn find_place(&self, cell: Cell<'_>, township: &str, scope: &Place) -> Result<&'p Place, RowError> {
         let (mut found, townships) = (self.list_named(cell.text), self.list_named(township));
         found.retain(|place| {
             is_within(place.code, scope)

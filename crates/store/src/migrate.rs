@@ -144,6 +144,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     448 "0448_signers_and_withheld_points"
     449 "0449_rebuild_pending_tasks"
     450 "0450_progress_and_followers"
+    451 "0451_organisations_act"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

@@ -2,7 +2,6 @@
 //! progress.
 
 use crate::lifecycle::matter::{DECIDED_STATES, MatterRowView, build_matter_rows};
-use crate::lifecycle::picture::{PhotoPair, load_photo_pairs};
 use crate::place_charts::PlaceCharts;
 use app::{Error, Locale, Result};
 use askama::Template;
@@ -22,6 +21,7 @@ use store::people::place;
 use store::programme::announcement::ListedAnnouncement;
 use store::wait::ListedPendingTask;
 use web::agenda::{self, Agenda, AgendaDayView, PendingTaskView};
+use web::parts::photo_pair::{PhotoPair, load_photo_pairs};
 use web::{MenuEntry, Page, PageLayout, RequestContext, Route};
 use web_works::programme::announcement::{AnnouncementItemView as News, list_home_announcements as announced};
 

@@ -53,7 +53,7 @@ impl<'a> Control<'a> {
         class: &'a str,
         shown: impl BoolArg,
     ) -> SingleLineInput<'a> {
-        SingleLineInput { c: self, kind, mode, auto, class, shown: shown.on() }
+        SingleLineInput { c: self, kind, mode, auto, class, shown: shown.on(), suggests_register: false }
     }
     /// A text area. If the text `left` is given, a script shows how many of the `max` characters remain.
     pub fn text_area(
@@ -104,6 +104,13 @@ pub struct SingleLineInput<'a> {
     auto: &'a str,
     class: &'a str,
     shown: bool,
+    suggests_register: bool,
+}
+
+impl SingleLineInput<'_> {
+    pub fn with_register(self) -> Self {
+        Self { suggests_register: true, ..self }
+    }
 }
 
 #[derive(Template)]

@@ -47,6 +47,8 @@ pub struct PageLayout {
     pub acting_for: Option<String>,
     /// The organisation in whose name the user acts.
     pub organisation: Option<String>,
+    /// What the page's "who does it" fields suggest.
+    pub register_names: Option<Vec<String>>,
     /// The CSRF token of forms.
     pub csrf: String,
     /// Identifies this user in the browser's queue of unsent offline forms (outbox); empty for an anonymous visitor.
@@ -117,6 +119,7 @@ impl PageLayout {
             }),
             staff: post.is_some(),
             acting_for: resident.filter(|r| !r.own).and_then(|r| r.name.clone()),
+            register_names: ctx.register_names.clone(),
             organisation: ctx.acting_organisation().map(|own| own.name.clone()),
             csrf: ctx.csrf_token(),
             writer: super::outbox::current_form_author_tag(ctx),

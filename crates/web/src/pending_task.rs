@@ -48,6 +48,7 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         K::AnnouncementRead => format!("/announcements/{of}"),
         K::ActivityCome | K::ActivityReport => format!("/organisations/{of}"),
         K::TaskDo | K::ProgrammeClose => format!("/programmes/{of}"),
+        K::ActivityAttend => format!("/activities/{of}/details"),
         _ => format!("/m/{}", wait.number.as_ref()?),
     })
 }
@@ -229,8 +230,12 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         K::ProjectAccept => "wait-go-accept",
         K::InspectionDue => "wait-go-inspect",
         K::TermRenew | K::ConventionEnd => "wait-go-renew",
-        K::MeetingCome | K::ActivityCome | K::PostingObject | K::AccountObject | K::AnnouncementRead | K::Sweep => {
-            "wait-go-see"
-        }
+        K::MeetingCome
+        | K::ActivityCome
+        | K::PostingObject
+        | K::AccountObject
+        | K::AnnouncementRead
+        | K::Sweep
+        | K::ActivityAttend => "wait-go-see",
     }
 }

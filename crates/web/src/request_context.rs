@@ -110,6 +110,7 @@ pub struct RequestContext {
     pub(super) errand_form: Arc<std::sync::OnceLock<super::errand::DelegatedTaskFormFields>>,
     /// The origin of the map tiles that this page shows.
     pictures_from: Arc<std::sync::OnceLock<String>>,
+    pub(crate) register_names: Option<Vec<String>>,
     token: Option<String>,
     action: Option<Action>,
     asked: Arc<AtomicBool>,
@@ -388,6 +389,7 @@ impl FromRequestParts<App> for RequestContext {
             .ok_or_else(|| ErrorResponse(Error::Internal("no request context".to_owned())))?;
         // The guard of helper mode may have chosen the action already.
         ctx.action = ctx.action.or(parts.extensions.get::<RouteDeclaredAction>().map(|d| d.0));
+        ctx.register_names = crate::parts::organisation::load_register_names(&ctx).await.map_err(ErrorResponse)?;
         Ok(ctx)
     }
 }
@@ -561,6 +563,7 @@ async fn handle_request(
         sent: Arc::default(),
         errand_form: Arc::default(),
         pictures_from: Arc::default(),
+        register_names: None,
         token: None,
         action: None,
         asked: Arc::new(AtomicBool::new(false)),

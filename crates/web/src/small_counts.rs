@@ -25,9 +25,10 @@ pub async fn load_matter_with_audience(
     number: &str,
     f: &FormState,
 ) -> Result<(MatterWithPlace, Option<StaffRole>)> {
-    let (mut about, _) = crate::parts::matter::load_authorised_matter(ctx, number).await?;
+    let (mut about, post) = crate::parts::matter::load_authorised_matter(ctx, number).await?;
     let circle = about.line.iter().position(|place| f.has_value("circle", &place.code.to_string()));
-    about.line.drain(..circle.unwrap_or_default());
+    let Some(wider) = circle.filter(|at| *at > 0) else { return Ok((about, post)) };
+    about.line.drain(..wider);
     let post = ctx.authorise(&about.place_and_ancestor_ids(), Visibility::Public)?;
     Ok((about, post))
 }

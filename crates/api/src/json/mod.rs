@@ -208,6 +208,9 @@ fn resolve_evidence_links(known: &[ResolvedEvidence], wanted: &[EvidenceLink]) -
                 }
                 EvidenceLink::Meeting(id) => api_url("meetings", id),
                 EvidenceLink::Posting(id) => api_url("postings", id),
+                EvidenceLink::Activity(id) => format!("/activities/{id}/details"),
+                EvidenceLink::Base(id) => api_url("bases", id),
+                EvidenceLink::Case(id) => api_url("cases", id),
             },
         })
         .collect()

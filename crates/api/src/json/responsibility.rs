@@ -38,6 +38,7 @@ fn responsibility_to_json(
     let kinds = match one.subject.kind {
         ResponsibilitySubjectKind::Matter => "matters",
         ResponsibilitySubjectKind::Project => "projects",
+        ResponsibilitySubjectKind::Programme => "programmes",
         ResponsibilitySubjectKind::Facility => "facilities",
     };
     let state = match (one.vacant, one.is_valid_on(today), one.is_over(today)) {

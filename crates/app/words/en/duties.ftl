@@ -116,3 +116,4 @@ duty-sweep = It ends by itself
 duty-by = {" "}by { $day }
 duty-on = {" "}on { $day }
 duty-about = “{ $title }”: { $sentence }
+duty-activity_attend = { $who } is invited to an activity{ $by }

@@ -76,3 +76,4 @@ wait-go-begin = Record the start
 wait-go-accept = Inspect
 wait-go-inspect = Inspect
 wait-go-renew = Renew
+work-kind-activity_attend = Your organisation is invited

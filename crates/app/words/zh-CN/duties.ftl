@@ -116,3 +116,4 @@ duty-sweep = 到期自动结束
 duty-by = 在{ $day }前
 duty-on = { $day }
 duty-about = 关于“{ $title }”，{ $sentence }
+duty-activity_attend = 请{ $who }来参加活动{ $by }

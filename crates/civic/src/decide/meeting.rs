@@ -3,7 +3,7 @@
 
 use super::attendance::QuorumHeadcount;
 use super::talk::InformalMeetingHostKind;
-use crate::id::{MatterId, MeetingId, PlaceId, RollId};
+use crate::id::{MatterId, MeetingId, OrganisationId, PlaceId, RollId};
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -135,6 +135,10 @@ pub struct Meeting {
     /// Whether the participants of an informal meeting approved its discussion points when they were read back.
     pub agreed: bool,
     pub created_at: Timestamp,
+    /// The organisation that called the talk.
+    pub organisation: Option<OrganisationId>,
+    /// The village's own name for this form of talk, such as 板凳会.
+    pub form_name: Option<String>,
     pub version: i64,
 }
 
@@ -258,6 +262,8 @@ fn new_draft_meeting(
         agreed: false,
         created_at: now,
         version: 1,
+        form_name: None,
+        organisation: None,
     }
 }
 
@@ -500,6 +506,12 @@ impl Auditable for Meeting {
         }
         if self.agreed {
             sheet.write_bool("agreed", true);
+        }
+        if let Some(organisation) = self.organisation {
+            sheet.write_id("organisation", organisation);
+        }
+        if let Some(name) = &self.form_name {
+            sheet.write_text_digest("form_name", name);
         }
     }
     fn shown(&self) -> DossierTextVisibility {

@@ -32,7 +32,7 @@ str_enum! {
     pub enum InformalMeetingHostKind = "talk-caller" {
         /// A resident, who is never named publicly.
         Residents = "residents",
-        /// The council of a hamlet or village.
+        /// A council or an association, or a body that leads or does the matter.
         Organisation = "organisation",
     }
 }

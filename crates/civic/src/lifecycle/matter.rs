@@ -1,7 +1,7 @@
 //! A matter is one village issue, and the central entity: everything from the first resident's request (need) to the
 //! final result is attached to it. States and limits: `docs/states/matter.md`.
 
-use crate::id::{MatterId, PlaceId};
+use crate::id::{MatterId, PlaceId, ProgrammeId};
 use crate::lifecycle::code::PublicNumber;
 use crate::lifecycle::picture::Picture;
 use crate::point::GeoPoint;
@@ -101,6 +101,7 @@ pub struct Matter {
     pub point: Option<GeoPoint>,
     pub before: Option<Picture>,
     pub after: Option<Picture>,
+    pub programme: Option<ProgrammeId>,
     pub version: i64,
 }
 
@@ -153,6 +154,7 @@ pub fn create_matter_for_need(id: MatterId, place: PlaceId, today: Day) -> Matte
         after: None,
         created: today,
         version: 1,
+        programme: None,
     }
 }
 
@@ -410,6 +412,9 @@ impl Auditable for Matter {
             if state != StageState::Ahead {
                 sheet.write_enum(field, state);
             }
+        }
+        if let Some(programme) = self.programme {
+            sheet.write_id("programme", programme);
         }
     }
     fn shown(&self) -> DossierTextVisibility {

@@ -231,6 +231,8 @@ str_enum! {
         TextAgree = "text_agree",
         /// An announcement is current, for residents to read.
         AnnouncementRead = "announcement_read",
+        /// An organisation is invited to an activity.
+        ActivityAttend = "activity_attend",
         /// The background worker must count, close or clean up an entity on its due day.
         Sweep = "sweep",
     }
@@ -313,6 +315,7 @@ impl PendingTaskKind {
             Self::Pledge => Action::Contribute,
             Self::RosterTurn => Action::SignUp,
             Self::Sweep => Action::Operate,
+            Self::ActivityAttend => Action::ReadPublic,
             Self::FollowUpCarry => Action::HandleNeeds,
             Self::FollowUpAnswer => Action::OwnThings,
             Self::PromiseKeep => Action::KeepPromise,

@@ -1,7 +1,8 @@
 //! An organisation's planned and past activities. Participants are stored as a count, never by name (limit E1).
 
 use super::organisation::{Organisation, OrganisationState};
-use crate::id::{ActivityId, MatterId, OrganisationId, PlaceId};
+use crate::id::{ActivityId, FileId, MatterId, OrganisationId, PlaceId};
+use crate::programme::evidence::join_ids_with_commas;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
@@ -24,6 +25,9 @@ pub const PARTICIPANTS_MAX: u32 = 10_000;
 /// How far ahead an activity may be announced, in days.
 pub const ANNOUNCE_DAYS_AHEAD_MAX: i32 = 366;
 
+pub const INVITED_ORGANISATIONS_MAX: usize = 60;
+pub const ACTIVITY_FILES_MAX: usize = 4;
+
 str_enum! {
     pub enum ActivityKind = "activity-kind" {
         /// People learn something together.
@@ -34,6 +38,11 @@ str_enum! {
         Service = "service",
         /// Work on a matter raised by residents.
         MatterHandled = "matter_handled",
+        Training = "training",
+        /// A meeting that hands out the work of a plan (部署会).
+        Deployment = "deployment",
+        /// Organisations get to know each other (联谊).
+        Fellowship = "fellowship",
     }
     /// Who may attend an activity.
     pub enum ActivityAudience = "activity-open-to" {
@@ -70,7 +79,19 @@ pub struct Activity {
     /// Why the activity was cancelled.
     pub reason: Option<String>,
     pub recorded_at: Timestamp,
+    pub details: ActivityDetails,
     pub version: i64,
+}
+
+/// What an invitation says beside day and purpose.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ActivityDetails {
+    /// The start, in minutes after midnight.
+    pub minute: Option<u16>,
+    pub venue: Option<String>,
+    pub invited: Vec<OrganisationId>,
+    /// Not public, because the check of public texts cannot read them.
+    pub files: Vec<FileId>,
 }
 
 refusals! {
@@ -156,6 +177,7 @@ pub fn create_activity(
         reason: None,
         recorded_at: now,
         version: 1,
+        details: ActivityDetails::default(),
     });
     faults.into_result(activity)
 }
@@ -209,7 +231,22 @@ impl Waits for Activity {
                 .with_first_shown_day(self.held.plus_days(1))
                 .with_pending_since_day(self.held),
         );
-        waits.into_iter().map(|wait| wait.with_page(self.organisation).with_title(&self.purpose)).collect()
+        let invitations = self.details.invited.iter().map(|guest| {
+            PendingTask::new_participation_opportunity(
+                PendingTaskKind::ActivityAttend,
+                PendingTaskAddressee::Organisation(*guest),
+                self.place,
+                self.held,
+            )
+            .with_visibility(PendingTaskVisibility::Addressee)
+            .with_detail(&self.details.venue)
+        });
+        waits
+            .into_iter()
+            .map(|wait| wait.with_page(self.organisation))
+            .chain(invitations)
+            .map(|wait| wait.with_title(&self.purpose))
+            .collect()
     }
 }
 
@@ -234,6 +271,13 @@ impl Auditable for Activity {
         sheet.write_enum("state", self.state);
         sheet.write_optional_text_digest("reason", self.reason.as_deref());
         sheet.write_timestamp("recorded_at", self.recorded_at);
+        let ActivityDetails { minute, venue, invited, files } = &self.details;
+        if self.details != ActivityDetails::default() {
+            sheet.write_optional_int("minute", *minute);
+            sheet.write_optional_text_digest("venue", venue.as_deref());
+            sheet.write_unsalted_str("invited", &join_ids_with_commas(invited));
+            sheet.write_unsalted_str("files", &join_ids_with_commas(files));
+        }
     }
 }
 

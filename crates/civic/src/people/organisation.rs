@@ -49,6 +49,8 @@ str_enum! {
         NewStrata = "new_strata",
         /// Association or council of hometown supporters.
         Worthies = "worthies",
+        /// The group that leads a programme (领导小组).
+        LeadingGroup = "leading_group",
         /// Office of the government.
         Office = "office",
         /// Water station, power station or another public service.
@@ -98,6 +100,8 @@ pub struct Organisation {
     pub state: OrganisationState,
     /// The day on which the current state began.
     pub since: Day,
+    /// Number or title of the document that set the organisation up.
+    pub document: Option<String>,
     pub version: i64,
 }
 
@@ -163,12 +167,35 @@ pub fn create_organisation(
             state: OrganisationState::Preparing,
             since: today,
             version: 1,
+            document: None,
         })
     })();
     faults.into_result(organisation)
 }
 
 impl Organisation {
+    pub const fn is_at_work(&self) -> bool {
+        matches!(self.state, OrganisationState::Established | OrganisationState::Running)
+    }
+
+    /// Whether it may call talks, announce, pledge and introduce at the place whose ancestors are `path`.
+    pub fn organises_residents_at(&self, path: &[PlaceId]) -> bool {
+        (self.kind.is_association() || self.kind == OrganisationKind::VillagersCouncil)
+            && self.is_at_work()
+            && path.contains(&self.place)
+    }
+
+    /// Whether a "who does it" field of the organisation's own talk means the organisation, as 理事会 means 柳塆理事会.
+    pub fn is_called(&self, name: &str) -> bool {
+        name.chars().count() > 1 && self.name.contains(name)
+    }
+
+    pub fn with_document(self, typed: &str) -> Result<Self, OrganisationRefusal> {
+        let document =
+            text::parse_optional_line(typed, NAME_CHARS_MAX).map_err(TextFieldError::for_field("document"))?;
+        Ok(Self { document, ..self })
+    }
+
     /// Updates the name and contact details.
     pub fn update_name_and_contact(&self, name: &str, contact: &str) -> Result<Self, Vec<OrganisationRefusal>> {
         let mut faults = ValidationErrors::<OrganisationRefusal>::default();
@@ -222,6 +249,9 @@ impl Auditable for Organisation {
         sheet.write_optional_text_digest("contact", self.contact.as_deref());
         sheet.write_enum("state", self.state);
         sheet.write_day("since", self.since);
+        if let Some(document) = &self.document {
+            sheet.write_text_digest("document", document);
+        }
     }
 }
 

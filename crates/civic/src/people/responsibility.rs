@@ -16,6 +16,8 @@ use uuid::Uuid;
 
 /// Maximum number of current and future responsibilities for one matter, project or facility.
 pub const OPEN_RESPONSIBILITIES_MAX: usize = 20;
+/// The same for a programme: its leading group and 40 member offices.
+const PROGRAMME_RESPONSIBILITIES_MAX: usize = 41;
 
 str_enum! {
     /// The role of a body (committee or organisation) in a responsibility matrix.
@@ -37,6 +39,8 @@ str_enum! {
         Project = "project",
         /// A facility.
         Facility = "facility",
+        /// A programme, whose leading group leads and whose member offices do.
+        Programme = "programme",
     }
 }
 
@@ -148,8 +152,12 @@ impl Responsibility {
         today: Day,
     ) -> Result<Self, ResponsibilityRefusal> {
         let others: Vec<&Self> = matrix.filter(|other| other.id != self.id && !other.is_over(today)).collect();
-        if others.len() >= OPEN_RESPONSIBILITIES_MAX {
-            return Err(ResponsibilityRefusal::TooMany { max: OPEN_RESPONSIBILITIES_MAX });
+        let max = match self.subject.kind {
+            ResponsibilitySubjectKind::Programme => PROGRAMME_RESPONSIBILITIES_MAX,
+            _ => OPEN_RESPONSIBILITIES_MAX,
+        };
+        if others.len() >= max {
+            return Err(ResponsibilityRefusal::TooMany { max });
         }
         for other in others {
             let first = self.from.max(other.from);

@@ -1,7 +1,8 @@
 //! Announcements from a county, township or village to the places below, in wording that can be read aloud. There are
 //! no read receipts, and readers are not counted (limit AF1).
 
-use crate::id::{AnnouncementCorrectionId, AnnouncementId, MatterId, PlaceId};
+use crate::id::{AnnouncementCorrectionId, AnnouncementId, MatterId, OrganisationId, PlaceId};
+use crate::people::organisation::Organisation;
 use crate::people::place::PlaceLevel;
 use crate::people::standing::{StaffRole, role_representing_place_level};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
@@ -63,6 +64,8 @@ pub struct Announcement {
     /// Number of corrections.
     pub corrections: u32,
     pub created_at: Timestamp,
+    /// The association or council that speaks, if not the place's office.
+    pub organisation: Option<OrganisationId>,
     pub version: i64,
 }
 
@@ -136,7 +139,10 @@ pub fn create_announcement(
     now: Timestamp,
 ) -> Result<Announcement, Vec<AnnouncementRefusal>> {
     let mut faults = ValidationErrors::<AnnouncementRefusal>::default();
-    if said.post.is_none() || said.post != role_representing_place_level(said.level) {
+    if !said
+        .post
+        .is_some_and(|post| post == StaffRole::Organisation || Some(post) == role_representing_place_level(said.level))
+    {
         faults.add(AnnouncementRefusal::NotInItsName);
     }
     let title = faults.take_value_or_add_error(
@@ -170,6 +176,7 @@ pub fn create_announcement(
             corrections: 0,
             created_at: now,
             version: 1,
+            organisation: None,
         })
     })();
     faults.into_result(announcement)
@@ -228,6 +235,11 @@ fn sentence_length_when_spoken(sentence: &str) -> usize {
 }
 
 impl Announcement {
+    /// Puts the organisation's name before the title, so that no list, sheet or message passes its words off as the office's.
+    pub fn attribute_to(self, author: &Organisation) -> Self {
+        Self { organisation: Some(author.id), title: format!("{}：{}", author.name, self.title), ..self }
+    }
+
     pub fn is_valid_on(&self, today: Day) -> bool {
         self.state == AnnouncementState::Standing && today <= self.until
     }
@@ -355,6 +367,9 @@ impl Auditable for Announcement {
         sheet.write_optional_text_digest("reason", self.reason.as_deref());
         sheet.write_int("corrections", self.corrections);
         sheet.write_timestamp("created_at", self.created_at);
+        if let Some(organisation) = self.organisation {
+            sheet.write_id("organisation", organisation);
+        }
     }
 }
 

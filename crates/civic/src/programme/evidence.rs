@@ -1,17 +1,20 @@
 //! Evidence of work done: links to matters, meetings and notices that are already public on the site. Staff fill in no
 //! separate report, since those pages show the work (limits AF2, AF3).
 
-use crate::id::{Id, MatterId, MeetingId, PostingId};
+use crate::id::{ActivityId, BaseId, CaseId, Id, MatterId, MeetingId, PostingId};
 
 /// Maximum number of evidence links per entity.
 pub const EVIDENCE_LINKS_MAX: usize = 20;
 
-/// A link to a public matter, meeting or notice.
+/// A link to a public record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EvidenceLink {
     Matter(MatterId),
     Meeting(MeetingId),
     Posting(PostingId),
+    Activity(ActivityId),
+    Base(BaseId),
+    Case(CaseId),
 }
 
 impl EvidenceLink {
@@ -21,6 +24,9 @@ impl EvidenceLink {
             Self::Matter(id) => format!("matter:{id}"),
             Self::Meeting(id) => format!("meeting:{id}"),
             Self::Posting(id) => format!("posting:{id}"),
+            Self::Activity(id) => format!("activity:{id}"),
+            Self::Base(id) => format!("base:{id}"),
+            Self::Case(id) => format!("case:{id}"),
         }
     }
 
@@ -31,6 +37,9 @@ impl EvidenceLink {
             "matter" => Id::parse(id).map(Self::Matter),
             "meeting" => Id::parse(id).map(Self::Meeting),
             "posting" => Id::parse(id).map(Self::Posting),
+            "activity" => Id::parse(id).map(Self::Activity),
+            "base" => Id::parse(id).map(Self::Base),
+            "case" => Id::parse(id).map(Self::Case),
             _ => None,
         }
     }
@@ -38,7 +47,7 @@ impl EvidenceLink {
     pub const fn matter_id(self) -> Option<MatterId> {
         match self {
             Self::Matter(id) => Some(id),
-            Self::Meeting(_) | Self::Posting(_) => None,
+            _ => None,
         }
     }
 }

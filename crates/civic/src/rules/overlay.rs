@@ -21,6 +21,8 @@ pub const LEVY_PACK_NAME: &str = "form-levy";
 pub const AWARD_PACK_PREFIX: &str = "form-award-";
 /// The name of the pack that holds a county's cost thresholds for construction work.
 pub const THRESHOLDS_PACK_NAME: &str = "form-thresholds";
+/// The name of the pack that says when an association counts as really working.
+pub const COVERAGE_PACK_NAME: &str = "form-coverage";
 /// Maximum length of a source or title, in characters.
 pub const SOURCE_OR_TITLE_CHARS_MAX: usize = 120;
 /// Maximum number of form-created pack versions per county, over all its packs.
@@ -30,6 +32,7 @@ pub fn is_form_created_pack(name: &str) -> bool {
     name == DEADLINES_PACK_NAME
         || name == LEVY_PACK_NAME
         || name == THRESHOLDS_PACK_NAME
+        || name == COVERAGE_PACK_NAME
         || name == SPENDING_PACK_NAME
         || name.starts_with(AWARD_PACK_PREFIX)
         || name.starts_with(super::calendar::CALENDAR_PACK_PREFIX)

@@ -7,6 +7,7 @@ use super::{
     RuleKind, RuleUnit, SourceReliability, ThresholdFraction,
 };
 use crate::money::Fen;
+use crate::rules::ActiveAssociationCriteria;
 use crate::time::Day;
 use crate::token::StrEnum;
 use toml::Value as Toml;
@@ -26,6 +27,8 @@ pub enum EditableRuleSetting {
     Spending(Box<super::spending::SpendingRule>),
     Notice(DecisionBody, NoticePeriod),
     Award(Box<AwardScheme>),
+    /// When an association counts as really working (有效覆盖).
+    Coverage(ActiveAssociationCriteria),
 }
 
 impl EditableRuleSetting {
@@ -39,6 +42,7 @@ impl EditableRuleSetting {
             RuleContent::Thresholds(rule) => Self::Thresholds(*rule),
             RuleContent::Danger(hours) => Self::Danger(*hours),
             RuleContent::Levy(terms) => Self::Levy(terms.clone()),
+            RuleContent::EffectiveCoverage(criteria) => Self::Coverage(*criteria),
             RuleContent::Posting(days) => Self::Posting(*days),
             RuleContent::Spending(rule) => Self::Spending(rule.clone()),
             RuleContent::Notice(notice) => Self::Notice(rule.scope.body?, *notice),
@@ -69,6 +73,14 @@ impl EditableRuleSetting {
         };
         match self {
             Self::Thresholds(rule) => (RuleKind::Thresholds, RuleUnit::None, thresholds_to_toml(rule)),
+            Self::Coverage(one) => {
+                let values = [("activities", one.activities), ("handled", one.handled), ("months", one.months)];
+                (
+                    RuleKind::EffectiveCoverage,
+                    RuleUnit::Month,
+                    build_toml_table(&values.map(|(name, n)| (name, some_toml_value(u32::from(n))))),
+                )
+            }
             Self::Reply(one) => period(RuleKind::Reply, one),
             Self::Escalation(one) => period(RuleKind::Escalation, one),
             Self::ObjectionAnswer(one) => period(RuleKind::ObjectionAnswer, one),

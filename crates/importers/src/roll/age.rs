@@ -139,7 +139,7 @@ fn date_to_day(date: Date) -> Option<Day> {
     Day::new(date.year, date.month, date.day)
 }
 
-pub(super) fn parse_day(text: &str) -> Option<Day> {
+pub(crate) fn parse_day(text: &str) -> Option<Day> {
     date_to_day(table::date(text).ok()?)
 }
 

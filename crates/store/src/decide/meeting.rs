@@ -40,6 +40,8 @@ entity_table! {
         agreed: mutable,
         created_at: fixed,
         version: fixed,
+        organisation: fixed "organisation_id",
+        form_name: mutable,
     }
 }
 

@@ -97,3 +97,23 @@ pub fn get_with_undisputed_agreement(tx: &mut Tx<'_>, id: MeetingId) -> Result<c
     meeting.agreed &= !kits.iter().any(civic::decide::kit::OfflineKit::has_pending_offline_events);
     Ok(meeting)
 }
+
+/// Lists the ten latest talks that an organisation called.
+pub fn list_by_organisation(tx: &mut Tx<'_>, id: OrganisationId) -> Result<Vec<Meeting>> {
+    tx.fetch_all(
+        sql!(Meeting, "SELECT {} FROM meeting WHERE county_id = $1 AND organisation_id = $2 ORDER BY id DESC LIMIT 10"),
+        args![id],
+    )
+}
+
+/// Lists the names that a village gave to its talks, the last used first.
+pub fn list_form_names(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<String>> {
+    let rows: Vec<(String,)> = tx.fetch_all(
+        sql!(
+            "SELECT form_name FROM meeting WHERE county_id = $1 AND village_id = $2 AND form_name IS NOT NULL AND state <> 'cancelled'
+             GROUP BY form_name ORDER BY MAX(created_at) DESC LIMIT 8"
+        ),
+        args![village],
+    )?;
+    Ok(rows.into_iter().map(|(name,)| name).collect())
+}

@@ -64,6 +64,7 @@ entity_table! {
             on: mutable "after_on" = one.after.map(|picture| picture.on),
         } => file.zip(on).map(|(file, on)| Picture { file, on, need: None }),
         version: fixed,
+        programme: mutable "programme_id",
     }
 }
 

@@ -69,8 +69,8 @@ pub(super) static PUBLIC_TEXT_TABLES: &[PublicTextTable] = tables! {
     programme::programme::Programme, "programme" "id" versioned []: "name" "brand" "goals" "work_plan" "outcome";
     programme::programme::ParticipatingPlace, "local_brand" "id" versioned []: "text";
     programme::work_plan::Task, "task" "id" versioned ["programme_id" > "programme"]: "goal" "document" "funding" "reason";
-    people::organisation::Organisation, "organisation" "id" versioned []: "name" "contact";
-    people::activity::Activity, "activity" "id" versioned []: "purpose" "reason";
+    people::organisation::Organisation, "organisation" "id" versioned []: "name" "contact" "document";
+    people::activity::Activity, "activity" "id" versioned []: "purpose" "venue" "reason";
     people::should_build::AssociationNeededJudgement, "should_build" "id" fixed []: "reason";
     people::practice_base::PracticeBase, "practice_base" "id" versioned []: "name" "services" "results";
     rules::ActivationRecord, "rule_activation" "id" fixed []: "reason";
@@ -85,7 +85,7 @@ pub(super) static PUBLIC_TEXT_TABLES: &[PublicTextTable] = tables! {
     decide::prior_step::PriorStep, "prior_step" "id" fixed ["matter_id" > "matter"]: "document";
     decide::competence::DecidingBodyAnswerRound, "competence" "id" fixed ["matter_id" > "matter"]: "reason";
     decide::authorisation::Authorisation, "authorisation" "id" versioned []: "document" "reason";
-    decide::meeting::Meeting, "meeting" "id" versioned []: "title" "venue" "kept_by" "recorder" "reason";
+    decide::meeting::Meeting, "meeting" "id" versioned []: "title" "venue" "kept_by" "recorder" "reason" "form_name";
     decide::convocation::MeetingNotice, "convocation" "id" fixed ["meeting_id" > "meeting"]: "ad_hoc_reason" "venue" "agenda";
     decide::motion::Motion, "motion" "id" versioned ["meeting_id" > "meeting"]: "text" "amended_text" "mover" "seconder";
     decide::motion::MotionVoteCount, "motion_count" "id" fixed ["meeting_id" > "meeting"]: "reason" "teller" "scrutineer" "dissent";

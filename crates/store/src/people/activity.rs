@@ -4,7 +4,8 @@ use crate::entity::{Entity, entity_table};
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::{ActivityId, OrganisationId, PlaceId};
 use civic::lifecycle::code::PublicNumber;
-use civic::people::activity::Activity;
+use civic::people::activity::{Activity, ActivityDetails};
+use civic::programme::evidence::{join_ids_with_commas, parse_comma_separated_ids};
 use civic::time::Day;
 use uuid::Uuid;
 
@@ -24,6 +25,17 @@ entity_table! {
         reason: mutable,
         recorded_at: fixed,
         version: fixed,
+        details: {
+            minute: fixed as int_or_none = one.details.minute,
+            venue: fixed = one.details.venue.clone(),
+            invited_ids: fixed -> String = join_ids_with_commas(&one.details.invited),
+            file_ids: fixed -> String = join_ids_with_commas(&one.details.files),
+        } => ActivityDetails {
+            minute,
+            venue,
+            invited: parse_comma_separated_ids(&invited_ids).ok_or_else(|| row.corrupt_error())?,
+            files: parse_comma_separated_ids(&file_ids).ok_or_else(|| row.corrupt_error())?,
+        },
     }
 }
 

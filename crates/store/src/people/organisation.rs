@@ -21,6 +21,7 @@ entity_table! {
         state: mutable as token,
         since: mutable,
         version: fixed,
+        document: mutable,
     }
 }
 
@@ -208,4 +209,15 @@ pub fn list_state_history(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<Organis
         Ok(OrganisationStateChange { organisation, state, since })
     };
     entries.into_iter().map(read).collect()
+}
+
+/// Lists id and name of these organisations, by name.
+pub fn list_names(tx: &mut Tx<'_>, ids: &[OrganisationId]) -> Result<Vec<(OrganisationId, String)>> {
+    let (Some(first), Some(last)) = (ids.iter().min(), ids.iter().max()) else { return Ok(Vec::new()) };
+    let mut all: Vec<(OrganisationId, String)> = tx.fetch_all(
+        sql!("SELECT id, name FROM organisation WHERE county_id = $1 AND id >= $2 AND id <= $3 ORDER BY name, id LIMIT 20000"),
+        args![*first, *last],
+    )?;
+    all.retain(|(id, _)| ids.contains(id));
+    Ok(all)
 }

@@ -5,7 +5,8 @@ use crate::wait::LoadWaitContext;
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql};
 use civic::id::{OrganisationId, PlaceId, ResponsibilityId};
 use civic::people::organisation::Organisation;
-use civic::people::responsibility::{Responsibility, ResponsibilitySubject};
+use civic::people::place::find_village;
+use civic::people::responsibility::{Responsibility, ResponsibilityRole, ResponsibilitySubject};
 use civic::record::AuditVerb;
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -102,10 +103,11 @@ pub fn list_by_organisation(
     tx.fetch_all(
         sql!(
             Responsibility,
-            "SELECT {r}, COALESCE(f.name, p.title, m.title), COALESCE(f.number, m.number) FROM responsibility r
+            "SELECT {r}, COALESCE(f.name, p.title, m.title, g.name), COALESCE(f.number, m.number) FROM responsibility r
                  LEFT JOIN matter m ON m.county_id = r.county_id AND m.id = r.about_id
                  LEFT JOIN project p ON p.county_id = r.county_id AND p.id = r.about_id
                  LEFT JOIN facility f ON f.county_id = r.county_id AND f.id = r.about_id
+                 LEFT JOIN programme g ON g.county_id = r.county_id AND g.id = r.about_id
              WHERE r.county_id = $1 AND r.organisation_id = $2 AND r.id < $4
                  AND (r.until_day IS NULL OR (r.until_day >= $3 AND r.until_day >= r.from_day)) ORDER BY r.id DESC LIMIT $5"
         ),
@@ -146,4 +148,24 @@ pub(crate) fn vacate_responsibilities(uow: &mut UnitOfWork<'_, '_>, organisation
             uow.update(&one.line.end_for_dissolved_organisation(uow.today), AuditVerb::End)?;
         }
     }
+}
+
+/// Lists the organisations that a "who does it" field at `place` can name.
+pub fn list_register_at(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<Organisation>> {
+    let line = super::place::ancestors(tx, place)?;
+    let path: Vec<_> = line.iter().map(|one| one.id).collect();
+    list_candidate_organisations(tx, &path, find_village(&line).map(|village| village.id))
+}
+
+/// Whether `organisation` holds one of `roles` for a subject on `day`.
+pub fn holds_role(
+    tx: &mut Tx<'_>,
+    organisation: OrganisationId,
+    subject: Uuid,
+    roles: &[ResponsibilityRole],
+    day: Day,
+) -> Result<bool> {
+    Ok(list_by_subject(tx, subject)?
+        .iter()
+        .any(|one| one.organisation == Some(organisation) && roles.contains(&one.role) && one.is_valid_on(day)))
 }

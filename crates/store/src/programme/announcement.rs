@@ -25,6 +25,7 @@ entity_table! {
         corrections: mutable as int,
         created_at: fixed,
         version: fixed,
+        organisation: fixed "organisation_id",
     }
 }
 

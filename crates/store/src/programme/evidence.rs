@@ -43,11 +43,15 @@ impl FromRow for MatterEvidenceRow {
 pub fn resolve_links(tx: &mut Tx<'_>, links: &[EvidenceLink]) -> Result<Vec<ResolvedEvidence>> {
     let mut found = Vec::new();
     let (mut matters, mut meetings, mut postings) = (Vec::new(), Vec::new(), Vec::new());
+    let mut others = Vec::new();
     for link in links {
         match link {
             EvidenceLink::Matter(id) => matters.push(id.uuid()),
             EvidenceLink::Meeting(id) => meetings.push(id.uuid()),
             EvidenceLink::Posting(id) => postings.push(id.uuid()),
+            EvidenceLink::Activity(id) => others.push(id.uuid()),
+            EvidenceLink::Base(id) => others.push(id.uuid()),
+            EvidenceLink::Case(id) => others.push(id.uuid()),
         }
     }
     for ids in split_into_padded_batches(&mut matters) {
@@ -94,6 +98,22 @@ pub fn resolve_links(tx: &mut Tx<'_>, links: &[EvidenceLink]) -> Result<Vec<Reso
         found.extend(
             rows.into_iter().map(|(id, title, day)| build_dated_evidence(EvidenceLink::Posting(id), title, day)),
         );
+    }
+    for ids in split_into_padded_batches(&mut others) {
+        let rows: Vec<(String, Uuid, Option<String>, Option<Day>)> = tx.fetch_all(
+            sql!(
+                "SELECT r.kind, r.id, r.title, r.dated FROM (
+                   SELECT 'activity' AS kind, id, purpose AS title, held_on AS dated FROM activity WHERE county_id = $1 AND state = 'held'
+                   UNION ALL SELECT 'base', id, name, since FROM practice_base WHERE county_id = $1
+                   UNION ALL SELECT 'case', id, title, published_on FROM matter_case WHERE county_id = $1 AND state <> 'draft') r
+                 WHERE r.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24,
+                   $25, $26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40, $41) LIMIT 40"
+            ),
+            &ids,
+        )?;
+        found.extend(rows.into_iter().filter_map(|(kind, id, title, day)| {
+            Some(build_dated_evidence(EvidenceLink::parse(&format!("{kind}:{id}"))?, title, day))
+        }));
     }
     Ok(found)
 }

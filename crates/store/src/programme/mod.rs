@@ -3,6 +3,7 @@
 pub mod announcement;
 pub mod disclosure;
 pub mod evidence;
+pub mod involvement;
 #[expect(clippy::module_inception, reason = "a noun has one name in every room, and its stage is called like it")]
 pub mod programme;
 pub mod question;

@@ -2,7 +2,8 @@
 
 use crate::entity::{Entity, entity_table};
 use crate::{FromRow, Result, RowReader, Tx, args, sql, wait};
-use civic::id::{LocalBrandId, ProgrammeId};
+use civic::id::{LocalBrandId, MatterId, ProgrammeId};
+use civic::lifecycle::matter::Matter;
 use civic::programme::programme::{ParticipatingPlace, Programme};
 use civic::programme::work_plan::Task;
 use civic::time::Day;
@@ -115,5 +116,16 @@ pub fn list_brands(tx: &mut Tx<'_>, programme: ProgrammeId) -> Result<Vec<Listed
              WHERE b.county_id = $1 AND b.programme_id = $2 ORDER BY p.code LIMIT 500"
         ),
         args![programme],
+    )
+}
+
+/// Lists the public matters that belong to a programme, newest first.
+pub fn list_matters(tx: &mut Tx<'_>, id: ProgrammeId, before: Option<MatterId>, rows_max: u32) -> Result<Vec<Matter>> {
+    tx.fetch_all(
+        sql!(
+            Matter,
+            "SELECT {} FROM matter WHERE county_id = $1 AND programme_id = $2 AND id < $3 ORDER BY id DESC LIMIT $4"
+        ),
+        args![id, before.map_or(uuid::Uuid::max(), MatterId::uuid), rows_max],
     )
 }

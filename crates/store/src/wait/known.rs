@@ -215,10 +215,11 @@ impl LoadWaitContext<DiscussionPoint> for PendingTaskParent {
     fn load(tx: &mut Tx<'_>, one: &DiscussionPoint) -> Result<Self> {
         tx.fetch_one(
             sql!(
-                "SELECT place_id, title, held_on, state <> 'cancelled' AND COALESCE(caller, '') <> 'residents'
+                "SELECT place_id, title, held_on, state <> 'cancelled' AND COALESCE(caller, '') <> 'residents' AND organisation_id IS NULL
+                   AND NOT EXISTS (SELECT 1 FROM promise p WHERE p.county_id = $1 AND p.source_id = $3 AND p.organisation_id IS NOT NULL)
                  FROM meeting WHERE county_id = $1 AND id = $2"
             ),
-            args![one.meeting],
+            args![one.meeting, one.id],
         )
     }
 }

@@ -1,6 +1,7 @@
 //! The list of a place's upcoming and past meetings.
 
 use super::load::{format_meeting_time, format_time_of_day};
+use app::decide::talk::timeline::format_talk_form;
 use app::list_limits::truncate_to_page;
 use app::{Locale, Result, cells};
 use askama::Template;
@@ -35,7 +36,7 @@ pub struct MeetingRowView {
 pub fn build_row_view(line: &ListedMeeting, w: &Locale, today: &Day) -> MeetingRowView {
     let meeting = &line.meeting;
     let (href, sort) = match meeting.sort {
-        MeetingKind::Talk(form) => (format!("/talks/{}", meeting.id), w.enum_label(form)),
+        MeetingKind::Talk(_) => (format!("/talks/{}", meeting.id), format_talk_form(meeting, w)),
         // A draft has no public page, so link to the form that calls it.
         MeetingKind::Formal { body, .. } if meeting.state == MeetingState::Draft => {
             (format!("/meetings/{}/call", meeting.id), w.enum_label(body))

@@ -22,5 +22,6 @@ pub fn routes() -> Vec<Route> {
         Route::post("/promises/{id}/remind", Action::Remind, remind::send_reminder),
         Route::post("/promises/{id}/verdict", Action::OwnThings, verdict::submit_verdict_signed_in),
         Route::post("/s/{code}/promises/{id}", Action::RaiseNeed, verdict::submit_verdict_by_receipt_code),
+        Route::post("/promises/{id}/hand-back", Action::ActForOrganisation, report::hand_promise_back),
     ]
 }

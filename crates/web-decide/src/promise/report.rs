@@ -1,12 +1,12 @@
 //! The forms on which the responsible staff report a promise as done, postponed or given up.
 
 use super::page::format_promise_day_and_source;
-use app::{Error, OrRefuse, Result};
+use app::{Error, Lang, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::promise::source::PromiseSource;
-use civic::decide::promise::{Promise, PromiseState};
+use civic::decide::promise::{PROMISE_NOTE_CHARS_MAX, Promise, PromiseState};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
 use store::UnitOfWork;
@@ -29,6 +29,7 @@ struct PromiseReportPage {
     /// Whether the promise was given up, so that only the "done" form is offered. False while a rejected form is shown
     /// with its error.
     dropped: bool,
+    hands_back: bool,
 }
 
 /// A promise, with the current user's staff role that is responsible for fulfilling it.
@@ -50,17 +51,22 @@ impl PromiseWithResponsibleRole {
         Ok(Self { placed, post })
     }
 
+    fn made_it(&self) -> bool {
+        self.post != StaffRole::Organisation || self.placed.noun.post == StaffRole::Organisation
+    }
+
     fn build_page(&self, ctx: &RequestContext, f: FormState) -> Page<PromiseReportPage> {
         let one = &self.placed.noun;
         let dropped = one.state == PromiseState::GivenUp
             && ["due", "why", "reason"].iter().all(|field| f.error_for(field).is_none());
-        let gives_up = !matches!(one.source, PromiseSource::Task(_)) && self.post != StaffRole::Organisation;
+        let gives_up = !matches!(one.source, PromiseSource::Task(_)) && self.made_it();
         Page(PromiseReportPage {
             v: self.placed.page_layout(ctx),
             f,
             origin: format_promise_day_and_source(one, ctx),
             promise: PromiseView::new(one, ctx, &[]),
             gives_up,
+            hands_back: ctx.acting_organisation().is_some_and(|own| one.was_given_to(own.id)),
             dropped,
         })
     }
@@ -115,6 +121,11 @@ pub(super) async fn report_promise_done(
     owed.save_progress_report(&ctx, f, "note", move |uow, one, f| {
         let file =
             photo.as_ref().map(|photo| photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)).transpose()?;
+        if let PromiseSource::Task(task) = one.source
+            && uow.get(task)?.evidence.is_empty()
+        {
+            return Err(Error::invalid("task-evidence-first", None));
+        }
         one.mark_done(f.value("note"), file, uow.today).refuse()
     })
     .await
@@ -136,8 +147,20 @@ pub(super) async fn postpone_promise(
 pub(super) async fn give_up_promise(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     let owed = PromiseWithResponsibleRole::load_authorised(&ctx, &id).await?;
     // Only the staff role that made a promise may give it up.
-    if owed.post == StaffRole::Organisation {
+    if !owed.made_it() {
         return Err(Error::Forbidden);
     }
     owed.save_progress_report(&ctx, f, "reason", |uow, one, f| one.abandon(f.value("reason"), uow.today).refuse()).await
+}
+
+pub(super) async fn hand_promise_back(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut f: FormState,
+) -> Result<Response> {
+    let owed = PromiseWithResponsibleRole::load_authorised(&ctx, &id).await?;
+    let own = ctx.acting_organisation().filter(|own| owed.placed.noun.was_given_to(own.id)).ok_or(Error::Forbidden)?;
+    let reason = f.parse_single_line_text("reason", PROMISE_NOTE_CHARS_MAX, &ctx.locale()).unwrap_or_default();
+    let note = ctx.app.locale(Lang::Zh).t2("promise-handed-back", "name", &own.name, "reason", reason);
+    owed.save_progress_report(&ctx, f, "reason", move |_, one, _| one.hand_back(note.clone()).refuse()).await
 }

@@ -8,13 +8,14 @@ use civic::decide::promise::source::PromiseSource;
 use civic::decide::promise::{Promise, PromiseRefusal, ResidentVerdictOnPromise};
 use civic::id::PromiseId;
 use civic::lifecycle::code::ReceiptCode;
-use civic::people::standing::{AccessDecision, Action, Visibility, decide_access};
+use civic::people::standing::{AccessDecision, Action, StaffRole, Visibility, decide_access};
 use civic::record::Actor;
 use civic::token::StrEnum;
 use store::intake::need;
 use store::lifecycle::matter;
-use store::people::place;
+use store::people::{place, responsibility};
 use store::{Tx, UnitOfWork};
+use web::parts::matrix_permissions::LEAD_ROLES;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
 use web::parts::promise::view::can_confirm_promise_done;
 use web::parts::promise::{load_authorised_promise, load_need_and_promises_by_receipt};
@@ -30,6 +31,12 @@ pub(super) fn find_verdict_actor(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestCo
         let programme = tx.get(programme)?;
         if programme.closed.is_some() {
             return Ok(None);
+        }
+        if let Some(own) = ctx.acting_organisation()
+            && responsibility::holds_role(tx, own.id, programme.id.uuid(), LEAD_ROLES, ctx.today)?
+            && tx.get(task)?.owner != own.id
+        {
+            return Ok(Some(ctx.audit_actor(Some(StaffRole::Organisation))));
         }
         let at = programme.place;
         return Ok(

@@ -6,6 +6,7 @@ use super::context::{
 };
 use super::invitation;
 use super::load::{self, InformalMeetingData};
+use crate::talk::context::{assign_host, parse_form_name};
 use app::{OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -48,6 +49,7 @@ struct ScheduleInformalMeetingPage {
     /// The selectable matters, as (public number, title).
     matters: Vec<(String, String)>,
     forms: Vec<(String, String)>,
+    own_forms: Vec<(String, String)>,
     resident: bool,
 }
 
@@ -92,6 +94,7 @@ async fn build_schedule_form(
         yards,
         matters: Vec::new(),
         forms: Vec::new(),
+        own_forms: Vec::new(),
         resident: false,
     })
 }
@@ -115,6 +118,7 @@ async fn build_schedule_meeting_page(
         below: below.map(|one| (format!("/talks/call?at={}", one.code), one.name)).collect(),
         running: ground.already_scheduled_meeting_links(ctx),
         matters: matters.collect(),
+        own_forms: ground.own_forms.clone(),
         forms: InformalMeetingFormat::ALL.iter().map(|form| (form.as_str().to_owned(), w.enum_label(*form))).collect(),
         resident,
         ..build_schedule_form(ctx, &ground.line, "/talks/call".to_owned(), f).await?
@@ -177,6 +181,7 @@ fn parse_selected_matters(
 pub(super) async fn schedule_informal_meeting(ctx: RequestContext, mut f: FormState) -> Result<Response> {
     let ground = load_new_meeting_context(&ctx, &f).await?;
     let w = ctx.locale();
+    let form_name = parse_form_name(&mut f, &w);
     let (appointment, matters) = (parse_schedule(&ctx, &mut f), parse_selected_matters(&ctx, &ground, &mut f));
     let (title, form) = (
         f.parse_optional_single_line_text("subject", MEETING_TITLE_CHARS_MAX, &w),
@@ -190,7 +195,7 @@ pub(super) async fn schedule_informal_meeting(ctx: RequestContext, mut f: FormSt
     let (place, host, sender) = (ground.place()?.id, ground.host, ctx.clone());
     let written = load::write_new_informal_meeting(&ctx, ground.post, &f, move |uow| {
         let draft = law::draft_informal_meeting(uow.new_id(), place, matters.clone(), form, uow.now);
-        let draft = Meeting { title: title.clone(), caller: host.map(InformalMeetingHost::host_kind), ..draft };
+        let draft = assign_host(uow.tx, Meeting { title: title.clone(), form_name: form_name.clone(), ..draft }, host)?;
         let called = law::announce_informal_meeting(&draft, day, Some(at), Some(venue.clone()), uow.today).refuse()?;
         uow.insert(&called, AuditVerb::Convene)?;
         if let Some(host) = host {

@@ -2,7 +2,7 @@
 //! it.
 
 use crate::meeting::format_meeting_time;
-use app::{Error, OrRefuse, Result};
+use app::{Error, Locale, OrRefuse, Result};
 use civic::decide::meeting::Meeting;
 use civic::decide::talk::{
     InformalMeetingHost, InformalMeetingRefusal, MATTERS_PER_INFORMAL_MEETING_MAX, MEETING_ANNOUNCEMENTS_PER_DAY_MAX,
@@ -18,9 +18,11 @@ use store::decide::meeting::{self, UpcomingOrPastFilter};
 use store::decide::talk;
 use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 use store::people::place;
-use store::{UnitOfWork, limit};
+use store::{Tx, UnitOfWork, limit};
+use web::parts::matrix_permissions::{MAINTENANCE_RESPONSIBILITY_ROLES, find_organiser, has_responsibility_role};
 use web::{FormState, RequestContext};
 
+const FORM_NAME_CHARS_MAX: usize = 12;
 const DAY_MS: i64 = 24 * 3_600_000;
 /// Maximum number of child places that a page lists.
 pub(super) const LISTED_CHILD_PLACES_MAX: u32 = 200;
@@ -38,6 +40,8 @@ pub(super) struct NewInformalMeetingContext {
     running: Vec<Meeting>,
     pub post: Option<StaffRole>,
     pub host: Option<InformalMeetingHost>,
+    /// The village's own names for forms of talk, as options.
+    pub own_forms: Vec<(String, String)>,
 }
 
 /// Whether the first place of `line` is a village or a hamlet.
@@ -45,8 +49,12 @@ pub(super) fn is_village_or_hamlet(line: &[Place]) -> bool {
     line.first().is_some_and(|place| matches!(place.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet))
 }
 
-/// The council that the current user acts for, if it belongs to this hamlet or village.
-fn find_council_of_current_user(ctx: &RequestContext, line: &[Place]) -> Option<OrganisationId> {
+/// The council or association that the current user acts for, if it may call talks at this place.
+fn find_hosting_organisation(ctx: &RequestContext, line: &[Place]) -> Option<OrganisationId> {
+    if let Some(own) = find_organiser(ctx, &line.iter().map(|place| place.id).collect::<Vec<_>>()) {
+        return Some(own.id);
+    }
+    // A council that is still being set up needs talks to get started.
     let own = ctx.acting_organisation().filter(|own| own.kind == OrganisationKind::VillagersCouncil)?;
     let at = line.iter().position(|place| place.id == own.place)?;
     is_village_or_hamlet(line.get(at..)?).then_some(own.id)
@@ -56,7 +64,7 @@ fn find_council_of_current_user(ctx: &RequestContext, line: &[Place]) -> Option<
 pub fn build_new_meeting_links(ctx: &RequestContext, line: &[Place], query: &str) -> Vec<(String, String)> {
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     let lives = is_village_or_hamlet(line)
-        && (ctx.is_allowed(Action::CallTalk, &path) || find_council_of_current_user(ctx, line).is_some());
+        && (ctx.is_allowed(Action::CallTalk, &path) || find_hosting_organisation(ctx, line).is_some());
     if !lives && !ctx.is_allowed(Action::HoldTalk, &path) {
         return Vec::new();
     }
@@ -85,7 +93,11 @@ pub(super) async fn load_new_meeting_context(ctx: &RequestContext, f: &FormState
         let from = number.as_ref().map(|number| matter::get_by_number(tx, number)).transpose()?;
         let from = from.map(|one| matter::get_following_merge(tx, one.id)).transpose()?;
         let place = match (&from, code) {
-            (Some(one), _) => one.place,
+            // A talk about the village's matter can be held in one of its hamlets.
+            (Some(one), Some(code)) => Some(place::get_by_code(tx, code, today)?)
+                .filter(|at| at.parent == Some(one.place))
+                .map_or(one.place, |at| at.id),
+            (Some(one), None) => one.place,
             (None, Some(code)) => place::get_by_code(tx, code, today)?.id,
             (None, None) => own.ok_or(Error::NotFound)?,
         };
@@ -120,23 +132,38 @@ pub(super) async fn load_new_meeting_context(ctx: &RequestContext, f: &FormState
                 .collect(),
         };
         running.retain(|one| one.sort.informal_format().is_some() && one.is_convened_or_open());
-        Ok((line, from, matters, running))
+        let names = village.map(|id| talk::list_form_names(tx, id)).transpose()?.unwrap_or_default();
+        Ok((line, from, matters, running, names))
     });
-    let (line, matter, matters, running) = read.await?;
+    let (line, matter, mut matters, running, names) = read.await?;
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-    let council = find_council_of_current_user(ctx, &line);
-    let post = ctx.authorise_with_owning_organisation(council, &path, Visibility::Public)?;
+    let mut organisation = find_hosting_organisation(ctx, &line);
+    if let (None, Some(own)) = (organisation, &matter)
+        && has_responsibility_role(ctx, own.id.uuid(), MAINTENANCE_RESPONSIBILITY_ROLES).await?
+    {
+        organisation = ctx.acting_organisation().map(|one| one.id);
+        matters.truncate(1);
+    }
+    let post = ctx.authorise_with_owning_organisation(organisation, &path, Visibility::Public)?;
     let host = match post {
-        Some(_) => council.map(InformalMeetingHost::Organisation),
+        Some(_) => organisation.map(InformalMeetingHost::Organisation),
         None if is_village_or_hamlet(&line) => {
             Some(InformalMeetingHost::Resident(ctx.signed_in_resident_id()?.ok_or(Error::Forbidden)?))
         }
         None => return Err(Error::Forbidden),
     };
-    Ok(NewInformalMeetingContext { line, matter, matters, running, post, host })
+    let own_forms = [(String::new(), ctx.locale().t("talk-own-form-none"))]
+        .into_iter()
+        .chain(names.into_iter().map(|name| (name.clone(), name)))
+        .collect();
+    Ok(NewInformalMeetingContext { own_forms, line, matter, matters, running, post, host })
 }
 
 impl NewInformalMeetingContext {
+    pub fn asks_for_keeper(&self, ctx: &RequestContext) -> bool {
+        self.post.is_some() && ctx.acting_organisation().is_none_or(|own| own.kind.can_store_contact_person())
+    }
+
     pub fn place(&self) -> Result<&Place> {
         self.line.first().ok_or(Error::NotFound)
     }
@@ -177,4 +204,18 @@ pub(super) fn register_host(
     }
     consume_daily_meeting_quota(uow, subject)?;
     Ok(talk::insert_host(uow.tx, new.id, host, new.held_on.unwrap_or(uow.today).max(uow.today))?)
+}
+
+/// Marks a new talk as its host's. An association keeps it under its own name, because a person's would show membership (E1).
+pub(super) fn assign_host(tx: &mut Tx<'_>, draft: Meeting, host: Option<InformalMeetingHost>) -> Result<Meeting> {
+    let draft = Meeting { caller: host.map(InformalMeetingHost::host_kind), ..draft };
+    let Some(InformalMeetingHost::Organisation(id)) = host else { return Ok(draft) };
+    let own = tx.get(id)?;
+    Ok(Meeting { organisation: Some(id), kept_by: (!own.kind.can_store_contact_person()).then_some(own.name), ..draft })
+}
+
+/// Parses the village's own name for the form of talk. A typed name overrides a ticked one.
+pub(super) fn parse_form_name(f: &mut FormState, w: &Locale) -> Option<String> {
+    let field = if f.value("form_name").trim().is_empty() { "own_form" } else { "form_name" };
+    f.parse_optional_single_line_text(field, FORM_NAME_CHARS_MAX, w).flatten()
 }

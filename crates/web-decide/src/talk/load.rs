@@ -1,9 +1,10 @@
 //! Loads a talk for its pages, and decides who may manage it.
 
 use crate::meeting::format_meeting_time;
+use app::decide::talk::timeline::format_talk_form;
 use app::{Error, Locale, Result};
 use axum::response::Response;
-use civic::decide::meeting::{InformalMeetingFormat, Meeting, MeetingState};
+use civic::decide::meeting::{Meeting, MeetingState};
 use civic::decide::point::DiscussionPoint;
 use civic::decide::talk::InformalMeetingHost;
 use civic::id::{MeetingId, PlaceId, PointId};
@@ -19,7 +20,6 @@ use web::{FormState, RequestContext, idempotent_write, write_unless_duplicate_te
 /// A talk with its place, matters, points and host.
 pub(super) struct InformalMeetingData {
     pub meeting: Meeting,
-    pub form: InformalMeetingFormat,
     pub line: Vec<Place>,
     pub path: Vec<PlaceId>,
     pub matters: Vec<Matter>,
@@ -28,19 +28,21 @@ pub(super) struct InformalMeetingData {
     options: Vec<(PointId, String)>,
     /// The resident or organisation hosting the meeting. Must not be shown on any page.
     host: Option<InformalMeetingHost>,
+    organisation: Option<String>,
 }
 
 async fn load_informal_meeting(ctx: &RequestContext, id: &str) -> Result<InformalMeetingData> {
     let (id, today) = (MeetingId::parse(id).ok_or(Error::NotFound)?, ctx.today);
     ctx.read_transaction(move |tx| {
         let meeting = talk::get_with_undisputed_agreement(tx, id)?;
+        meeting.sort.informal_format().ok_or(Error::NotFound)?;
         let line = place::ancestors(tx, meeting.place)?;
         Ok(InformalMeetingData {
-            form: meeting.sort.informal_format().ok_or(Error::NotFound)?,
             path: line.iter().map(|place| place.id).collect(),
             matters: meeting::list_agenda_matters(tx, id)?,
             points: point::list_by_meeting(tx, id)?,
             options: point::list_option_titles(tx, id)?,
+            organisation: meeting.organisation.map(|id| tx.get(id)).transpose()?.map(|one| one.name),
             host: talk::find_host(tx, id, today)?,
             line,
             meeting,
@@ -106,6 +108,12 @@ where
 }
 
 impl InformalMeetingData {
+    /// Says who called the talk; empty for staff.
+    pub fn describe_caller(&self, w: &Locale) -> String {
+        let named = self.organisation.as_ref().map(|name| w.t1("talk-called-by", "name", name));
+        named.or(self.meeting.caller.map(|caller| w.enum_label(caller))).unwrap_or_default()
+    }
+
     fn visibility(&self) -> Visibility {
         if self.meeting.state == MeetingState::Draft { Visibility::Draft } else { Visibility::Public }
     }
@@ -145,7 +153,7 @@ impl InformalMeetingData {
     /// A title made of the meeting's date and format.
     pub fn title(&self, w: &Locale) -> String {
         let day = self.meeting.held_on.map(|day| w.format_full_day(&day)).unwrap_or_default();
-        w.t2("talk-title", "day", day, "form", w.enum_label(self.form))
+        w.t2("talk-title", "day", day, "form", format_talk_form(&self.meeting, w))
     }
 
     /// Finds the point with the id from the URL, and its 1-based number.

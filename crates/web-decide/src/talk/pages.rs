@@ -135,7 +135,7 @@ pub(super) async fn show_informal_meeting(
             &talk.minute.map(|_| loaded.format_start_date_and_time(&w, today)).unwrap_or_default(),
             &format_full_place_name(&loaded.line),
             talk.venue.as_deref().unwrap_or_default(),
-            &talk.caller.map(|caller| w.enum_label(caller)).unwrap_or_default(),
+            &loaded.describe_caller(&w),
             &talk.kept_by.as_ref().map(|name| w.t1("talk-kept-by", "name", name)).unwrap_or_default(),
         ]),
         done: done.into_iter().find(|(word, _)| asked.has_value("done", word)).map(|(_, key)| w.t(key)),

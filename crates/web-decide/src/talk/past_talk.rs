@@ -4,12 +4,13 @@ use super::context::{NewInformalMeetingContext, load_new_meeting_context, new_me
 use super::load::write_new_informal_meeting;
 use super::media::DiscussionPointMedia;
 use super::note_taking::parse_point_fields;
+use crate::talk::context::{assign_host, parse_form_name};
 use app::decide::talk::commands::{self, DiscussionPointInput};
 use app::{OrRefuse, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::decide::meeting::{self as law, InformalMeetingFormat, Meeting, OFFICER_NAME_CHARS_MAX, VENUE_CHARS_MAX};
-use civic::decide::talk::{self, InformalMeetingHost};
+use civic::decide::talk::{self};
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use web::{FormState, Page, PageLayout, RequestContext};
@@ -24,6 +25,7 @@ struct PastInformalMeetingPage {
     f: FormState,
     rows: Vec<[String; 3]>,
     forms: Vec<(String, String)>,
+    own_forms: Vec<(String, String)>,
     matter: Option<(String, String)>,
     running: Vec<(String, String)>,
     place: String,
@@ -40,11 +42,12 @@ fn build_past_meeting_page(
     let names = |i: usize| ["point", "taken_by", "due_on"].map(|name| format!("{name}_{i}"));
     Ok(Page(PastInformalMeetingPage {
         rows: (0..DISCUSSION_POINTS_PER_FORM_MAX).map(names).collect(),
+        own_forms: ground.own_forms.clone(),
         forms: InformalMeetingFormat::ALL.iter().map(|form| (form.as_str().to_owned(), w.enum_label(*form))).collect(),
         matter: ground.matter.as_ref().and_then(|one| Some((one.number.as_ref()?.to_string(), one.title.clone()?))),
         running: ground.already_scheduled_meeting_links(ctx),
         place: ground.place()?.name.clone(),
-        named: ground.post.is_some(),
+        named: ground.asks_for_keeper(ctx),
         f,
         v: PageLayout::for_place(ctx, &ground.line),
     }))
@@ -66,9 +69,10 @@ pub(super) async fn show_past_meeting_form(ctx: RequestContext, asked: FormState
 pub(super) async fn record_past_informal_meeting(ctx: RequestContext, mut f: FormState) -> Result<Response> {
     let ground = load_new_meeting_context(&ctx, &f).await?;
     let w = ctx.locale();
+    let form_name = parse_form_name(&mut f, &w);
     let media = DiscussionPointMedia::from_form(&ctx, &mut f).await?;
     let (held_on, form) = (f.parse_day("held_on", &w), f.parse_enum::<InformalMeetingFormat>("talk_form", &w));
-    let kept_by = if ground.post.is_some() {
+    let kept_by = if ground.asks_for_keeper(&ctx) {
         f.parse_single_line_text("kept_by", OFFICER_NAME_CHARS_MAX, &w).map(Some)
     } else {
         Some(None)
@@ -87,7 +91,7 @@ pub(super) async fn record_past_informal_meeting(ctx: RequestContext, mut f: For
     let subject = new_meeting_rate_limit_key(&ctx, place);
     let written = write_new_informal_meeting(&ctx, ground.post, &f, move |uow| {
         let draft = law::draft_informal_meeting(uow.new_id(), place, heard.into_iter().collect(), form, uow.now);
-        let draft = Meeting { venue: venue.clone(), caller: host.map(InformalMeetingHost::host_kind), ..draft };
+        let draft = assign_host(uow.tx, Meeting { venue: venue.clone(), form_name: form_name.clone(), ..draft }, host)?;
         let kept =
             talk::close_informal_meeting(&draft, held_on, kept_by.clone(), false, said.len(), uow.today).refuse()?;
         uow.insert(&kept, AuditVerb::Create)?;

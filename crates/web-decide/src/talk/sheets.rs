@@ -3,7 +3,7 @@
 
 use super::load::{self, InformalMeetingData};
 use super::timeline::format_point_owner_and_due_day;
-use app::decide::talk::timeline::point_text_or_placeholder;
+use app::decide::talk::timeline::{format_talk_form, point_text_or_placeholder};
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -78,15 +78,12 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         size: font_size_css_classes(loaded.subjects().iter().chain(&loaded.meeting.reason)),
         back: loaded.url(),
         organ: format_letterhead(&loaded.line),
-        title: w.enum_label(loaded.form),
+        title: format_talk_form(&loaded.meeting, &w),
         off: format_cancelled_or_past_notice(&loaded, &ctx),
         facts,
         ways: list_feedback_channels(&v),
         qr: render_qr(&ctx, &loaded.url())?,
-        foot: w.join_list(&[
-            &loaded.meeting.caller.map(|caller| w.enum_label(caller)).unwrap_or_default(),
-            &w.t("talk-no-roll"),
-        ]),
+        foot: w.join_list(&[&loaded.describe_caller(&w), &w.t("talk-no-roll")]),
         v,
     };
     if !wants_pdf_or_docx(&asked) {

@@ -27,6 +27,7 @@ use store::intake::need;
 use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 use store::people::place;
 use store::revision::{self, RevisedPageRef};
+use web::parts::matrix_permissions::authorise_by_responsibility_role;
 use web::{
     FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write, write_unless_duplicate_text,
 };
@@ -135,7 +136,8 @@ async fn load_authorised_topic_data(
 ) -> Result<(PrepareTopicData, Option<StaffRole>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_prepare_data(tx, &number)).await?;
-    let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
+    let post = authorise_by_responsibility_role(ctx, loaded.matter.id.uuid(), &loaded.place_path(), Visibility::Public)
+        .await?;
     Ok((loaded, post))
 }
 

@@ -1,6 +1,7 @@
 //! Forms for an organisation's activities. Attendance is entered as a count, never by name.
 
 use super::pages::{OrganisationWithPlace, load_organisation, parse_organisation_id};
+use crate::organisation::invitation::{list_possible_guests, parse_activity_details};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -16,8 +17,10 @@ use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use store::Tx;
+use store::files::FileKind;
 use store::lifecycle::matter;
 use store::people::place;
+use web::parts::matrix_permissions::find_activity_keeper;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Maximum number of places offered in the form.
@@ -34,6 +37,7 @@ struct ActivityFormPage {
     kinds: Vec<(String, String)>,
     open_to: Vec<(String, String)>,
     places: Vec<(String, String)>,
+    guests: Vec<(String, String)>,
 }
 
 async fn load_authorised_organisation(
@@ -50,8 +54,11 @@ async fn load_authorised_organisation(
             Ok((loaded, places))
         })
         .await?;
-    let post =
-        ctx.authorise_with_owning_organisation(Some(loaded.noun.id), &loaded.place_path(), Visibility::Public)?;
+    let post = ctx.authorise_with_owning_organisation(
+        find_activity_keeper(ctx, &loaded.noun),
+        &loaded.place_path(),
+        Visibility::Public,
+    )?;
     Ok((loaded, places, post))
 }
 
@@ -59,11 +66,13 @@ fn build_activity_page(
     ctx: &RequestContext,
     loaded: &OrganisationWithPlace,
     places: &[Place],
+    guests: Vec<(String, String)>,
     f: FormState,
 ) -> Page<ActivityFormPage> {
     let w = ctx.locale();
     let id = loaded.noun.id;
     Page(ActivityFormPage {
+        guests,
         name: loaded.noun.name.clone(),
         action: format!("/organisations/{id}/activity"),
         back: format!("/organisations/{id}"),
@@ -78,7 +87,7 @@ fn build_activity_page(
 pub(super) async fn show_activity_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, places, _) = load_authorised_organisation(&ctx, &id).await?;
     let f = FormState::empty(&ctx.app).with_value("held", ctx.today.to_string()).with_value("at", loaded.place_code());
-    build_activity_page(&ctx, &loaded, &places, f).render_ok()
+    build_activity_page(&ctx, &loaded, &places, list_possible_guests(&ctx, &loaded.noun).await?, f).render_ok()
 }
 
 /// Finds a public matter by number, following a merge.
@@ -109,6 +118,9 @@ pub(super) async fn new(ctx: RequestContext, Path(id): Path<String>, mut f: Form
     if at.is_none() {
         f.add_error("at", w.t("field-choose"));
     }
+    let guests = list_possible_guests(&ctx, &loaded.noun).await?;
+    let details = parse_activity_details(&mut f, &guests, &w);
+    let files = web::save_documents(&ctx, &mut f, "files", law::ACTIVITY_FILES_MAX).await?;
     // A future activity needs no turnout.
     let asks = held.is_some_and(|held| held <= ctx.today) || !f.value("people").trim().is_empty();
     let came = if asks { parse_turnout(&mut f, &ctx) } else { None };
@@ -131,7 +143,11 @@ pub(super) async fn new(ctx: RequestContext, Path(id): Path<String>, mut f: Form
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let organisation = uow.get(id)?;
             let made = law::create_activity(uow.new_id(), &organisation, &form, uow.today, uow.now)?;
-            uow.insert(&made, AuditVerb::Create)?;
+            let mut details = details.clone();
+            for file in &files {
+                details.files.push(file.insert_row(uow.tx, FileKind::Scan, uow.now, uow.chance)?);
+            }
+            uow.insert(&Activity { details, ..made }, AuditVerb::Create)?;
             Ok(format!("/organisations/{id}"))
         })
         .await;
@@ -139,7 +155,7 @@ pub(super) async fn new(ctx: RequestContext, Path(id): Path<String>, mut f: Form
             return Ok(done);
         }
     }
-    build_activity_page(&ctx, &loaded, &places, f).render_unprocessable()
+    build_activity_page(&ctx, &loaded, &places, guests, f).render_unprocessable()
 }
 
 #[derive(Template)]
@@ -169,8 +185,11 @@ async fn load_authorised_activity(
             Ok((activity, loaded))
         })
         .await?;
-    let post =
-        ctx.authorise_with_owning_organisation(Some(loaded.noun.id), &loaded.place_path(), Visibility::Public)?;
+    let post = ctx.authorise_with_owning_organisation(
+        find_activity_keeper(ctx, &loaded.noun),
+        &loaded.place_path(),
+        Visibility::Public,
+    )?;
     Ok((activity, loaded, post))
 }
 

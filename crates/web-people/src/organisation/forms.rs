@@ -122,6 +122,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
     let kind = f.parse_enum::<OrganisationKind>("kind", &w);
     if let (Some((place, post)), Some(kind)) = (chosen, kind) {
         let (name, contact) = (f.value("name").to_owned(), f.value("contact").to_owned());
+        let document = f.value("document").to_owned();
         let (parent, branch) = (f.value("parent").to_owned(), f.has_value("branch", "1"));
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let parent = load_parent_organisation(uow.tx, &parent)?;
@@ -134,7 +135,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
                 contact: &contact,
             };
             let id = uow.new_id();
-            let made = law::create_organisation(id, &form, uow.today)?;
+            let made = law::create_organisation(id, &form, uow.today)?.with_document(&document).refuse()?;
             uow.insert(&made, AuditVerb::Create)?;
             Ok(format!("/organisations/{id}"))
         })
@@ -183,6 +184,7 @@ fn default_edit_form(ctx: &RequestContext, loaded: &OrganisationWithPlace) -> Fo
     let one = &loaded.noun;
     FormState::empty(&ctx.app)
         .with_value("name", one.name.as_str())
+        .with_value("document", one.document.clone().unwrap_or_default())
         .with_value("contact", one.contact.clone().unwrap_or_default())
 }
 
@@ -205,10 +207,12 @@ pub(super) async fn update_organisation(
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_entity(&ctx, parse_organisation_id(&id)?, load_organisation).await?;
     let id = loaded.noun.id;
+    // Older clients do not send the document.
+    let document = f.all_values("document").next().or(loaded.noun.document.as_deref()).unwrap_or_default().to_owned();
     let (name, contact) = (f.value("name").to_owned(), f.value("contact").to_owned());
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         let old = uow.get(id)?;
-        let new = old.update_name_and_contact(&name, &contact)?;
+        let new = old.update_name_and_contact(&name, &contact)?.with_document(&document).refuse()?;
         uow.update(&new, AuditVerb::Change)?;
         Ok(format!("/organisations/{id}"))
     })

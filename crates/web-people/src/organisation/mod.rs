@@ -4,6 +4,9 @@
 mod activities;
 mod coverage;
 mod forms;
+mod import;
+mod invitation;
+mod own_affairs;
 mod pages;
 mod register;
 pub mod work;
@@ -35,7 +38,7 @@ pub fn routes() -> Vec<Route> {
             MenuEntry::Organisations,
             activities::show_activity_form,
         ),
-        Route::post("/organisations/{id}/activity", Action::KeepOrganisation, activities::new),
+        Route::post("/organisations/{id}/activity", Action::KeepOrganisation, activities::new).with_file_uploads(),
         Route::get(
             "/activities/{id}",
             Action::KeepOrganisation,
@@ -61,5 +64,20 @@ pub fn routes() -> Vec<Route> {
             coverage::show_need_assessment_form,
         ),
         Route::post("/coverage/judge", Action::KeepOrganisation, coverage::record_association_need_assessment),
+        Route::get("/activities/{id}/details", Action::ReadPublic, MenuEntry::Organisations, invitation::show_activity),
+        Route::get(
+            "/activities/{id}/files/{file}",
+            Action::KeepOrganisation,
+            MenuEntry::Organisations,
+            invitation::download_file,
+        ),
+        Route::get(
+            "/organisations/import",
+            Action::KeepOrganisation,
+            MenuEntry::Organisations,
+            import::show_import_form,
+        ),
+        Route::post("/organisations/import", Action::KeepOrganisation, import::import_organisations)
+            .with_file_uploads(),
     ]
 }

@@ -1,6 +1,7 @@
 //! The public page of an organisation, with its branches and activities.
 
 use super::register::build_organisation_list_item;
+use crate::organisation::own_affairs::{AffairSections, load_own_affairs};
 use app::list_limits::truncate_to_page;
 use app::{Error, Locale, Result, cells};
 use askama::Template;
@@ -15,6 +16,7 @@ use civic::time::Day;
 use store::Tx;
 use store::people::{activity, organisation, practice_base};
 use store::programme::work_plan;
+use web::parts::matrix_permissions::find_activity_keeper;
 use web::parts::place::EntityWithPlace;
 use web::{ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, query_row_limit};
 
@@ -43,6 +45,7 @@ struct ActivityView {
     matter: Option<(String, String)>,
     struck: Option<String>,
     keep: Option<String>,
+    id: ActivityId,
 }
 
 fn build_activity_view(line: &activity::ListedActivity, w: &Locale, today: Day, keeps: bool) -> ActivityView {
@@ -52,6 +55,7 @@ fn build_activity_view(line: &activity::ListedActivity, w: &Locale, today: Day, 
         .map(|people| w.t2("activity-came", "people", people, "organisations", one.organisations.unwrap_or(1)));
     let open = w.enum_label(one.open_to);
     ActivityView {
+        id: one.id,
         day: one.held,
         when: w.format_day(&one.held, &today),
         kind: w.enum_label(one.kind),
@@ -88,6 +92,7 @@ struct OrganisationPage {
     register: String,
     keep: Option<String>,
     activity: Option<String>,
+    affairs: AffairSections,
 }
 
 pub(super) async fn show_organisation(
@@ -143,7 +148,7 @@ pub(super) async fn show_organisation(
     }
     let one = &loaded.noun;
     let keeps = ctx.is_allowed(Action::KeepOrganisation, &path);
-    let reports = keeps || ctx.is_acting_for_organisation(id);
+    let reports = keeps || find_activity_keeper(&ctx, one).is_some();
     let before = ResponsibilityId::parse(asked.value("before"));
     let (answers_for, more_lines) = crate::responsibility::list_organisation_responsibilities(&ctx, id, before).await?;
     let more = truncate_to_page(&mut activities, ACTIVITIES_PER_PAGE);
@@ -176,7 +181,9 @@ pub(super) async fn show_organisation(
     if let Some(contact) = &one.contact {
         facts.push((w.t("organisation-contact"), contact.clone()));
     }
+    facts.extend(one.document.clone().map(|document| (w.t("organisation-document"), document)));
     let page = OrganisationPage {
+        affairs: load_own_affairs(&ctx, one).await?,
         name: one.name.clone(),
         meta: w.t("organisation-lead"),
         facts,

@@ -120,7 +120,8 @@ struct OrganisationTaskListPage {
     answers_for: Vec<ListItemLinkView>,
     more: Option<String>,
     contact: String,
-    activity: Option<String>,
+    /// What the organisation can begin: a link and the key of its text.
+    actions: Vec<(String, &'static str)>,
 }
 
 pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Result<Response> {
@@ -133,6 +134,15 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
     let (mut lines, dangers) = read.await?;
     let goes_on = truncate_to_page(&mut lines, TASKS_PER_PAGE);
     let (answers_for, more) = responsibility::list_organisation_responsibilities(&ctx, id, None).await?;
+    let mut actions =
+        vec![(format!("/organisations/{id}/activity"), "activity-new"), ("/offers/new".to_owned(), "offer-new")];
+    if loaded.noun.organises_residents_at(&loaded.place_path()) {
+        actions.extend(
+            [("/talks/call", "talk-call"), ("/announcements/new", "announcement-new"), ("/need", "organisation-raise")]
+                .map(|(href, key)| (href.to_owned(), key)),
+        );
+    }
+    actions.retain(|(href, _)| ctx.is_link_target_active(href));
     let page = OrganisationTaskListPage {
         dangers: web::parts::danger::list::render_danger_rows(&ctx, &[], None, TASKS_PER_PAGE).await?,
         saved: asked.has_value("saved", "1"),
@@ -148,7 +158,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
         answers_for,
         more,
         contact: loaded.noun.contact.clone().unwrap_or_else(|| ctx.locale().t("office-phone-none")),
-        activity: Some(format!("/organisations/{id}/activity")).filter(|href| ctx.is_link_target_active(href)),
+        actions,
         v: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()

@@ -8,12 +8,12 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{OrganisationId, PlaceId};
 use civic::people::practice_base::{self as law, PracticeBaseForm, PracticeBaseState, PracticeBaseTheme};
+use civic::people::standing::{StaffRole, Visibility};
 use civic::programme::evidence::EvidenceLink;
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use store::people::organisation;
 use web::parts::evidence_link;
-use web::parts::place::load_authorised_entity;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Maximum number of organisations offered per query.
@@ -187,13 +187,13 @@ fn default_state_change_form(ctx: &RequestContext) -> FormState {
 
 /// Shows the forms for editing a practice base and for changing its state.
 pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = load_authorised_entity(&ctx, parse_base_id(&id)?, load_base).await?;
+    let (loaded, _) = load_base_for_keeper(&ctx, &id).await?;
     let (f, g) = (default_edit_form(&ctx, &loaded).await?, default_state_change_form(&ctx));
     build_manage_page(&ctx, &loaded, f, g).await?.render_ok()
 }
 
 pub(super) async fn update_base(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_base_id(&id)?, load_base).await?;
+    let (loaded, post) = load_base_for_keeper(&ctx, &id).await?;
     if let Some(form) = parse_base_form(&ctx, &mut f).await? {
         let id = loaded.noun.id;
         let written = idempotent_write(&ctx, post, &f, move |uow| {
@@ -216,7 +216,7 @@ pub(super) async fn change_practice_base_state(
     Path(id): Path<String>,
     mut g: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_base_id(&id)?, load_base).await?;
+    let (loaded, post) = load_base_for_keeper(&ctx, &id).await?;
     let w = ctx.locale();
     let to = g.parse_enum::<PracticeBaseState>("state", &w);
     let since = g.parse_day("since", &w);
@@ -234,4 +234,13 @@ pub(super) async fn change_practice_base_state(
     }
     let f = default_edit_form(&ctx, &loaded).await?;
     build_manage_page(&ctx, &loaded, f, g).await?.render_unprocessable()
+}
+
+/// Admits the host beside the staff of the place.
+async fn load_base_for_keeper(ctx: &RequestContext, id: &str) -> Result<(PracticeBaseWithPlace, Option<StaffRole>)> {
+    let id = parse_base_id(id)?;
+    let loaded = ctx.read_transaction(move |tx| load_base(tx, id)).await?;
+    let post =
+        ctx.authorise_with_owning_organisation(Some(loaded.noun.host), &loaded.place_path(), Visibility::Public)?;
+    Ok((loaded, post))
 }

@@ -144,7 +144,8 @@ pub(super) async fn show_base(ctx: RequestContext, Path(id): Path<String>) -> Re
         served,
         met,
         all: format!("/bases?at={at}"),
-        keep: ctx.is_allowed(Action::KeepOrganisation, &path).then(|| format!("/bases/{id}/keep")),
+        keep: (ctx.is_allowed(Action::KeepOrganisation, &path) || ctx.is_acting_for_organisation(loaded.noun.host))
+            .then(|| format!("/bases/{id}/keep")),
         v: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()

@@ -6,6 +6,7 @@ pub(super) fn subject_url(kind: ResponsibilitySubjectKind, key: &str) -> String 
     match kind {
         ResponsibilitySubjectKind::Matter => format!("/m/{key}"),
         ResponsibilitySubjectKind::Project => format!("/projects/{key}"),
+        ResponsibilitySubjectKind::Programme => format!("/programmes/{key}"),
         ResponsibilitySubjectKind::Facility => format!("/f/{key}"),
     }
 }

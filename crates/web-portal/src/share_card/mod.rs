@@ -6,7 +6,6 @@ mod inject;
 mod invitation;
 mod subject;
 
-use crate::lifecycle::picture::{PhotoPair, load_photo_pairs};
 use crate::week;
 use app::agenda::describe_pending_task;
 use app::blocking::run_blocking;
@@ -23,6 +22,7 @@ use pdf::document::Fonts;
 use store::decide::promise;
 use store::lifecycle::matter;
 use store::people::place;
+use web::parts::photo_pair::{PhotoPair, load_photo_pairs};
 use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 pub use inject::wrap_routes_with_share_markup;

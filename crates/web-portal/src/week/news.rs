@@ -1,12 +1,12 @@
 //! This module loads a place's weekly news and its newest before/after pictures for a request.
 
-use crate::lifecycle::picture::{PhotoPair, load_photo_pairs};
 use app::week::news::WeeklyNews;
 use app::{Error, Result};
 use civic::people::place::PlaceCode;
 use civic::people::standing::Visibility;
 use store::people::place;
 use web::RequestContext;
+use web::parts::photo_pair::{PhotoPair, load_photo_pairs};
 
 /// Loads the weekly news of the place with `code`, and its newest before/after pictures.
 pub(crate) async fn load_weekly_news(ctx: &RequestContext, code: &str) -> Result<(WeeklyNews, Option<PhotoPair>)> {

@@ -9,7 +9,7 @@ use axum::response::Response;
 use civic::id::CaseId;
 use civic::lifecycle::matter::Category;
 use civic::people::place::{PlaceCode, format_full_place_name};
-use civic::people::standing::{Action, Visibility};
+use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::share::case::{self as law, CaseStudy, CaseStudyForm, CaseStudyState};
 use civic::stage::StageCondition;
@@ -19,6 +19,7 @@ use store::lifecycle::matter::{self, PlaceListScope};
 use store::people::place;
 use store::share::case;
 use web::parts::matter::load_authorised_matter;
+use web::parts::photo_pair::load_photo_pairs;
 use web::{
     ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, idempotent_write,
     query_row_limit,
@@ -36,6 +37,7 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/m/{number}/case/publish", Action::WriteCase, publish_case_study),
         Route::get("/cases", Action::ReadPublic, MenuEntry::Cases, list_case_studies),
         Route::get("/cases/{id}", Action::ReadPublic, MenuEntry::Cases, show_case_study),
+        Route::get("/cases/{id}/copy", Action::KeepFacility, MenuEntry::Cases, super::case_copy::show_copy_choices),
     ]
 }
 
@@ -60,9 +62,10 @@ async fn build_form_page(
     let id = about.matter.id;
     let editions = ctx.read_transaction(move |tx| Ok(case::list_by_matter(tx, id)?)).await?;
     let last = editions.last();
-    let f = f.unwrap_or_else(|| match last.map(|case| &case.story) {
-        None => FormState::empty(&ctx.app).with_value("title", about.title()),
-        Some(story) => FormState::empty(&ctx.app)
+    let f = match (f, last.map(|case| &case.story)) {
+        (Some(f), _) => f,
+        (None, None) => super::case_draft::prefill_from_records(ctx, about).await?,
+        (None, Some(story)) => FormState::empty(&ctx.app)
             .with_value("title", &story.title)
             .with_value("problem", &story.problem)
             .with_value("process", &story.process)
@@ -70,13 +73,13 @@ async fn build_form_page(
             .with_value("result", &story.result)
             .with_value("failed", &story.failed)
             .with_value("contact", &story.contact),
-    });
+    };
     Ok(Page(CaseStudyFormPage {
         number: about.number(),
         title: about.title(),
         corrects: last.is_some_and(CaseStudy::is_public),
         publish: last
-            .filter(|case| case.state == CaseStudyState::Draft)
+            .filter(|case| case.state == CaseStudyState::Draft && ctx.acting_organisation().is_none())
             .map(|_| format!("/m/{}/case/publish", about.number())),
         f,
         v: PageLayout::for_place(ctx, &about.line),
@@ -120,6 +123,9 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
                         let edited = last.edit(story.clone()).refuse()?;
                         uow.update(&edited, AuditVerb::Change)?;
                         Ok(to.clone())
+                    }
+                    Some(_) if post == Some(StaffRole::Organisation) => {
+                        Err(Error::invalid("case-committee-corrects", None))
                     }
                     Some(last) => {
                         let with = (fresh, uow.now, uow.today);
@@ -170,6 +176,9 @@ struct CaseStudyPage {
     parts: Vec<(String, String)>,
     editions: Vec<(String, String)>,
     correct: Option<String>,
+    copy: Option<String>,
+    /// The matter's photos before and after, with their captions.
+    pictures: String,
 }
 
 async fn show_case_study(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -200,7 +209,13 @@ async fn show_case_study(ctx: RequestContext, Path(id): Path<String>) -> Result<
         (w.t("case-contact"), story.contact.clone()),
     ];
     let others = editions.iter().filter(|other| other.is_public() && other.id != one.id);
+    let keeps_facilities =
+        ctx.principal().standings.iter().any(|post| ctx.is_allowed(Action::KeepFacility, &[post.place]));
+    let shown = [about.matter.clone()];
+    let pairs = ctx.read_transaction(move |tx| load_photo_pairs(tx, &shown)).await?;
     let page = CaseStudyPage {
+        copy: keeps_facilities.then(|| format!("/cases/{id}/copy")),
+        pictures: pairs.first().map(|pair| pair.render_html(&w, today)).transpose()?.unwrap_or_default(),
         number: about.number(),
         place: format_full_place_name(&about.line),
         title: story.title.clone(),

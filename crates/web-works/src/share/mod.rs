@@ -2,6 +2,8 @@
 
 mod benefit;
 mod case;
+mod case_copy;
+mod case_draft;
 mod honour;
 
 use web::Route;

@@ -104,6 +104,7 @@ impl MenuEntry {
                 ("/p/{code}/loud", "loud-today", Action::ReadPublic),
                 ("/p/{code}/week/card", "week-share", Action::ReadPublic),
             ],
+            Self::Organisations => &[("/organisations/import", "organisation-import", Action::KeepOrganisation)],
             Self::Record => &[("/open", "nav-open", Action::ReadPublic)],
             Self::Contacts => &[
                 ("/duty-phones", "noun-duty_phone", Action::StepIn),

@@ -96,14 +96,14 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         routes: "/programmes/new /programmes/{id}/join /programmes/{id}/close /programmes/{id}/task /tasks/{id}/drop",
         pages: "programme/programme/",
         public: "name brand goals plan text outcome goal document funding reason",
-        private: "evidence",
+        private: "evidence number",
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
         routes: "/organisations/new /organisations/{id}/change /organisations/{id}/activity /activities/{id}/strike
             /coverage/judge /mine/contact",
         pages: "people/organisation/",
-        public: "name contact purpose reason",
+        public: "name contact document purpose venue reason",
         private: "matter",
         ..EMPTY_MODERATION_SPEC
     },
@@ -138,7 +138,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
-        routes: "/overlays/clocks /overlays/levy /overlays/spending /overlays/award /overlays/thresholds",
+        routes: "/overlays/clocks /overlays/levy /overlays/spending /overlays/award /overlays/thresholds /overlays/coverage",
         pages: "record/overlay/",
         public: "scheme source",
         ..EMPTY_MODERATION_SPEC
@@ -196,7 +196,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         routes: "/talks/new /talks/call /talks/{id}/call /talks/{id}/off /talks/{id}/end /talks/{id}/point
             /talks/{id}/point/{point} /talks/{id}/point/{point}/correct",
         pages: "decide/talk/",
-        public: "venue yard subject point point_# taken_by taken_by_# reason",
+        public: "venue yard subject form_name own_form point point_# taken_by taken_by_# reason",
         signed: "kept_by",
         ..EMPTY_MODERATION_SPEC
     },
@@ -225,7 +225,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
-        routes: "/promises/{id}/done /promises/{id}/later /promises/{id}/give-up",
+        routes: "/promises/{id}/done /promises/{id}/later /promises/{id}/give-up /promises/{id}/hand-back",
         pages: "decide/promise/",
         public: "note why reason",
         ..EMPTY_MODERATION_SPEC
@@ -375,6 +375,12 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     },
     FormModerationSpec { routes: "/m/{number}/case/publish", stored: ExtraModeratedTextSource::Draft(EntityKind::Case), ..EMPTY_MODERATION_SPEC },
     FormModerationSpec { routes: "/m/{number}/honour", pages: "share/honour-form", public: "words", signed: "name", ..EMPTY_MODERATION_SPEC },
+    FormModerationSpec {
+        routes: "/organisations/import /programmes/{id}/tasks/import",
+        public: "rows",
+        private: "table table_note",
+        ..EMPTY_MODERATION_SPEC
+    },
     FormModerationSpec { routes: "/operator/retirements", pages: "retirement/keep", public: "reason alternative", ..EMPTY_MODERATION_SPEC },
 ];
 
@@ -409,6 +415,7 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /danger /duty-phones /referrals/{id}/danger
     /meetings/{id}/kit /talks/kit /kit/{kit}/jottings /kit/{kit}/files/{sha256} /meetings/{id}/lost /meetings/{id}/lifebelt
     /m/{number}/chat-list /meetings/{id}/chat-list /meetings/{id}/motion/{motion}/chat-list /projects/{id}/chat-list
+    /programmes/{id}/matters
     /mine/relatives /m/{number}/follow /standings/import
     /mine/honours/allow /mine/quiet /messages /stop /follow-ups /s/{code}/mended /s/{code}/ask-me /operator/retirements/call-off
     /mine/texts/answer /mine/texts/drop /need /need/help /needs/alike /needs/answers /needs/{id}/arrived

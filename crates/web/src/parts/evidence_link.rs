@@ -3,7 +3,7 @@
 use crate::{FormState, RequestContext};
 use app::{Locale, Result};
 use civic::decide::meeting::MeetingState;
-use civic::id::{MeetingId, PostingId};
+use civic::id::{ActivityId, BaseId, CaseId, MeetingId, PostingId};
 use civic::lifecycle::code::PublicNumber;
 use civic::programme::evidence::EvidenceLink;
 use civic::time::Day;
@@ -20,6 +20,8 @@ enum ParsedLink {
     Matter(PublicNumber),
     Meeting(MeetingId),
     Posting(PostingId),
+    /// An activity, a base or a case.
+    Other(EvidenceLink),
 }
 
 /// Parses one line: a public number, or a URL that ends like `/meetings/..`, `/postings/..` or `/m/..`.
@@ -28,12 +30,15 @@ fn parse_link(line: &str) -> Option<ParsedLink> {
         return Some(ParsedLink::Matter(number));
     }
     let path = line.split(['?', '#']).next().unwrap_or_default();
-    let mut parts = path.trim_end_matches('/').rsplit('/');
+    let mut parts = path.trim_end_matches('/').trim_end_matches("/details").rsplit('/');
     let (last, kind) = (parts.next()?, parts.next()?);
     match kind {
         "m" => PublicNumber::parse(last).ok().map(ParsedLink::Matter),
         "meetings" | "talks" => MeetingId::parse(last).map(ParsedLink::Meeting),
         "postings" => PostingId::parse(last).map(ParsedLink::Posting),
+        "activities" => ActivityId::parse(last).map(EvidenceLink::Activity).map(ParsedLink::Other),
+        "bases" => BaseId::parse(last).map(EvidenceLink::Base).map(ParsedLink::Other),
+        "cases" => CaseId::parse(last).map(EvidenceLink::Case).map(ParsedLink::Other),
         _ => None,
     }
 }
@@ -49,6 +54,7 @@ fn find_public_target(tx: &mut Tx<'_>, named: &ParsedLink) -> store::Result<Opti
             Ok(one) if one.state == MeetingState::Draft => return Ok(None),
             other => other.map(|one| EvidenceLink::Meeting(one.id)),
         },
+        ParsedLink::Other(link) => return Ok(evidence::resolve_links(tx, &[*link])?.pop().map(|found| found.to)),
         ParsedLink::Posting(id) => tx.get(*id).map(|one| EvidenceLink::Posting(one.id)),
     };
     match result {
@@ -58,15 +64,20 @@ fn find_public_target(tx: &mut Tx<'_>, named: &ParsedLink) -> store::Result<Opti
     }
 }
 
-/// Parses a field with one link per line. A line without a public target becomes a field error.
+/// Parses a field with one link per line, and the boxes `ticked_links`. A line without a public target becomes a field error.
 pub async fn parse_links_field(
     ctx: &RequestContext,
     f: &mut FormState,
     field: &str,
 ) -> Result<Option<Vec<EvidenceLink>>> {
     let w = ctx.locale();
-    let lines: Vec<String> =
-        f.value(field).lines().map(|line| line.trim().to_owned()).filter(|line| !line.is_empty()).collect();
+    let lines: Vec<String> = f
+        .value(field)
+        .lines()
+        .chain(f.all_values("ticked_links"))
+        .map(|line| line.trim().to_owned())
+        .filter(|line| !line.is_empty())
+        .collect();
     if lines.len() > LINKS_PER_FIELD_MAX {
         f.add_error(field, w.t1("link-too-many", "max", i64::try_from(LINKS_PER_FIELD_MAX).unwrap_or(i64::MAX)));
         return Ok(None);
@@ -137,6 +148,11 @@ fn build_link_view(one: &ResolvedEvidence, w: &Locale, today: Day) -> EvidenceLi
         (EvidenceLink::Meeting(id), _) => {
             (format!("/meetings/{id}"), w.join_list(&[&w.t("link-meeting"), &when]), true)
         }
+        (EvidenceLink::Activity(id), _) => {
+            (format!("/activities/{id}/details"), w.join_list(&[&w.t("noun-activity"), &when]), false)
+        }
+        (EvidenceLink::Base(id), _) => (format!("/bases/{id}"), w.join_list(&[&w.t("bases-title"), &when]), false),
+        (EvidenceLink::Case(id), _) => (format!("/cases/{id}"), w.join_list(&[&w.t("noun-case"), &when]), false),
         (EvidenceLink::Posting(id), _) => {
             (format!("/postings/{id}"), w.join_list(&[&w.t("link-posting"), &when]), false)
         }

@@ -5,7 +5,8 @@ use crate::RequestContext;
 use app::Result;
 use civic::decide::promise::Promise;
 use civic::decide::promise::source::PromiseSource;
-use civic::id::PlaceId;
+use civic::id::{OrganisationId, PlaceId};
+use civic::people::organisation::Organisation;
 use civic::people::responsibility::ResponsibilityRole;
 use civic::people::standing::{StaffRole, Visibility};
 use store::people::responsibility;
@@ -16,12 +17,25 @@ pub const MAINTENANCE_RESPONSIBILITY_ROLES: &[ResponsibilityRole] = &[Responsibi
 /// The responsibility roles that may write in a works diary.
 pub const DIARY_WRITER_ROLES: &[ResponsibilityRole] =
     &[ResponsibilityRole::Lead, ResponsibilityRole::Do, ResponsibilityRole::Check];
+pub const LEAD_ROLES: &[ResponsibilityRole] = &[ResponsibilityRole::Lead];
+pub const ADVISER_ROLES: &[ResponsibilityRole] = &[ResponsibilityRole::Advise];
 /// The role of a monitoring group.
 pub const MONITOR_ROLES: &[ResponsibilityRole] = &[ResponsibilityRole::Check];
 
 /// The routes that an organisation may use, each with the responsibility roles that grant access. None of these routes
 /// shows resident data.
 pub const ROLES_BY_ROUTE: &[(&str, &[ResponsibilityRole])] = &[
+    ("/m/{number}/prepare", LEAD_ROLES),
+    ("/m/{number}/topic", LEAD_ROLES),
+    ("/m/{number}/option", LEAD_ROLES),
+    ("/m/{number}/case", LEAD_ROLES),
+    ("/m/{number}/conversation", LEAD_ROLES),
+    ("/programmes/{id}/task", LEAD_ROLES),
+    ("/programmes/{id}/tasks/import", LEAD_ROLES),
+    ("/programmes/{id}/matters", LEAD_ROLES),
+    ("/tasks/{id}", LEAD_ROLES),
+    ("/tasks/{id}/show", LEAD_ROLES),
+    ("/tasks/{id}/drop", LEAD_ROLES),
     ("/projects/{id}/works/new", DIARY_WRITER_ROLES),
     ("/defects/{id}/mended", MAINTENANCE_RESPONSIBILITY_ROLES),
     ("/f/{number}/edit", MAINTENANCE_RESPONSIBILITY_ROLES),
@@ -62,13 +76,11 @@ pub async fn has_responsibility_role(
     roles: &[ResponsibilityRole],
 ) -> Result<bool> {
     let Some(own) = ctx.acting_organisation().map(|own| own.id) else { return Ok(false) };
-    let matrix = ctx.read_transaction(move |tx| Ok(responsibility::list_by_subject(tx, subject)?)).await?;
-    Ok(matrix
-        .iter()
-        .any(|one| one.organisation == Some(own) && roles.contains(&one.role) && one.is_valid_on(ctx.today)))
+    let (roles, today) = (roles.to_vec(), ctx.today);
+    ctx.read_transaction(move |tx| Ok(responsibility::holds_role(tx, own, subject, &roles, today)?)).await
 }
 
-/// Like `RequestContext::authorise` for a project or facility, but also admits an organisation with a role listed in
+/// Like `RequestContext::authorise` for the subject of a matrix, but also admits an organisation with a role listed in
 /// `ROLES_BY_ROUTE`.
 pub async fn authorise_by_responsibility_role(
     ctx: &RequestContext,
@@ -91,10 +103,24 @@ pub async fn authorise_by_responsibility_role(
 pub async fn can_report_promise_progress(ctx: &RequestContext, promise: &Promise) -> Result<bool> {
     match (promise.source, promise.matter) {
         _ if ctx.acting_organisation().is_none() => Ok(false),
+        _ if promise.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id)) => Ok(true),
+        _ if promise.post == StaffRole::Organisation => Ok(false),
         (PromiseSource::Task(id), _) => {
             Ok(ctx.is_acting_for_organisation(ctx.read_transaction(move |tx| Ok(tx.get(id)?.owner)).await?))
         }
         (_, Some(matter)) => has_responsibility_role(ctx, matter.uuid(), &[ResponsibilityRole::Lead]).await,
         (_, None) => Ok(false),
     }
+}
+
+/// The user's association or council, if it is at work and `path` lies within its place.
+pub fn find_organiser<'c>(ctx: &'c RequestContext, path: &[PlaceId]) -> Option<&'c Organisation> {
+    ctx.acting_organisation().filter(|own| own.organises_residents_at(path))
+}
+
+/// The user's organisation, if it may enter the activities of `host`: its own, or those of its branch.
+pub fn find_activity_keeper(ctx: &RequestContext, host: &Organisation) -> Option<OrganisationId> {
+    ctx.acting_organisation()
+        .map(|own| own.id)
+        .filter(|own| *own == host.id || (host.branch && host.parent == Some(*own)))
 }

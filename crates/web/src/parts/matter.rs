@@ -1,6 +1,7 @@
 //! This module loads a matter or its timeline for a request, and parses the date fields of forms.
 
 use crate::RequestContext;
+use crate::parts::matrix_permissions::authorise_by_responsibility_role;
 use app::decide::meeting::timeline::TimelineFormatContext;
 use app::evaluate::MatterWithPlace;
 use app::lifecycle::matter::timeline::{MatterTimeline, build_timeline, load_matter_page_data};
@@ -24,7 +25,13 @@ pub async fn load_authorised_matter(
         Ok::<_, Error>(MatterWithPlace { matter, line })
     };
     let about = ctx.read_transaction(read).await?;
-    let post = ctx.authorise(&about.place_and_ancestor_ids(), Visibility::Public)?;
+    let post = authorise_by_responsibility_role(
+        ctx,
+        about.matter.id.uuid(),
+        &about.place_and_ancestor_ids(),
+        Visibility::Public,
+    )
+    .await?;
     Ok((about, post))
 }
 

@@ -1,3 +1,50 @@
-//! This module defines the path of an organisation's work list.
+//! What several pages need about organisations: the path of their work list, and form fields that name them.
+
+use crate::{FormState, RequestContext};
+use app::{Lang, Locale, Result};
+use civic::id::OrganisationId;
+use store::people::responsibility;
 
 pub const WORK_LIST_PATH: &str = "/work/organisation";
+
+/// The routes whose page can have a "who does it" field (`field::body`).
+const BODY_FIELD_ROUTES: &str = "/m/{number}/resolve /meetings/{id}/resolve /talks/new /talks/{id} /talks/{id}/note /talks/{id}/point
+    /talks/{id}/point/{point} /talks/{id}/point/{point}/correct /talks/{id}/doorstep /m/{number}/project /projects/{id}/edit
+    /m/{number}/rectify /m/{number}/facility /p/{code}/facility /f/{number}/edit /f/{number}/work-order /f/{number}/inspection-plan
+    /m/{number}/findings /m/{number}/findings/{id}";
+
+/// Loads the names that a "who does it" field suggests: the register around the user's post, or the user's own organisation.
+pub(crate) async fn load_register_names(ctx: &RequestContext) -> Result<Option<Vec<String>>> {
+    let Some(signed) = &ctx.signed else { return Ok(None) };
+    if !BODY_FIELD_ROUTES.split_whitespace().any(|route| route == ctx.route) {
+        return Ok(None);
+    }
+    let Some(at) = signed.standings.first().map(|post| post.place) else {
+        return Ok(Some(signed.organisation.iter().map(|own| own.name.clone()).collect()));
+    };
+    let register = ctx.read_transaction(move |tx| Ok(responsibility::list_register_at(tx, at)?)).await?;
+    Ok(Some(
+        [ctx.app.locale(Lang::Zh).t("work-who-committee")]
+            .into_iter()
+            .chain(register.into_iter().map(|one| one.name))
+            .collect(),
+    ))
+}
+
+/// Parses tick boxes of organisations. A value that comes twice or is not among `options` is an error.
+pub fn parse_ticked_organisations(
+    f: &mut FormState,
+    name: &str,
+    options: &[(String, String)],
+    w: &Locale,
+) -> Vec<OrganisationId> {
+    let ticked: Vec<_> = options
+        .iter()
+        .filter(|(id, _)| f.has_value(name, id))
+        .filter_map(|(id, _)| OrganisationId::parse(id))
+        .collect();
+    if ticked.len() != f.all_values(name).count() {
+        f.add_error(name, w.t("organisation-not-offered"));
+    }
+    ticked
+}

@@ -483,8 +483,8 @@ fn a_point_that_a_phone_marked_as_a_need_reaches_the_committee() {
         let id = civic::id::MeetingId::parse(talk.rsplit('/').next().unwrap()).unwrap();
         let points = town.read(move |tx| store::decide::point::list_by_meeting(tx, id));
         let slip = format!("/talks/{id}/point/{}/slip", points.iter().find(|one| one.need.is_some()).unwrap().id);
-        keeper.get(&slip).is(303).follow().says("查询号");
-        town.visitor().get(&slip).ok().hides("查询号");
+        keeper.get(&slip).is(303).follow().says("谁拿着这张条");
+        town.visitor().get(&slip).ok().hides("谁拿着这张条");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -61,6 +61,11 @@ pub fn add_discussion_point(
     let bare = law::create_discussion_point(&meeting, uow.new_id(), matter, said.text, at).refuse()?;
     let mut one = DiscussionPoint { motion: said.motion, voice: said.voice, photo: said.photo, ..bare };
     if let Some(by) = said.taken_by {
+        if let Some(host) = meeting.organisation
+            && !uow.get(host)?.is_called(&by)
+        {
+            return Err(Error::invalid("talk-promises-for-itself", Some("taken_by")));
+        }
         one = law::assign_point_to_owner(&one, &meeting, by, said.due_on).refuse()?;
     }
     if said.withhold_text {

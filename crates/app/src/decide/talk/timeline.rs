@@ -70,7 +70,7 @@ pub fn build_informal_meeting_events(
                 (false, true) => "talk-unrecorded",
                 (false, false) => "talk-called",
             };
-            let say = w.t1(key, "form", w.enum_label(form));
+            let say = w.t1(key, "form", meeting.form_name.clone().unwrap_or_else(|| w.enum_label(form)));
             TimelineEvent {
                 id: format!("talk-{}", meeting.id),
                 day,
@@ -83,4 +83,9 @@ pub fn build_informal_meeting_events(
             }
         })
         .collect()
+}
+
+/// The village's own name for the talk's form, or else the common one.
+pub fn format_talk_form(talk: &Meeting, w: &Locale) -> String {
+    talk.form_name.clone().or(talk.sort.informal_format().map(|form| w.enum_label(form))).unwrap_or_default()
 }

@@ -76,3 +76,7 @@ refusal-promise-private = This need is private, and promises are public. Write t
 refusal-promise-not-adopted = Leave the day empty if nothing will be done
 refusal-promise-task = Only the office that set a task can drop it
 promise-verdict-by-slip = If you raised this with an earlier number or card, give your verdict with your slip.
+promise-hand-back = We did not promise this: hand it back
+promise-hand-back-why = Why (public)
+promise-hand-back-send = Hand back
+promise-handed-back = Handed back by { $name }: { $reason }

@@ -73,3 +73,7 @@ refusal-promise-private = 这件事不公开，不能列进答应过的事。日
 refusal-promise-not-adopted = 不办的事，不用写日子
 refusal-promise-task = 任务要由定任务的单位来停
 promise-verdict-by-slip = 提这件事的人换了手机号或登录卡，要凭查询号来说好没好。
+promise-hand-back = 这不是我们答应的，退回去
+promise-hand-back-why = 为什么退回（会公开）
+promise-hand-back-send = 退回
+promise-handed-back = { $name }退回：{ $reason }

@@ -5,7 +5,7 @@
 
 pub mod source;
 
-use crate::id::{FileId, MatterId, PlaceId, PromiseId, ResidentId};
+use crate::id::{FileId, MatterId, OrganisationId, PlaceId, PromiseId, ResidentId};
 use crate::intake::need::{Need, SubmissionChannel};
 use crate::people::standing::StaffRole;
 use crate::public::{Public, SearchListing};
@@ -85,6 +85,8 @@ pub struct Promise {
     pub ended: Option<Day>,
     /// The most recent day on which a resident disputed that the promise was done.
     pub disputed: Option<Day>,
+    /// The organisation of the register that made the promise or was given it.
+    pub organisation: Option<OrganisationId>,
     pub version: i64,
 }
 
@@ -202,7 +204,10 @@ impl Promise {
     /// Whether this staff role may report on the promise. A facilitator runs informal meetings, and so may report on
     /// promises made there.
     pub fn can_be_reported_on_by(&self, post: StaffRole) -> bool {
-        post == self.post || (post == StaffRole::Facilitator && matches!(self.source, PromiseSource::Point(_)))
+        post == self.post
+            || (post == StaffRole::Facilitator
+                && self.post == StaffRole::Committee
+                && matches!(self.source, PromiseSource::Point(_)))
     }
 
     /// Whether the promise can be reported done. A promise from a resolution can even after staff gave it up, because
@@ -256,6 +261,17 @@ impl Promise {
         Ok(self.end_with_state(PromiseState::GivenUp, Some(reason), today))
     }
 
+    /// Whether somebody else made the promise in the organisation's name.
+    pub fn was_given_to(&self, organisation: OrganisationId) -> bool {
+        self.organisation == Some(organisation) && self.post != StaffRole::Organisation
+    }
+
+    /// Returns the promise to the post that gave it away. Its day stays.
+    pub fn hand_back(&self, note: String) -> Result<Self, PromiseRefusal> {
+        self.check_open()?;
+        Ok(Self { organisation: None, who: None, expected: None, note: Some(note), ..self.clone() })
+    }
+
     /// Records a resident's verdict. Several residents can have raised one matter, and a confirmation by one does not
     /// stop the others from disputing.
     pub fn record_verdict(&self, verdict: ResidentVerdictOnPromise, today: Day) -> Result<Self, PromiseRefusal> {
@@ -282,9 +298,12 @@ impl Waits for Promise {
         // done.
         let listed = matches!(self.source.kind(), PromiseSourceKind::Point | PromiseSourceKind::Task)
             && self.due.is_some()
-            && self.disputed.is_none();
+            && self.disputed.is_none()
+            && self.organisation.is_none();
         let duty = PendingTask::new_staff_task(PendingTaskKind::PromiseKeep, self.place)
-            .with_addressee(PendingTaskAddressee::Post(self.post))
+            .with_addressee(
+                self.organisation.map_or(PendingTaskAddressee::Post(self.post), PendingTaskAddressee::Organisation),
+            )
             .with_matter(self.matter)
             .with_title(&self.title());
         let duty =
@@ -322,6 +341,9 @@ impl Auditable for Promise {
         sheet.write_optional_id("photos", self.photo);
         sheet.write_optional_day("ended", self.ended);
         sheet.write_optional_day("disputed", self.disputed);
+        if let Some(organisation) = self.organisation {
+            sheet.write_id("organisation", organisation);
+        }
     }
     fn shown(&self) -> DossierTextVisibility {
         DossierTextVisibility::Texts(&["what", "who_acts", "note"])

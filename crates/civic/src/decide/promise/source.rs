@@ -199,6 +199,7 @@ impl PromiseTerms {
             ended,
             disputed,
             version: 1,
+            organisation: None,
         })
         .filter(Promise::is_open)
     }
@@ -221,7 +222,8 @@ impl PromiseTerms {
         // or kept.
         Some(Promise {
             what: self.what.clone(),
-            who: self.who.clone(),
+            // A promise that was handed back names nobody.
+            who: promise.who.as_ref().and(self.who.clone()),
             note: note.clone(),
             id: promise.id,
             source: promise.source,
@@ -235,6 +237,7 @@ impl PromiseTerms {
             photo: promise.photo,
             ended: promise.ended,
             disputed: promise.disputed,
+            organisation: promise.organisation,
             version: promise.version,
         })
         .filter(|after| after != promise)

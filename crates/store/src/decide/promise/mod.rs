@@ -8,7 +8,7 @@ use crate::entity::{self, Entity, entity_table};
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::decide::promise::Promise;
 use civic::decide::promise::source::PromiseSource;
-use civic::id::{MatterId, ProgrammeId, PromiseId, ResidentId, TaskId};
+use civic::id::{MatterId, OrganisationId, ProgrammeId, PromiseId, ResidentId, TaskId};
 use civic::record::AuditVerb;
 use civic::time::Timestamp;
 use civic::token::StrEnum;
@@ -34,6 +34,7 @@ entity_table! {
         ended: mutable "ended_on",
         disputed: mutable "disputed_on",
         version: fixed,
+        organisation: mutable "organisation_id",
     }
     // A wrong `shelf` (list section) value would hide a late promise, so such a row counts as corrupt and `verify`
     // reports it.
@@ -66,6 +67,9 @@ impl Entity for Promise {
     }
 
     fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
+        if let PromiseSource::Point(point) = self.source {
+            crate::wait::refresh_pending_tasks(tx, point)?;
+        }
         self.matter.map_or(Ok(()), |matter| waits::refresh_pending_tasks_of_needs(tx, matter))
     }
 
@@ -154,5 +158,17 @@ pub fn count_reminders(tx: &mut Tx<'_>, promise: PromiseId) -> Result<i64> {
     tx.fetch_number(
         sql!("SELECT reminders FROM promise_reminder WHERE county_id = $1 AND promise_id = $2"),
         args![promise],
+    )
+}
+
+/// Lists up to 20 promises that an organisation owes, the open ones first.
+pub fn list_by_organisation(tx: &mut Tx<'_>, id: OrganisationId) -> Result<Vec<Promise>> {
+    tx.fetch_all(
+        sql!(
+            Promise,
+            "SELECT {} FROM promise WHERE county_id = $1 AND organisation_id = $2 AND state <> 'void'
+             ORDER BY COALESCE(ended_on, '9999') DESC, id DESC LIMIT 20"
+        ),
+        args![id],
     )
 }

@@ -7,6 +7,7 @@ use super::{find_by_source, list_by_matter};
 use crate::build::project;
 use crate::decide::point;
 use crate::lifecycle::matter;
+use crate::people::responsibility;
 use crate::programme::work_plan;
 use crate::{Result, UnitOfWork, args, sql};
 use civic::build::project::{Project, ProjectState};
@@ -18,6 +19,7 @@ use civic::decide::promise::{Promise, PromiseState};
 use civic::decide::resolution::Resolution;
 use civic::id::{MatterId, PointId, ResolutionId, TaskId};
 use civic::lifecycle::matter::DecisionStageState;
+use civic::people::standing::StaffRole;
 use civic::programme::programme::Programme;
 use civic::programme::work_plan::Task;
 use civic::record::AuditVerb;
@@ -31,7 +33,7 @@ pub const PROMISE_BACKFILL_JOB_KIND: &str = "promise";
 /// with the audit verb `verb`.
 fn sync_promise_with_terms(uow: &mut UnitOfWork<'_, '_>, clause: &PromiseTerms, verb: AuditVerb) -> Result<()> {
     let Some(before) = find_by_source(uow.tx, clause.source)? else {
-        return clause.to_promise(uow.new_id()).map_or(Ok(()), |new| uow.insert(&new, AuditVerb::Create));
+        return clause.to_promise(uow.new_id()).map_or(Ok(()), |new| insert_promise(uow, new));
     };
     // A correction must not mark a promise done again after a resident disputed it.
     let written = match verb {
@@ -40,6 +42,28 @@ fn sync_promise_with_terms(uow: &mut UnitOfWork<'_, '_>, clause: &PromiseTerms, 
         _ => clause.end_promise_to_match_source(&before, uow.today).map(|after| uow.update(&after, AuditVerb::End)),
     };
     written.transpose().map(drop)
+}
+
+/// Saves a new promise with the organisation that it names. An organisation's own talk promises for nobody else.
+pub fn insert_promise(uow: &mut UnitOfWork<'_, '_>, mut new: Promise) -> Result<()> {
+    let host = match new.source {
+        PromiseSource::Point(id) => uow.get(id).and_then(|one| uow.get(one.meeting))?.organisation,
+        _ => None,
+    };
+    match (host.map(|id| uow.get(id)).transpose()?, &new.who) {
+        (Some(host), Some(who)) if host.is_called(who) => {
+            (new.organisation, new.post) = (Some(host.id), StaffRole::Organisation)
+        }
+        (Some(_), _) => return Ok(()),
+        // A task has its owner already.
+        (None, Some(who)) if !matches!(new.source, PromiseSource::Task(_)) => {
+            let mut named = responsibility::list_register_at(uow.tx, new.place)?;
+            named.retain(|one| one.name == *who);
+            new.organisation = named.pop().filter(|_| named.is_empty()).map(|one| one.id);
+        }
+        _ => {}
+    }
+    uow.insert(&new, AuditVerb::Create)
 }
 
 /// Creates the promise made in an answer. The same answer to several residents who reported one matter yields one

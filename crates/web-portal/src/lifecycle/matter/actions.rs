@@ -7,6 +7,7 @@ use civic::people::place::PlaceKind;
 use civic::people::standing::Action;
 use civic::stage::{MatterKind, Stage, StageState};
 use web::RequestContext;
+use web::parts::matrix_permissions::{LEAD_ROLES, MAINTENANCE_RESPONSIBILITY_ROLES, has_responsibility_role};
 
 const USUAL_ACTIONS_MAX: usize = 3;
 
@@ -23,6 +24,8 @@ pub(super) async fn list_actions(
     let levies = ctx.read_transaction(move |tx| Ok(store::cash::levy::list_by_matter(tx, id)?)).await?;
     let path: Vec<_> = loaded.line.iter().map(|place| place.id).collect();
     let may = |action| ctx.is_allowed(action, &path);
+    let leads = has_responsibility_role(ctx, id.uuid(), LEAD_ROLES).await?;
+    let does = leads || has_responsibility_role(ctx, id.uuid(), MAINTENANCE_RESPONSIBILITY_ROLES).await?;
     let has_begun = |stage| matter.stages.get(stage) != StageState::Ahead;
     let (is_works, is_discussed) = (matter.kind == MatterKind::Works, DISCUSSION_STATES.contains(&matter.plan));
     let shares = has_begun(Stage::Share) && may(Action::WriteCase);
@@ -35,13 +38,13 @@ pub(super) async fn list_actions(
     // The page, its label, whether it is offered, and whether it is usual now. Later stages come first.
     let pages = [
         ("benefit", "benefit-title", shares, true),
-        ("case", "case-write", shares, true),
+        ("case", "case-write", shares || (leads && has_begun(Stage::Share)), true),
         ("honour", "honour-title", shares, true),
         ("survey", "survey-make", evaluates, true),
         ("rectify", "rectification-make", evaluates, true),
         ("facility", "facility-enter", manages && may(Action::KeepFacility), true),
         ("project", "project-make", plans, loaded.built.projects.is_empty()),
-        ("prepare", "matter-prepare", may(Action::PrepareTopic), is_discussed),
+        ("prepare", "matter-prepare", leads || may(Action::PrepareTopic), is_discussed),
         ("levies", "levy-title", has_levy || may_levy, has_levy),
         (
             "follow",
@@ -50,7 +53,7 @@ pub(super) async fn list_actions(
             ctx.principal().standings.is_empty(),
         ),
         ("card", "share-card-title", true, false),
-        ("conversation", "conversation-make", consults, false),
+        ("conversation", "conversation-make", consults || (leads && is_discussed), false),
         ("poll", "poll-make", consults, false),
         ("panel", "panel-make", consults, false),
         ("pictures", "picture-add", may(Action::HandleNeeds), false),
@@ -61,7 +64,9 @@ pub(super) async fn list_actions(
     let mut links: Vec<_> =
         offered.map(|(page, key, _, is_usual)| ((format!("/m/{number}/{page}"), w.t(key)), is_usual)).collect();
     links.retain(|((href, _), _)| ctx.is_link_target_active(href));
-    if is_discussed || may(Action::HoldTalk) {
+    if does {
+        links.push(((format!("/talks/call?matter={number}"), w.t("talk-call")), is_discussed));
+    } else if is_discussed || may(Action::HoldTalk) {
         let talks = web_decide::talk::build_new_meeting_links(ctx, &loaded.line, &format!("matter={number}"));
         links.extend(talks.into_iter().map(|link| (link, is_discussed && may(Action::HoldTalk))));
     }

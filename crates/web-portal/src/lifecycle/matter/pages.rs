@@ -2,7 +2,6 @@
 
 use super::next_steps::{self, NextStepsView};
 use super::stage_tabs::{StageView, build_stage_views, describe_decision};
-use crate::lifecycle::picture::load_photo_pairs;
 use app::lifecycle::matter::timeline::{MatterPageData, load_matter_page_data};
 use app::list_limits::truncate_to_page;
 use app::{Error, Locale, Result, cells};
@@ -18,12 +17,14 @@ use civic::lifecycle::matter::{Category, DISCUSSION_STATES, DecisionStageState, 
 use civic::people::place::{PlaceCode, format_full_place_name};
 use civic::people::responsibility::ResponsibilitySubjectKind;
 use civic::people::standing::{Action, Visibility};
+use civic::programme::programme::Programme;
 use civic::revision::RevisablePageKind;
 use civic::stage::{MatterKind, Stage, StageState};
 use civic::time::Timestamp;
 use civic::token::StrEnum;
 use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 use store::people::place;
+use web::parts::photo_pair::load_photo_pairs;
 use web::parts::place::build_place_header;
 use web::parts::revision::{self, HistoryLink};
 use web::{
@@ -201,6 +202,7 @@ struct MatterPage {
     pictures: Option<String>,
     /// The "we too" support button, as rendered HTML.
     we_too: String,
+    programme: Option<Programme>,
     /// The section with the totals of lists pasted from a group chat, as rendered HTML.
     chat: String,
     /// The location map, as rendered HTML.
@@ -280,7 +282,12 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
     .await?;
     let (usual_actions, other_actions) = super::actions::list_actions(&ctx, &loaded, &number).await?;
     let own_page = format!("/m/{number}");
+    let programme = match loaded.matter.programme {
+        Some(id) => Some(ctx.read_transaction(move |tx| Ok(tx.get(id)?)).await?),
+        None => None,
+    };
     let page = MatterPage {
+        programme,
         tags: crate::share_card::render_og_tags(
             &ctx,
             &own_page,

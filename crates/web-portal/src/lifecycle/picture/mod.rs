@@ -1,13 +1,10 @@
 //! The pictures of a matter: before and after (docs/decisions/0241-photos.md).
 
-mod pair;
 mod publish;
 mod upload;
 
 use civic::people::standing::Action;
 use web::{MenuEntry, Route};
-
-pub use pair::{PhotoPair, load_photo_pairs};
 
 pub fn routes() -> Vec<Route> {
     vec![

@@ -25,7 +25,9 @@ pub(super) fn routes() -> Vec<Route> {
         Route::get("/overlays/award", Action::ActivateRules, MenuEntry::Places, overlay::show_award_form),
         Route::post("/overlays/award", Action::ActivateRules, overlay::submit_award_form),
         Route::get("/overlays/thresholds", Action::ActivateRules, MenuEntry::Places, overlay::show_thresholds_form),
+        Route::get("/overlays/coverage", Action::ActivateRules, MenuEntry::Places, overlay::show_coverage_form),
         Route::post("/overlays/thresholds", Action::ActivateRules, overlay::submit_thresholds_form),
+        Route::post("/overlays/coverage", Action::ActivateRules, overlay::submit_coverage_form),
         Route::get(
             "/overlays/calendar",
             Action::ActivateRules,

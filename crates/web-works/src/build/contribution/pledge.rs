@@ -9,6 +9,7 @@ use axum::response::Response;
 use civic::build::contribution::{
     self as law, ContributionChannel, ContributionEntryMetadata, ContributionKind, Giver,
 };
+use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use pdf::document::{ColumnLayout, DocumentPart, PrintableDocument};
@@ -80,16 +81,23 @@ pub(super) async fn create_pledge(ctx: RequestContext, Path(id): Path<String>, m
     let w = ctx.locale();
     let resident = ctx.signed.as_deref().and_then(|signed| signed.resident.clone());
     let kind = ContributionKind::parse(f.value("kind"));
-    if resident.is_none() {
+    let organisation = ctx.acting_organisation().filter(|own| own.is_at_work());
+    let post = organisation.map(|_| StaffRole::Organisation);
+    let giver = resident
+        .as_ref()
+        .map(|one| Giver::Resident(one.id))
+        .or(organisation.map(|own| Giver::Organisation(own.name.clone())));
+    if giver.is_none() {
         f.add_error("kind", w.t("pledge-no-resident"));
     } else if kind.is_none() {
         f.add_error("kind", w.t("field-choose"));
     }
-    if let (Some(resident), Some(kind), true) = (resident, kind, f.is_valid()) {
+    if let (Some(giver), Some(kind), true) = (giver, kind, f.is_valid()) {
         let (id, sent) = (loaded.project.id, f.clone());
-        let channel = if resident.own { ContributionChannel::Web } else { ContributionChannel::Helper };
+        let channel =
+            if resident.is_none_or(|one| one.own) { ContributionChannel::Web } else { ContributionChannel::Helper };
         let limited = ctx.user_write_rate_limit_key("pledge");
-        let written = idempotent_write(&ctx, None, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &f, move |uow| {
             if let Some(subject) = &limited
                 && !limit::try_consume_attempt(uow.tx, subject, uow.now, HOUR_MS, HOURLY_PLEDGES_MAX)?
             {
@@ -103,7 +111,7 @@ pub(super) async fn create_pledge(ctx: RequestContext, Path(id): Path<String>, m
                 today: uow.today,
                 now: uow.now,
             };
-            let giver = (Giver::Resident(resident.id), sent.has_value("named", "1"));
+            let giver = (giver.clone(), sent.has_value("named", "1"));
             let made = law::create_pledge(&planned, giver, &read_contribution_form(&sent, kind), &with)?;
             uow.insert(&made, AuditVerb::Create)?;
             matter::touch_last_activity_by_resident(uow.tx, made.matter, uow.now)?;

@@ -153,6 +153,17 @@ pub(super) async fn show_new_form(
             f = f.with_value("from", ctx.today.to_string()).with_value("meeting", "none");
         }
     }
+    // Parties, money and the meeting that agreed are the other village's own.
+    if let Some(id) = ConventionId::parse(asked.value("copy")) {
+        let model = Some(ctx.read_transaction(move |tx| Ok(tx.get(id)?)).await?)
+            .filter(|one| one.in_force_on.is_some())
+            .ok_or(Error::NotFound)?
+            .terms;
+        f = f
+            .with_replaced_value("what", model.what)
+            .with_replaced_value("how_often", model.how_often)
+            .with_replaced_value("trouble", model.trouble);
+    }
     build_form_page(&ctx, &loaded, f, None).await?.render_ok()
 }
 

@@ -8,7 +8,7 @@ use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::SlotId;
+use civic::id::{RosterId, SlotId};
 use civic::manage::facility::FacilityState;
 use civic::manage::roster::{self as law, RosterShift, RosterSite, RosterState, ShiftLength, ShiftSeriesForm};
 use civic::people::standing::{StaffRole, Visibility};
@@ -121,12 +121,28 @@ impl ShiftSeriesInput {
 }
 
 /// Shows the form for a facility's new roster with its first shifts.
-pub(super) async fn show_facility_roster_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
+pub(super) async fn show_facility_roster_form(
+    ctx: RequestContext,
+    Path(number): Path<String>,
+    asked: FormState,
+) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
     if loaded.facility.state == FacilityState::Removed {
         return Ok(redirect_see_other(&loaded.href()));
     }
-    build_form_page(&ctx, &RosterContext::from_facility(loaded), None, default_form_state(&ctx, false)).render_ok()
+    let mut f = default_form_state(&ctx, false);
+    if let Some(id) = RosterId::parse(asked.value("copy")) {
+        let (model, shift) = ctx
+            .read_transaction(move |tx| {
+                Ok((tx.get(id)?, store::manage::roster::list_shifts(tx, id, id.creation_day(), 1)?.pop()))
+            })
+            .await?;
+        f = f.with_value("title", model.title).with_value("care", model.care.unwrap_or_default());
+        if let Some(shift) = shift {
+            f = f.with_value("task", shift.task).with_replaced_value("people", shift.people.to_string());
+        }
+    }
+    build_form_page(&ctx, &RosterContext::from_facility(loaded), None, f).render_ok()
 }
 
 /// Shows the form for a project's new roster, prefilled with the risks from its plan.

@@ -46,11 +46,19 @@ fn build_new_inspection_plan_page(
     })
 }
 
-pub(super) async fn show_new_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
+pub(super) async fn show_new_form(
+    ctx: RequestContext,
+    Path(number): Path<String>,
+    asked: FormState,
+) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
-    let f = FormState::empty(&ctx.app)
+    let mut f = FormState::empty(&ctx.app)
         .with_value("doer", &loaded.facility.sheet.manager)
         .with_value("interval", InspectionInterval::Month.as_str());
+    if let Some(id) = InspectionPlanId::parse(asked.value("copy")) {
+        let model = ctx.read_transaction(move |tx| Ok(tx.get(id)?)).await?;
+        f = f.with_value("what", model.what).with_replaced_value("interval", model.interval.as_str());
+    }
     build_new_inspection_plan_page(&ctx, &loaded, f.with_value("day", ctx.today.to_string())).render_ok()
 }
 

@@ -6,14 +6,16 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::people::place::PlaceCode;
-use civic::people::standing::{Visibility, role_representing_place_level};
+use civic::people::standing::{StaffRole, Visibility, role_representing_place_level};
 use civic::programme::announcement::{self as law, CorrectionInput, NewAnnouncementInput, PLAIN_TEXT_CHARS_MAX};
 use civic::record::AuditVerb;
 use store::people::place;
 use store::programme::{disclosure, question};
-use web::parts::place::{list_own_appointment_places, load_authorised_entity};
+use web::parts::matrix_permissions::find_organiser;
+use web::parts::place::list_own_appointment_places;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other};
 
+const PLACE_OPTIONS_MAX: u32 = 200;
 const DEFAULT_DURATION_DAYS: i32 = 15;
 /// Maximum number of open questions whose answer deadline is moved earlier when an announcement is corrected.
 const QUESTION_DEADLINE_UPDATES_MAX: u32 = 1000;
@@ -29,21 +31,29 @@ struct NewAnnouncementPage {
 
 async fn build_create_form_page(ctx: &RequestContext, f: FormState) -> Result<Page<NewAnnouncementPage>> {
     // The places in whose name the user may issue announcements.
-    let places =
+    let mut places =
         list_own_appointment_places(ctx, |place, post| role_representing_place_level(place.kind.level()) == Some(post))
             .await?;
+    if let Some(at) = ctx.acting_organisation().map(|own| own.place) {
+        let today = ctx.today;
+        places = ctx
+            .read_transaction(move |tx| {
+                Ok([vec![tx.get(at)?], place::list_children(tx, at, today, "", PLACE_OPTIONS_MAX)?].concat())
+            })
+            .await?;
+    }
     let places = places.iter().map(|place| (place.code.to_string(), place.name.clone())).collect();
     Ok(Page(NewAnnouncementPage { v: PageLayout::new(ctx), f, places, plain_max: PLAIN_TEXT_CHARS_MAX }))
 }
 
 pub(super) async fn show_create_form(ctx: RequestContext) -> Result<Response> {
-    ctx.authorise_at_any_place()?;
+    authorise_author(&ctx)?;
     let f = FormState::empty(&ctx.app).with_value("until", ctx.today.plus_days(DEFAULT_DURATION_DAYS).to_string());
     build_create_form_page(&ctx, f).await?.render_ok()
 }
 
 pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Response> {
-    ctx.authorise_at_any_place()?;
+    authorise_author(&ctx)?;
     let w = ctx.locale();
     let chosen = match PlaceCode::parse(f.value("at")) {
         Some(code) => {
@@ -55,7 +65,11 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
                     Ok((own, path))
                 })
                 .await?;
-            ctx.authorise(&found.1, Visibility::Public)?;
+            ctx.authorise_with_owning_organisation(
+                find_organiser(&ctx, &found.1).map(|own| own.id),
+                &found.1,
+                Visibility::Public,
+            )?;
             Some(found.0)
         }
         None => {
@@ -70,7 +84,13 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
         let holds = |s: &&civic::people::standing::Appointment| {
             s.place == place.id && Some(s.post) == role_representing_place_level(level)
         };
-        let post = ctx.principal().standings.iter().find(holds).map(|s| s.post);
+        let author = ctx.acting_organisation().cloned();
+        let post = author.as_ref().map(|_| StaffRole::Organisation).or(ctx
+            .principal()
+            .standings
+            .iter()
+            .find(holds)
+            .map(|s| s.post));
         let said = NewAnnouncementInput {
             place: place.id,
             level,
@@ -85,6 +105,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let id = uow.new_id();
             let made = law::create_announcement(id, &said, uow.today, uow.now)?;
+            let made = author.iter().fold(made, law::Announcement::attribute_to);
             uow.insert(&made, AuditVerb::Create)?;
             Ok(format!("/announcements/{id}"))
         })
@@ -125,7 +146,7 @@ fn build_correction_page(
 
 /// Shows the correction form, prefilled with the current values.
 pub(super) async fn show_correction_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = load_authorised_entity(&ctx, parse_announcement_id(&id)?, load_announcement).await?;
+    let (loaded, _) = load_for_author(&ctx, &id).await?;
     if !loaded.noun.is_valid_on(ctx.today) {
         return Ok(redirect_see_other(&format!("/announcements/{id}")));
     }
@@ -142,7 +163,7 @@ pub(super) async fn correct_announcement(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_announcement_id(&id)?, load_announcement).await?;
+    let (loaded, post) = load_for_author(&ctx, &id).await?;
     let w = ctx.locale();
     // A form without this field leaves the event day unchanged.
     let sent = f.all_values("happens").next().is_some();
@@ -204,7 +225,7 @@ fn build_end_announcement_page(
 }
 
 pub(super) async fn show_end_announcement_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = load_authorised_entity(&ctx, parse_announcement_id(&id)?, load_announcement).await?;
+    let (loaded, _) = load_for_author(&ctx, &id).await?;
     if !loaded.noun.is_valid_on(ctx.today) {
         return Ok(redirect_see_other(&format!("/announcements/{id}")));
     }
@@ -218,7 +239,7 @@ pub(super) async fn end_announcement(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_announcement_id(&id)?, load_announcement).await?;
+    let (loaded, post) = load_for_author(&ctx, &id).await?;
     let (id, reason) = (loaded.noun.id, f.value("reason").to_owned());
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         let ended = uow.get(id)?.end_early(&reason, uow.today).refuse()?;
@@ -234,4 +255,20 @@ pub(super) async fn end_announcement(
         return Ok(done);
     }
     build_end_announcement_page(&ctx, &loaded, f).render_unprocessable()
+}
+
+/// Admits the organisation that wrote the announcement beside the staff of the place.
+async fn load_for_author(ctx: &RequestContext, id: &str) -> Result<(AnnouncementWithPlace, Option<StaffRole>)> {
+    let id = parse_announcement_id(id)?;
+    let loaded = ctx.read_transaction(move |tx| load_announcement(tx, id)).await?;
+    let post =
+        ctx.authorise_with_owning_organisation(loaded.noun.organisation, &loaded.place_path(), Visibility::Public)?;
+    Ok((loaded, post))
+}
+
+fn authorise_author(ctx: &RequestContext) -> Result<Option<StaffRole>> {
+    match ctx.acting_organisation().filter(|own| own.organises_residents_at(&[own.place])) {
+        Some(own) => ctx.authorise_with_owning_organisation(Some(own.id), &[own.place], Visibility::Public),
+        None => ctx.authorise_at_any_place(),
+    }
 }

@@ -142,12 +142,13 @@ pub(super) async fn show_announcement(
         }
         None => Vec::new(),
     };
+    let edits = keeps || one.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id));
     let page = AnnouncementPage {
         sheets,
         history: revision::build_history_link(&ctx, RevisablePageKind::Announcement, id, &path, revised),
         title: one.title.clone(),
         meta: w.join_list(&[
-            &w.t1("announcement-from", "place", loaded.place_name()),
+            &w.t1("announcement-from", "place", load_author_name(&ctx, &loaded).await?),
             &w.format_day(&one.published, &today),
             &w.t1("announcement-until", "day", w.format_day(&one.until, &today)),
         ]),
@@ -171,8 +172,8 @@ pub(super) async fn show_announcement(
         print: at("print"),
         loud: at("loud"),
         ask_for: ctx.is_allowed(Action::RecordQuestion, &anywhere).then(|| at("ask-for")),
-        correct: (keeps && alive).then(|| at("correct")),
-        end: (keeps && alive && hangs.is_none()).then(|| at("end")),
+        correct: (edits && alive).then(|| at("correct")),
+        end: (edits && alive && hangs.is_none()).then(|| at("end")),
         original_title: w.t(if disclosed.is_some() { "disclosure-details" } else { "announcement-original" }),
         disclosed: disclosed.is_some(),
         hangs: hangs.map(|until| w.t1("disclosure-hangs", "day", w.format_day(&until, &today))),
@@ -180,4 +181,10 @@ pub(super) async fn show_announcement(
         v: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
+}
+
+/// The name of the organisation or place that speaks.
+pub(super) async fn load_author_name(ctx: &RequestContext, loaded: &AnnouncementWithPlace) -> Result<String> {
+    let Some(id) = loaded.noun.organisation else { return Ok(loaded.place_name()) };
+    ctx.read_transaction(move |tx| Ok(tx.get(id)?.name)).await
 }

@@ -1,6 +1,7 @@
 //! Printable versions of an announcement: the sheet for the notice board, and the script for the village loudspeaker.
 
 use super::pages::{load_announcement, parse_announcement_id};
+use crate::programme::announcement::pages::load_author_name;
 use app::{Error, Lang, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -49,7 +50,7 @@ pub(super) async fn print_board_sheet(ctx: RequestContext, Path(id): Path<String
     let said = one.plain.chars().count() + details.as_ref().map_or(0, |text| text.chars().count());
     let page = NoticeBoardPage {
         back: format!("/announcements/{}", one.id),
-        from: loaded.place_name(),
+        from: load_author_name(&ctx, &loaded).await?,
         title: one.title.clone(),
         plain: one.plain.clone(),
         details,
@@ -81,7 +82,7 @@ pub(super) async fn print_loudspeaker_text(ctx: RequestContext, Path(id): Path<S
     let one = &loaded.noun;
     let page = LoudspeakerScriptPage {
         back: format!("/announcements/{}", one.id),
-        from: loaded.place_name(),
+        from: load_author_name(&ctx, &loaded).await?,
         title: one.title.clone(),
         sentences: split_sentences(&one.plain).into_iter().map(str::to_owned).collect(),
         v: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),

@@ -1,6 +1,7 @@
 //! Forms for creating and closing a programme, adding places and tasks, and recording evidence.
 
-use super::pages::{ProgrammeWithPlace, load_programme, parse_programme_id};
+use super::pages::{ProgrammeWithPlace, load_programme};
+use crate::programme::programme::pages::load_authorised_programme;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -9,12 +10,13 @@ use civic::id::{OrganisationId, PlaceId, TaskId};
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::programme::programme::{self as law, ParticipatingPlace, ProgrammeForm};
-use civic::programme::work_plan::{self as work_plan_law, Task, TaskForm};
+use civic::programme::work_plan::{self as work_plan_law, Task, TaskForm, TaskState};
 use civic::record::AuditVerb;
 use store::people::{organisation, place};
-use store::programme::programme;
+use store::programme::{programme, work_plan};
 use web::parts::evidence_link;
-use web::parts::place::{list_own_appointment_places, load_authorised_entity};
+use web::parts::matrix_permissions::{LEAD_ROLES, authorise_by_responsibility_role, has_responsibility_role};
+use web::parts::place::list_own_appointment_places;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Maximum number of organisations or places offered in a form.
@@ -126,7 +128,7 @@ async fn build_manage_page(
 
 /// Shows the forms for adding a place and for closing the programme.
 pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = load_authorised_entity(&ctx, parse_programme_id(&id)?, load_programme).await?;
+    let (loaded, _) = load_authorised_programme(&ctx, &id).await?;
     let (f, g) = (FormState::empty(&ctx.app), FormState::empty(&ctx.app));
     build_manage_page(&ctx, &loaded, f, g).await?.render_ok()
 }
@@ -137,7 +139,7 @@ pub(super) async fn add_participating_place(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_programme_id(&id)?, load_programme).await?;
+    let (loaded, post) = load_authorised_programme(&ctx, &id).await?;
     let w = ctx.locale();
     let places = list_eligible_places(&ctx, loaded.noun.place).await?;
     let at = PlaceCode::parse(f.value("at")).and_then(|code| places.iter().find(|p| p.code == code)).map(|p| p.id);
@@ -164,10 +166,13 @@ pub(super) async fn add_participating_place(
 
 /// Closes the programme with its outcome.
 pub(super) async fn close_programme(ctx: RequestContext, Path(id): Path<String>, mut g: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_programme_id(&id)?, load_programme).await?;
+    let (loaded, post) = load_authorised_programme(&ctx, &id).await?;
     let (id, outcome) = (loaded.noun.id, g.value("outcome").to_owned());
     let written = idempotent_write(&ctx, post, &g, move |uow| {
         let closed = uow.get(id)?.close(&outcome, uow.today).refuse()?;
+        if work_plan::list_by_programme(uow.tx, id)?.iter().any(|task| task.state == TaskState::Open) {
+            return Err(Error::invalid("programme-has-open-tasks", None));
+        }
         uow.update(&closed, AuditVerb::Close)?;
         Ok(format!("/programmes/{id}"))
     })
@@ -209,12 +214,12 @@ async fn build_task_page(ctx: &RequestContext, loaded: &ProgrammeWithPlace, f: F
 }
 
 pub(super) async fn show_task_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = load_authorised_entity(&ctx, parse_programme_id(&id)?, load_programme).await?;
+    let (loaded, _) = load_authorised_programme(&ctx, &id).await?;
     build_task_page(&ctx, &loaded, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
 pub(super) async fn create_task(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_programme_id(&id)?, load_programme).await?;
+    let (loaded, post) = load_authorised_programme(&ctx, &id).await?;
     let w = ctx.locale();
     let owner = OrganisationId::parse(f.value("owner"));
     if owner.is_none() {
@@ -260,6 +265,9 @@ struct ManageTaskPage {
     goal: String,
     back: String,
     ways: Vec<(String, String)>,
+    /// Records of the owner and its helpers that can be ticked as evidence.
+    records: Vec<(String, String)>,
+    drops: bool,
 }
 
 async fn load_authorised_task(ctx: &RequestContext, id: &str) -> Result<(Task, ProgrammeWithPlace, Option<StaffRole>)> {
@@ -273,19 +281,34 @@ async fn load_authorised_task(ctx: &RequestContext, id: &str) -> Result<(Task, P
         .await?;
     // The responsible organisation may report on a task, but only the assigning office may drop it.
     let owner = Some(task.owner).filter(|_| ctx.route != "/tasks/{id}/drop");
-    let post = ctx.authorise_with_owning_organisation(owner, &loaded.place_path(), Visibility::Public)?;
+    let post = if owner.is_some_and(|id| ctx.is_acting_for_organisation(id)) {
+        ctx.authorise_with_owning_organisation(owner, &loaded.place_path(), Visibility::Public)?
+    } else {
+        authorise_by_responsibility_role(ctx, task.programme.uuid(), &loaded.place_path(), Visibility::Public).await?
+    };
     Ok((task, loaded, post))
 }
 
-fn build_manage_task_page(
+async fn build_manage_task_page(
     ctx: &RequestContext,
     task: &Task,
     loaded: &ProgrammeWithPlace,
     f: FormState,
     g: FormState,
-) -> Page<ManageTaskPage> {
+) -> Result<Page<ManageTaskPage>> {
     let w = ctx.locale();
-    Page(ManageTaskPage {
+    let (own, words, today) = (task.clone(), w.clone(), ctx.today);
+    let records = ctx
+        .read_transaction(move |tx| {
+            let mut links = store::programme::involvement::list_own_records(tx, &own)?;
+            links.retain(|link| !own.evidence.contains(link));
+            Ok(evidence_link::load_link_views(tx, &links, &words, today)?)
+        })
+        .await?;
+    Ok(Page(ManageTaskPage {
+        records: records.into_iter().map(|one| (one.href, w.join_list(&[&one.title, &one.text]))).collect(),
+        drops: ctx.acting_organisation().is_none()
+            || has_responsibility_role(ctx, task.programme.uuid(), LEAD_ROLES).await?,
         id: task.id.to_string(),
         goal: task.goal.clone(),
         back: format!("/programmes/{}", task.programme),
@@ -293,7 +316,7 @@ fn build_manage_task_page(
         f,
         g,
         v: loaded.page_layout(ctx),
-    })
+    }))
 }
 
 async fn default_task_evidence_form(ctx: &RequestContext, task: &Task) -> Result<FormState> {
@@ -306,7 +329,7 @@ async fn default_task_evidence_form(ctx: &RequestContext, task: &Task) -> Result
 pub(super) async fn show_manage_task_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (task, loaded, _) = load_authorised_task(&ctx, &id).await?;
     let (f, g) = (default_task_evidence_form(&ctx, &task).await?, FormState::empty(&ctx.app));
-    build_manage_task_page(&ctx, &task, &loaded, f, g).render_ok()
+    build_manage_task_page(&ctx, &task, &loaded, f, g).await?.render_ok()
 }
 
 pub(super) async fn record_task_evidence(
@@ -328,7 +351,13 @@ pub(super) async fn record_task_evidence(
     if let (Some(done), Some(links)) = (done, links) {
         let (id, back) = (task.id, task.programme);
         let written = idempotent_write(&ctx, post, &f, move |uow| {
-            let new = uow.get(id)?.record_evidence(&links, done, uow.today).refuse()?;
+            let before = uow.get(id)?;
+            for link in links.iter().filter(|link| !before.evidence.contains(link)) {
+                if !store::programme::involvement::involves_task_organisations(uow.tx, *link, &before)? {
+                    return Err(Error::invalid("task-evidence-unrelated", None));
+                }
+            }
+            let new = before.record_evidence(&links, done, uow.today).refuse()?;
             uow.update(&new, AuditVerb::Change)?;
             Ok(format!("/programmes/{back}"))
         })
@@ -338,7 +367,7 @@ pub(super) async fn record_task_evidence(
         }
     }
     let g = FormState::empty(&ctx.app);
-    build_manage_task_page(&ctx, &task, &loaded, f, g).render_unprocessable()
+    build_manage_task_page(&ctx, &task, &loaded, f, g).await?.render_unprocessable()
 }
 
 pub(super) async fn cancel_programme_task(
@@ -358,5 +387,5 @@ pub(super) async fn cancel_programme_task(
         return Ok(done);
     }
     let f = default_task_evidence_form(&ctx, &task).await?;
-    build_manage_task_page(&ctx, &task, &loaded, f, g).render_unprocessable()
+    build_manage_task_page(&ctx, &task, &loaded, f, g).await?.render_unprocessable()
 }

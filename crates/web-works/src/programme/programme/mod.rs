@@ -2,6 +2,8 @@
 //! evidence.
 
 mod forms;
+mod import;
+mod matters;
 mod pages;
 
 use civic::people::standing::Action;
@@ -23,5 +25,14 @@ pub fn routes() -> Vec<Route> {
         Route::get("/tasks/{id}", Action::KeepProgramme, MenuEntry::Programmes, forms::show_manage_task_page),
         Route::post("/tasks/{id}/show", Action::KeepProgramme, forms::record_task_evidence),
         Route::post("/tasks/{id}/drop", Action::KeepProgramme, forms::cancel_programme_task),
+        Route::get("/programmes/{id}/matters", Action::ReadPublic, MenuEntry::Programmes, matters::list_matters),
+        Route::post("/programmes/{id}/matters", Action::KeepProgramme, matters::add_or_remove_matter),
+        Route::get(
+            "/programmes/{id}/tasks/import",
+            Action::KeepProgramme,
+            MenuEntry::Programmes,
+            import::show_import_form,
+        ),
+        Route::post("/programmes/{id}/tasks/import", Action::KeepProgramme, import::import_tasks).with_file_uploads(),
     ]
 }

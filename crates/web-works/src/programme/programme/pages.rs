@@ -6,14 +6,17 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{OrganisationId, PlaceId, ProgrammeId};
-use civic::people::standing::{Action, Visibility};
+use civic::people::responsibility::ResponsibilitySubjectKind;
+use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::programme::programme::{Programme, ProgrammeState};
 use civic::programme::work_plan::{Task, TaskState};
 use civic::time::Day;
 use store::Tx;
 use store::programme::{evidence, programme, work_plan};
 use web::parts::evidence_link::{self, EvidenceLinkView};
+use web::parts::matrix_permissions::{LEAD_ROLES, authorise_by_responsibility_role, has_responsibility_role};
 use web::parts::place::EntityWithPlace;
+use web::parts::responsibility::view::render_matrix_section;
 use web::{ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, query_row_limit};
 
 const PROGRAMMES_PER_PAGE: u32 = 20;
@@ -144,6 +147,7 @@ struct ProgrammePage {
     here: String,
     keep: Option<String>,
     task: Option<String>,
+    matrix: String,
 }
 
 pub(super) async fn show_programme(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
@@ -183,6 +187,8 @@ pub(super) async fn show_programme(ctx: RequestContext, Path(id): Path<String>, 
     }
     let one = &loaded.noun;
     let keeps = ctx.is_allowed(Action::KeepProgramme, &path) && one.state == ProgrammeState::Open;
+    let plans =
+        keeps || (one.state == ProgrammeState::Open && has_responsibility_role(&ctx, id.uuid(), LEAD_ROLES).await?);
     let mut road: Vec<(i16, i8, RoadmapMonthView)> = Vec::new();
     for (task, evidence) in tasks {
         let (year, month) = (task.due.year(), task.due.month());
@@ -194,7 +200,7 @@ pub(super) async fn show_programme(ctx: RequestContext, Path(id): Path<String>, 
             &names,
             &w,
             today,
-            keeps || (ctx.is_acting_for_organisation(task.owner) && one.state == ProgrammeState::Open),
+            plans || (ctx.is_acting_for_organisation(task.owner) && one.state == ProgrammeState::Open),
         );
         match road.last_mut().filter(|(y, m, _)| (*y, *m) == (year, month)) {
             Some((_, _, last)) => last.tasks.push(view),
@@ -226,7 +232,14 @@ pub(super) async fn show_programme(ctx: RequestContext, Path(id): Path<String>, 
         road: road.into_iter().map(|(_, _, month)| month).collect(),
         here: format!("/programmes/{id}"),
         keep: keeps.then(|| format!("/programmes/{id}/keep")),
-        task: keeps.then(|| format!("/programmes/{id}/task")).filter(|href| ctx.is_link_target_active(href)),
+        matrix: render_matrix_section(
+            &ctx,
+            (ResponsibilitySubjectKind::Programme, id.uuid()),
+            &id.to_string(),
+            &loaded.line,
+        )
+        .await?,
+        task: plans.then(|| format!("/programmes/{id}/task")).filter(|href| ctx.is_link_target_active(href)),
         v: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
@@ -267,4 +280,15 @@ fn build_task_view(
         promise,
         keep: (keeps && open).then(|| format!("/tasks/{}", task.id)),
     }
+}
+
+/// Admits the leading group too, on the routes of its work plan.
+pub(super) async fn load_authorised_programme(
+    ctx: &RequestContext,
+    id: &str,
+) -> Result<(ProgrammeWithPlace, Option<StaffRole>)> {
+    let id = parse_programme_id(id)?;
+    let loaded = ctx.read_transaction(move |tx| load_programme(tx, id)).await?;
+    let post = authorise_by_responsibility_role(ctx, id.uuid(), &loaded.place_path(), Visibility::Public).await?;
+    Ok((loaded, post))
 }

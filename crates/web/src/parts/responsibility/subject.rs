@@ -2,7 +2,7 @@
 
 use crate::parts::project;
 use app::{Error, Result};
-use civic::id::{FacilityId, MatterId, PlaceId};
+use civic::id::{FacilityId, MatterId, PlaceId, ProgrammeId};
 use civic::lifecycle::code::PublicNumber;
 use civic::people::organisation::Organisation;
 use civic::people::place::{Place, find_village};
@@ -57,6 +57,7 @@ pub fn load_subject_by_key(tx: &mut Tx<'_>, kind: &str, key: &str) -> Result<Sub
     let id = match kind {
         ResponsibilitySubjectKind::Matter => matter::get_by_number(tx, &number()?)?.id.uuid(),
         ResponsibilitySubjectKind::Project => project::parse_project_id(key)?.uuid(),
+        ResponsibilitySubjectKind::Programme => Uuid::try_parse(key).map_err(|_| Error::NotFound)?,
         ResponsibilitySubjectKind::Facility => facility::get_by_number(tx, &number()?)?.id.uuid(),
     };
     load_subject(tx, kind, id)
@@ -75,6 +76,10 @@ pub fn load_subject(tx: &mut Tx<'_>, kind: ResponsibilitySubjectKind, id: Uuid) 
                 return Err(Error::NotFound);
             }
             (loaded.project.place, Some(loaded.project.matter), loaded.project.plan.title, id.to_string())
+        }
+        ResponsibilitySubjectKind::Programme => {
+            let one = tx.get(ProgrammeId::from(id))?;
+            (one.place, None, one.name, id.to_string())
         }
         ResponsibilitySubjectKind::Facility => {
             let one = tx.get(FacilityId::from(id))?;

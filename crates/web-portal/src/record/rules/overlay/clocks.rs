@@ -71,7 +71,7 @@ pub(super) fn list_non_national_settings(force: &RulesInForce<'_>) -> Vec<Editab
 pub(super) fn to_form_fields(setting: &EditableRuleSetting) -> Vec<(String, String)> {
     let name = setting.id();
     match setting {
-        EditableRuleSetting::Thresholds(_) => Vec::new(),
+        EditableRuleSetting::Thresholds(_) | EditableRuleSetting::Coverage(_) => Vec::new(),
         EditableRuleSetting::Reply(period)
         | EditableRuleSetting::Escalation(period)
         | EditableRuleSetting::ObjectionAnswer(period) => {

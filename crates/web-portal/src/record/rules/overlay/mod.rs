@@ -3,6 +3,7 @@
 mod award;
 pub(super) mod calendar;
 mod clocks;
+mod coverage;
 pub(super) mod levy;
 mod spending;
 mod thresholds;
@@ -29,6 +30,7 @@ enum LocalRulesForm {
     Levy,
     Award,
     Thresholds,
+    Coverage,
 }
 
 impl LocalRulesForm {
@@ -38,6 +40,7 @@ impl LocalRulesForm {
             match name {
                 law::DEADLINES_PACK_NAME => Self::Clocks,
                 law::LEVY_PACK_NAME => Self::Levy,
+                law::COVERAGE_PACK_NAME => Self::Coverage,
                 law::THRESHOLDS_PACK_NAME => Self::Thresholds,
                 law::SPENDING_PACK_NAME => Self::Spending,
                 _ => Self::Award,
@@ -50,6 +53,7 @@ impl LocalRulesForm {
             Self::Spending => "/overlays/spending",
             Self::Levy => "/overlays/levy",
             Self::Award => "/overlays/award",
+            Self::Coverage => "/overlays/coverage",
             Self::Thresholds => "/overlays/thresholds",
         }
     }
@@ -148,6 +152,7 @@ async fn build_form_page(
         }
         LocalRulesForm::Levy => (w.t("overlay-levy"), levy::build_sections(&w)),
         LocalRulesForm::Award => (w.t("overlay-award"), award::build_form_sections(&w, &rules)),
+        LocalRulesForm::Coverage => (w.t("overlay-coverage"), coverage::build_sections(&w)),
         LocalRulesForm::Thresholds => (w.t("overlay-thresholds"), thresholds::build_sections(&w)),
         LocalRulesForm::Spending => (w.t("overlay-spending"), spending::build_sections(&w)),
     };
@@ -199,6 +204,14 @@ pub(super) async fn submit_thresholds_form(ctx: RequestContext, f: FormState) ->
     submit_local_rules_form(&ctx, LocalRulesForm::Thresholds, f).await
 }
 
+pub(super) async fn show_coverage_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
+    show_local_rules_form(&ctx, LocalRulesForm::Coverage, &asked).await
+}
+
+pub(super) async fn submit_coverage_form(ctx: RequestContext, f: FormState) -> Result<Response> {
+    submit_local_rules_form(&ctx, LocalRulesForm::Coverage, f).await
+}
+
 /// The pack version named by the fields `pack` and `v`, if any.
 fn find_requested_pack_version<'r>(rules: &'r Rules, form: LocalRulesForm, f: &FormState) -> Result<Option<&'r Pack>> {
     match f.value("pack") {
@@ -243,6 +256,13 @@ async fn show_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, asked
         settings.push(EditableRuleSetting::Levy(Box::new(terms.unwrap_or_default())));
     } else if form == LocalRulesForm::Clocks {
         settings.extend(clocks::list_non_national_settings(&rules.rules_in_force_at(&[root], ctx.today)));
+    } else if form == LocalRulesForm::Coverage {
+        settings.extend(
+            rules
+                .rules_in_force_at(&[root], ctx.today)
+                .active_association_criteria()
+                .map(|rule| EditableRuleSetting::Coverage(rule.value)),
+        );
     } else if form == LocalRulesForm::Thresholds {
         settings.extend(
             rules
@@ -257,6 +277,7 @@ async fn show_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, asked
 
 fn setting_to_fields(setting: &EditableRuleSetting) -> Vec<(String, String)> {
     match setting {
+        EditableRuleSetting::Coverage(rule) => coverage::to_form_fields(*rule),
         EditableRuleSetting::Thresholds(rule) => thresholds::to_form_fields(rule),
         EditableRuleSetting::Levy(terms) => levy::to_form_fields(terms),
         EditableRuleSetting::Award(scheme) => award::to_form_fields(scheme),
@@ -294,6 +315,7 @@ fn parse_local_rules_draft(
             f.parse_single_line_text("scheme", SOURCE_OR_TITLE_CHARS_MAX, &w).map(same),
             award::parse_form(f, &w, &source, rules).map(|one| vec![one]),
         ),
+        LocalRulesForm::Coverage => (Some(both("overlay-coverage")), coverage::parse_form(f, &w).map(|one| vec![one])),
         LocalRulesForm::Thresholds => {
             (Some(both("overlay-thresholds-title")), thresholds::parse_form(f, &w).map(|one| vec![one]))
         }
@@ -349,6 +371,7 @@ async fn submit_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, mut
         LocalRulesForm::Spending => Some(law::SPENDING_PACK_NAME.to_owned()),
         LocalRulesForm::Levy => Some(law::LEVY_PACK_NAME.to_owned()),
         LocalRulesForm::Award => find_requested_pack_version(&rules, form, &f)?.map(|pack| pack.name.clone()),
+        LocalRulesForm::Coverage => Some(law::COVERAGE_PACK_NAME.to_owned()),
         LocalRulesForm::Thresholds => Some(law::THRESHOLDS_PACK_NAME.to_owned()),
     };
     let Some(draft) = parse_local_rules_draft(ctx, form, &mut f, &rules, &path) else {

@@ -1,0 +1,163 @@
+//! Reads an office's tables of organisations and of tasks (工作台账).
+
+use crate::setup::{PlaceIndex, TOWNSHIP_COLUMN};
+use civic::id::OrganisationId;
+use civic::people::organisation::{CONTACT_CHARS_MAX, NAME_CHARS_MAX, Organisation, OrganisationKind};
+use civic::people::place::Place;
+use civic::people::table::{RowError, mask_long_numbers, parse_text_cell};
+use civic::text;
+use civic::time::Day;
+use std::collections::BTreeMap;
+use table::{Cell, Column, Row, Table};
+
+/// As many tasks as a programme's page lists.
+pub const ROWS_MAX: usize = 200;
+
+pub const ORGANISATION_COLUMNS: &[Column] = &[
+    Column::needed(&["名称", "组织名称", "单位名称", "分会名称", "name"]),
+    Column::optional(&["类别", "类型", "组织类别", "组织类型", "kind"]),
+    Column::optional(&["所在地", "所在村", "村", "place"]),
+    TOWNSHIP_COLUMN,
+    Column::optional(&["总会", "上级", "上级组织", "所属总会", "parent"]),
+    Column::optional(&["成立日期", "成立时间", "since"]),
+    Column::optional(&["办公电话", "contact"]),
+    Column::optional(&["备注", "状态", "remark"]),
+];
+
+pub const TASK_COLUMNS: &[Column] = &[
+    Column::needed(&["任务", "工作任务", "任务内容", "重点任务", "task"]),
+    Column::needed(&["牵头单位", "责任单位", "owner"]),
+    Column::optional(&["配合单位", "协办单位", "helpers"]),
+    Column::needed(&["完成时限", "完成时间", "时限", "due"]),
+    Column::optional(&["依据", "文件依据", "document"]),
+    Column::optional(&["经费来源", "经费", "funding"]),
+    Column::optional(&["备注", "状态", "remark"]),
+];
+
+#[derive(Clone, Debug)]
+pub struct OrganisationRow {
+    pub number: usize,
+    pub name: String,
+    /// `None` if a person must choose it.
+    pub kind: Option<OrganisationKind>,
+    pub place: Place,
+    /// The name of the association whose branch it is.
+    pub parent: Option<String>,
+    /// `None` while it is being set up.
+    pub founded: Option<Day>,
+    pub contact: String,
+    pub remark: String,
+}
+
+#[derive(Clone, Debug)]
+pub struct TaskRow {
+    pub number: usize,
+    pub goal: String,
+    pub owner: Organisation,
+    pub helpers: Vec<OrganisationId>,
+    pub due: Day,
+    pub document: String,
+    pub funding: String,
+    pub remark: String,
+}
+
+/// Gives `parse` each row with its first cell, and collects all errors.
+fn parse_rows<T>(
+    table: &Table,
+    mut parse: impl FnMut(&Row, Cell<'_>) -> Result<T, RowError>,
+) -> Result<Vec<T>, Vec<RowError>> {
+    if table.rows.len() > ROWS_MAX {
+        return Err(vec![table::Error::TooManyRows { max: ROWS_MAX }.into()]);
+    }
+    let mut errors = Vec::new();
+    let rows = table
+        .rows
+        .iter()
+        .filter_map(|row| parse(row, table.cell(row, 0)?).map_err(|error| errors.push(error)).ok())
+        .collect();
+    if errors.is_empty() { Ok(rows) } else { Err(errors) }
+}
+
+fn parse_day_cell(cell: Cell<'_>) -> Result<Day, RowError> {
+    crate::roll::age::parse_day(cell.text).ok_or_else(|| RowError::at_cell(cell, "row-error-whole-day"))
+}
+
+/// A parent must stand in `register` or in an earlier row. `labels` gives the words of a kind.
+pub fn parse_organisations(
+    table: &Table,
+    (places, scope): (&[Place], &Place),
+    register: &[Organisation],
+    labels: &[(OrganisationKind, String)],
+    today: Day,
+) -> Result<Vec<OrganisationRow>, Vec<RowError>> {
+    let (index, mut seen) = (PlaceIndex::new(places), BTreeMap::new());
+    let mut parents: BTreeMap<_, _> = register.iter().map(|one| (one.name.clone(), one.kind)).collect();
+    parse_rows(table, |row, first| {
+        let filled = |column: usize| table.cell(row, column).filter(|cell| !cell.text.is_empty());
+        let name = Some(parse_text_cell(first, NAME_CHARS_MAX)?)
+            .filter(|name| !name.is_empty())
+            .ok_or_else(|| RowError::at_cell(first, "row-error-name-missing"))?;
+        let place =
+            filled(2).or(filled(3)).map_or(Ok(scope), |cell| index.find_place(cell, table.text(row, 3), scope))?;
+        if let Some(other) = seen.insert((place.id, text::plain(&name)), row.number) {
+            return Err(RowError::at_cell(first, "row-error-name-repeated").with_other_row(other));
+        }
+        let typed = labels.iter().find(|(_, label)| label == table.text(row, 1)).map(|(kind, _)| *kind);
+        let kind = match filled(4) {
+            Some(cell) => Some(
+                parents
+                    .get(cell.text)
+                    .copied()
+                    .filter(|kind| typed.is_none_or(|typed| typed == *kind))
+                    .ok_or_else(|| RowError::at_cell(cell, "row-error-parent-association"))?,
+            ),
+            None => {
+                parents.extend(typed.filter(|kind| kind.is_association()).map(|kind| (name.clone(), kind)));
+                typed
+            }
+        };
+        let founded = filled(5).map(parse_day_cell).transpose()?;
+        if let Some(cell) = filled(5).filter(|_| founded > Some(today)) {
+            return Err(RowError::at_cell(cell, "row-error-founded-later"));
+        }
+        let remark = mask_long_numbers(table.text(row, 7));
+        Ok(OrganisationRow {
+            number: row.number,
+            name,
+            // A remark may say that it was dissolved.
+            kind: kind.filter(|_| remark.is_empty()),
+            place: place.clone(),
+            parent: filled(4).map(|cell| cell.text.to_owned()),
+            founded,
+            contact: filled(6).map(|cell| parse_text_cell(cell, CONTACT_CHARS_MAX)).transpose()?.unwrap_or_default(),
+            remark,
+        })
+    })
+}
+
+pub fn parse_tasks(table: &Table, register: &[Organisation]) -> Result<Vec<TaskRow>, Vec<RowError>> {
+    parse_rows(table, |row, first| {
+        let cell = |column: usize| table.cell(row, column).unwrap_or(first);
+        let find = |column: usize, name: &str| {
+            let mut named = register.iter().filter(|one| one.name == name.trim());
+            named.next().filter(|_| named.next().is_none()).ok_or_else(|| RowError {
+                found: mask_long_numbers(name),
+                ..RowError::at_cell(cell(column), "row-error-not-in-register")
+            })
+        };
+        let helpers = table
+            .text(row, 2)
+            .split(['、', '，', ',', '；', ';', '\n'])
+            .filter(|name| !matches!(name.trim(), "" | "无" | "/" | "—"));
+        Ok(TaskRow {
+            number: row.number,
+            goal: first.text.replace('\n', " "),
+            owner: find(1, table.text(row, 1))?.clone(),
+            helpers: helpers.map(|name| find(2, name).map(|one| one.id)).collect::<Result<_, _>>()?,
+            due: parse_day_cell(cell(3))?,
+            document: table.text(row, 4).to_owned(),
+            funding: table.text(row, 5).to_owned(),
+            remark: mask_long_numbers(table.text(row, 6)),
+        })
+    })
+}

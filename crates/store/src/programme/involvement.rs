@@ -1,0 +1,78 @@
+//! Finds the records in which a task's organisations took part, so that only those count as its evidence.
+
+use crate::people::place;
+use crate::{Result, Tx, args, sql};
+use civic::id::MatterId;
+use civic::people::organisation::{Organisation, OrganisationKind};
+use civic::programme::evidence::EvidenceLink;
+use civic::programme::work_plan::Task;
+use uuid::Uuid;
+
+/// The owner, the helpers, and their branches.
+fn list_task_organisations(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<Organisation>> {
+    tx.fetch_all(
+        sql!(
+            Organisation,
+            "SELECT DISTINCT {o} FROM task_organisation l CROSS JOIN organisation o WHERE l.county_id = $1 AND l.task_id = $2
+               AND o.county_id = $1 AND (o.id = l.organisation_id OR o.parent_id = l.organisation_id) LIMIT 5000"
+        ),
+        args![task.id],
+    )
+}
+
+/// Lists the latest activities, bases and cases of the owner and the helpers.
+pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink>> {
+    let rows: Vec<(String, Uuid)> = tx.fetch_all(
+        sql!(
+            "WITH own AS (SELECT organisation_id FROM task_organisation WHERE county_id = $1 AND task_id = $2)
+             SELECT 'activity', id FROM activity WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own) AND state = 'held'
+             UNION SELECT 'base', base_id FROM practice_base_organisation WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own)
+             UNION SELECT 'case', id FROM matter_case WHERE county_id = $1 AND state = 'published' AND matter_id IN (
+               SELECT matter_id FROM responsibility WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own))
+             ORDER BY 1 DESC, 2 DESC LIMIT 20"
+        ),
+        args![task.id],
+    )?;
+    Ok(rows.into_iter().filter_map(|(kind, id)| EvidenceLink::parse(&format!("{kind}:{id}"))).collect())
+}
+
+fn took_part_in_matter(tx: &mut Tx<'_>, one: &Organisation, matter: MatterId) -> Result<bool> {
+    Ok(tx.fetch_number(
+        sql!(
+            "SELECT (SELECT COUNT(*) FROM responsibility WHERE county_id = $1 AND organisation_id = $2 AND matter_id = $3)
+               + (SELECT COUNT(*) FROM activity WHERE county_id = $1 AND organisation_id = $2 AND matter_id = $3 AND state = 'held')
+               + (SELECT COUNT(*) FROM promise WHERE county_id = $1 AND organisation_id = $2 AND matter_id = $3)
+               + (SELECT COUNT(*) FROM contribution WHERE county_id = $1 AND matter_id = $3 AND state = 'confirmed' AND named AND giver_name = $4)"
+        ),
+        args![one.id, matter, one.name.as_str()],
+    )? > 0)
+}
+
+/// Whether the task's owner, a helper or one of their branches took part in what `link` shows.
+pub fn involves_task_organisations(tx: &mut Tx<'_>, link: EvidenceLink, task: &Task) -> Result<bool> {
+    let own = list_task_organisations(tx, task)?;
+    let (hosts, matters) = match link {
+        EvidenceLink::Activity(id) => (vec![tx.get(id)?.organisation], Vec::new()),
+        EvidenceLink::Base(id) => tx.get(id).map(|one| ([vec![one.host], one.partners].concat(), Vec::new()))?,
+        EvidenceLink::Meeting(id) => tx.get(id).map(|one| (Vec::from_iter(one.organisation), one.matters))?,
+        EvidenceLink::Matter(id) => (Vec::new(), vec![id]),
+        EvidenceLink::Case(id) => (Vec::new(), vec![tx.get(id)?.matter]),
+        EvidenceLink::Posting(id) => (Vec::new(), vec![tx.get(id).and_then(|one| tx.get(one.resolution))?.matter]),
+    };
+    for matter in matters {
+        let path = tx.get(matter).and_then(|one| place::ancestor_ids(tx, one.place))?;
+        for one in &own {
+            // These run the matters of their place without a line in the matrix.
+            let governs = matches!(
+                one.kind,
+                OrganisationKind::VillagersCommittee
+                    | OrganisationKind::ResidentsCommittee
+                    | OrganisationKind::VillagersCouncil
+            );
+            if (governs && path.contains(&one.place)) || took_part_in_matter(tx, one, matter)? {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(own.iter().any(|one| hosts.contains(&one.id)))
+}
