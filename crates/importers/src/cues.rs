@@ -128,12 +128,21 @@ fn parse_amount(found: regex::Match<'_>) -> Option<Fen> {
 
 /// Lists the amounts that `text` names as a total cost: `最多花三千元`, `15万以内`, but not `每户花50元`.
 pub fn list_total_costs(text: &str) -> Vec<Fen> {
+    list_sums(text, true)
+}
+
+/// Lists the amounts that can be the sum of the motion `text`: its total costs, or without any, all that are no rate.
+pub fn list_possible_sums(text: &str) -> Vec<Fen> {
+    Some(list_total_costs(text)).filter(|totals| !totals.is_empty()).unwrap_or_else(|| list_sums(text, false))
+}
+
+fn list_sums(text: &str, needs_cue: bool) -> Vec<Fen> {
     let text = table::narrow(text);
     let is_total = |found: &regex::Match<'_>| {
         let (before, after) =
             (text.get(..found.start()).unwrap_or_default(), text.get(found.end()..).unwrap_or_default());
         let is_capped = ["以内", "以下", "封顶", "为限"].iter().any(|word| after.starts_with(word));
-        (is_capped || COST_BEFORE_PATTERN.is_match(before))
+        (!needs_cue || is_capped || COST_BEFORE_PATTERN.is_match(before))
             && !RATE_PATTERN.is_match(before)
             && !after.starts_with(['/', '每', '一'])
     };
@@ -172,6 +181,13 @@ pub fn is_spelling_correction(voted: &str, text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_unit_price_is_no_sum() {
+        assert_eq!(list_possible_sums("买两个垃圾桶，每个三百元，最多花六百块"), [Fen::new(60_000)]);
+        assert_eq!(list_possible_sums("装路灯，每盏800元"), []);
+        assert_eq!(list_possible_sums("拿3000元修路"), [Fen::new(300_000)]);
+    }
 
     #[test]
     fn a_post_is_found_by_its_title_or_its_holder() {

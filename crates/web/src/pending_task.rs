@@ -110,7 +110,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::MonthClose | K::MonthCheck => format!("/month-ends/{of}"),
         K::ActivityReport => format!("/activities/{}", wait.id),
         K::TaskDo => format!("/tasks/{}", wait.id),
-        K::TermRenew => format!("/organisations/{of}/terms"),
+        K::TermRenew => format!("/terms/{}", wait.id),
         K::ResponsibilityFill => format!("/responsibilities/{of}"),
         K::ProgrammeClose => format!("/programmes/{of}/keep"),
         K::MatterTalk => format!("/talks/call?matter={}", number?),
@@ -208,14 +208,8 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::DoorstepLook
         | K::MilestoneCheck => "wait-go-check",
         K::LevyReview | K::ProjectReview | K::ClaimReview | K::TextClear | K::StatementLook => "wait-go-review",
-        K::BillApprove
-        | K::ProjectApprove
-        | K::ClaimDecide
-        | K::ClaimApprove
-        | K::RemovalDecide
-        | K::TenderChoose
-        | K::ConventionAdopt
-        | K::ResponsibilityFill => "wait-go-decide",
+        K::BillApprove | K::ProjectApprove | K::ClaimDecide | K::ClaimApprove => "wait-go-approve",
+        K::RemovalDecide | K::TenderChoose | K::ConventionAdopt | K::ResponsibilityFill => "wait-go-decide",
         K::BillWitness | K::TenderSign | K::LevySign => "wait-go-sign",
         K::BillPay => "wait-go-pay",
         K::MonthClose | K::AccountWrite | K::ClaimSettle => "wait-go-settle",

@@ -33,13 +33,24 @@ pub(crate) fn translate_county_create(command: Command) -> Command {
         return command;
     }
     let w = installation::new_county::operator_locale();
+    let is_shown =
+        |arg: &&Arg| arg.get_id() == "settings" || SETTINGS_SHOWN_IN_EVERY_HELP.contains(&arg.get_id().as_str());
+    let shared: Vec<Arg> = command.get_arguments().filter(is_shown).cloned().collect();
     let translate = |arg: Arg| {
         let help = w.t(&format!("county-help-{}", arg.get_id()));
-        arg.help(help)
+        arg.help(help).long_help(None)
     };
     command.mut_subcommand("county", |county| {
         county.mut_subcommand("create", |create| {
-            create.about(w.t("county-help-about")).long_about(None).mut_args(translate)
+            let help = Arg::new("help").short('h').long("help").action(clap::ArgAction::Help);
+            create
+                .about(w.t("county-help-about"))
+                .long_about(None)
+                .help_template(format!("{{about}}\n\n{}{{usage}}\n\n{{options}}", w.t("county-help-usage")))
+                .disable_help_flag(true)
+                .args(shared)
+                .arg(help)
+                .mut_args(translate)
         })
     })
 }

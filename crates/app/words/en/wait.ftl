@@ -77,3 +77,4 @@ wait-go-accept = Inspect
 wait-go-inspect = Inspect
 wait-go-renew = Renew
 work-kind-activity_attend = Your organisation is invited
+wait-go-approve = Approve or refuse

@@ -77,3 +77,4 @@ wait-go-accept = 验收
 wait-go-inspect = 巡查
 wait-go-renew = 续期
 work-kind-activity_attend = 邀请贵单位参加
+wait-go-approve = 去审批

@@ -46,7 +46,7 @@ fn load_passed_motions(tx: &mut Tx<'_>, id: MeetingId) -> Result<EntityWithPlace
         passed.push(PassedMotion {
             who_field: format!("who_acts{position}"),
             deadline_field: format!("deadline{position}"),
-            sum_field: importers::cues::list_amounts(motion.current_wording())
+            sum_field: importers::cues::list_possible_sums(motion.current_wording())
                 .first()
                 .map(|_| format!("sum{position}")),
             single_form: format!("/m/{}/resolve?motion={}", matter.number.ok_or(Error::NotFound)?, motion.id),

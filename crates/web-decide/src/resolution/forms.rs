@@ -167,7 +167,7 @@ fn match_sum_to_vote(
         return Err(ResolutionRefusal::OtherWords);
     }
     match (sum, cues::list_total_costs(voted).as_slice()) {
-        (Some(sum), _) if !cues::list_amounts(voted).contains(&sum) => Err(ResolutionRefusal::OtherSum),
+        (Some(sum), _) if !cues::list_possible_sums(voted).contains(&sum) => Err(ResolutionRefusal::OtherSum),
         (Some(_), _) | (None, []) => Ok(sum),
         // Of several totals, such as one for each phase, the lowest binds until somebody types another.
         (None, totals) => Ok(totals.iter().copied().min()),

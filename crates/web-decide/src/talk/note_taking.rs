@@ -12,10 +12,11 @@ use app::{Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::meeting::{MeetingState, OFFICER_NAME_CHARS_MAX};
+use civic::decide::meeting::{Meeting, MeetingState, OFFICER_NAME_CHARS_MAX};
 use civic::decide::point::{DiscussionPoint, POINT_TEXT_CHARS_MAX, PointConvertedInto};
 use civic::id::{MatterId, MeetingId, PointId};
 use civic::lifecycle::code::ReceiptCode;
+use civic::record::AuditVerb;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::Tx;
@@ -203,6 +204,10 @@ pub(super) async fn submit_discussion_point(
     let written = write_unless_duplicate_text(&ctx, post, post.is_some(), &f, stands, move |uow| {
         let said = media.attach_to_point_input(uow, said.clone())?;
         let one = commands::add_discussion_point(uow, &talk, said)?;
+        // The yard did not hear this point when the others were read back.
+        if let Some(ended) = Some(uow.get(talk.id)?).filter(|ended| ended.agreed) {
+            uow.update(&Meeting { agreed: false, ..ended }, AuditVerb::Correct)?;
+        }
         let slip =
             became.map(|became| convert_discussion_point(uow, one.id, became, due.clone())).transpose()?.flatten();
         Ok(if in_yard { url_after_saving_point(talk.id, one.id, slip) } else { format!("/talks/{}?done=1", talk.id) })

@@ -2,14 +2,14 @@
 
 use super::access::{AuthorisedTicket, load_authorised_ticket};
 use super::page::build_referral_page;
-use app::intake::need::{check_handler_is_not_named, check_text_does_not_name_handler};
+use app::intake::need::{check_handler_is_not_named, check_text_does_not_name_handler, is_account_named_in_text};
 use app::intake::referral::answer::{answer_need_and_notify, save_fault_report_answer};
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{InspectionId, NeedId};
 use civic::intake::danger::HazardKind;
-use civic::intake::need::{AdoptionDecision, AnswerForm};
+use civic::intake::need::{AdoptionDecision, AnswerForm, NeedRefusal};
 use civic::intake::referral::ReferralRefusal;
 use civic::lifecycle::picture::BeforeOrAfter;
 use civic::manage::inspection::InspectionState;
@@ -41,6 +41,8 @@ where
 {
     let (about, party) = (held.about, held.party);
     let outlasts_answer = matches!(done, "progress" | "lowered") && held.reports_progress;
+    let passes_judgement =
+        done == "lowered" || (done == "progress" && !matches!(f.value("note").trim(), "" | "修好了"));
     let acts = held.ticket.can_be_handled_by(party) || outlasts_answer;
     if acts && !f.is_valid() {
         return build_referral_page(ctx, held, f)?.render_unprocessable();
@@ -63,6 +65,9 @@ where
             TicketId::Fault(id) => {
                 let words = uow.get(id)?.words.unwrap_or_default();
                 check_text_does_not_name_handler(uow, &words)?;
+                if passes_judgement && is_account_named_in_text(uow.tx, uow.actor.account, &words, uow.today)? {
+                    return Err(Error::refused(&NeedRefusal::TitleNamedInFault));
+                }
             }
         }
         step(uow)?;

@@ -510,7 +510,14 @@ fn a_title_in_a_fault_report_bars_the_committee_from_dismissing_it() {
     on_both(|town| {
         let report = town.visitor().get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
         report.set("words", "窗户破了，村主任不修").forge("asked", "staff").send().is(303);
-        let dismiss = committee(town).get("/work?kind=fault_mend").ok().click("记结果").ok().form_ending("/dismiss");
+        let page = committee(town).get("/work?kind=fault_mend").ok().click("记结果").ok();
+        let (dismiss, mend) = (page.form_ending("/dismiss"), page.form_ending("/mend"));
         dismiss.clone().set(dismiss.typed()[0], "没有这回事").send().says("不能答复或驳回");
+        mend.clone().set("answer", "没有坏，反映不属实").send().says("不能答复或驳回");
+        let referral = || committee(town).get(&page.path.replace("faults", "referrals")).ok();
+        let mark = referral().form_ending("/danger");
+        mark.clone().set("hazard", mark.values("hazard").last().unwrap()).send().is(303);
+        referral().form_ending("/danger").forge("hazard", "none").send().says("不能答复或驳回");
+        mend.set("answer", "修好了").send().is(303);
     });
 }

@@ -510,3 +510,19 @@ fn a_phone_does_not_vouch_for_a_point_that_was_noted_online() {
         assert!(!stands(town, &talk).0.agreed);
     });
 }
+
+#[test]
+fn a_point_that_is_added_after_the_read_back_ends_the_claim_that_all_agreed() {
+    on_both(|town| {
+        let (keeper, talk) = called_talk(town);
+        let talk = talk.replace("meetings", "talks");
+        let note = |text: &str| {
+            keeper.get(&format!("{talk}/note")).ok().form_ending("/point").set("point", text).send().is(303)
+        };
+        note("水沟要清");
+        keeper.get(&format!("{talk}/end")).ok().form_ending("/end").press("agreed", "1").is(303);
+        town.visitor().get(&talk).ok().says("大家说对");
+        note("水沟不用清了");
+        town.visitor().get(&talk).ok().hides("大家说对");
+    });
+}

@@ -78,9 +78,13 @@ pub fn save_fault_report_answer(
 ) -> Result<()> {
     let words = after.words.as_deref().unwrap_or_default();
     crate::intake::need::check_text_does_not_name_handler(uow, words)?;
-    if after.state != civic::manage::inspection::InspectionState::Mended
-        && crate::intake::need::is_account_named_in_text(uow.tx, uow.actor.account, words, uow.today)?
-    {
+    // Free words beside "repaired" could dismiss the report all the same.
+    let is_plain_repair = after.state == civic::manage::inspection::InspectionState::Mended
+        && after
+            .answer
+            .as_deref()
+            .is_some_and(|text| text.trim_start_matches("已经").trim_end_matches('。') == "修好了");
+    if !is_plain_repair && crate::intake::need::is_account_named_in_text(uow.tx, uow.actor.account, words, uow.today)? {
         return Err(crate::Error::refused(&civic::intake::need::NeedRefusal::TitleNamedInFault));
     }
     uow.update(after, verb)?;

@@ -336,4 +336,4 @@ needs-batch-send = 受理选了的几条
 needs-batch-none-chosen = 一条也没选。请给要受理的选上怎么办。
 named-staff-handler = 这里写到了您本人或者您这边的职务。请没被写到的人来答复，或者把这一页的网址发给乡镇，由他们答复。
 needs-facts = 谁说的，在哪里
-refusal-need-title-in-fault = 这条报修写到了您这边的职务，所以您不能答复或驳回。修好了可以记上，也可以转给别的单位；到期没修好，就交到乡镇。
+refusal-need-title-in-fault = 这条报修写到了您这边的职务，所以您不能答复或驳回。真修好了，只写“修好了”三个字；也可以转给别的单位；到期没修好，就交到乡镇。

@@ -115,7 +115,11 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     for line in loaded.lines.iter_mut().filter(|line| line.wait.kind == PendingTaskKind::NeedSort) {
         line.wait.urgent |= line.words.as_deref().and_then(app::intake::need::find_danger_words).is_some();
     }
-    loaded.lines.sort_by_key(|line| compute_priority(&line.wait, ctx.today));
+    loaded.lines.sort_by_cached_key(|line| {
+        let is_dangerous =
+            line.wait.urgent && line.words.as_deref().and_then(app::intake::need::find_danger_words).is_some();
+        (!is_dangerous, compute_priority(&line.wait, ctx.today))
+    });
     let (meetings, mut lines): (Vec<_>, Vec<_>) = std::mem::take(&mut loaded.lines)
         .into_iter()
         .partition(|line| line.wait.kind == PendingTaskKind::MeetingKeep && line.wait.due == Some(ctx.today));
