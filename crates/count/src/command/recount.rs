@@ -91,7 +91,12 @@ impl Recount {
         match &mut command {
             Command::Budget(budget) => (budget.accept.all, budget.older) = (true, budget.unvoted.is_none()),
             Command::Compare(compare) => compare.accept.all = true,
-            Command::Match(offers) => offers.simplex = published.get("method").is_none(),
+            Command::Match(offers) => {
+                offers.simplex = published.get("method").is_none();
+                let mut reasons = published.get("reasons").and_then(Value::as_array).into_iter().flatten();
+                offers.names_own_source =
+                    reasons.any(|one| one.get("from").is_some() && one.get("from") == one.get("need"));
+            }
             Command::Opinion(opinion) => opinion.accept.all = true,
             Command::Panel(panel) => {
                 (panel.accept.all, panel.rounded) = (true, published.get("exact").is_none());

@@ -313,8 +313,44 @@ impl<'m> Reasons<'m> {
         (most < UNREACHABLE_DISTANCE).then_some(most)
     }
 
+    /// For each node, the cheapest paths from the root through two different neighbours of it, as cost and neighbour.
+    fn find_two_cheapest_sources(&self) -> Vec<Vec<(i64, usize)>> {
+        let root = self.root_node();
+        let (mut found, mut open) = (vec![Vec::new(); root], BinaryHeap::new());
+        let takes =
+            |known: &Vec<(i64, usize)>, source: usize| known.len() < 2 && known.iter().all(|(_, own)| *own != source);
+        self.for_each_neighbour(root, PathDirection::From, None, |node, cost| {
+            open.push(Reverse((cost - self.node_dual_price(node), node, node)))
+        });
+        while let Some(Reverse((reduced, node, source))) = open.pop() {
+            let Some(known) = found.get_mut(node).filter(|known| takes(known, source)) else { continue };
+            let far = reduced + self.node_dual_price(node);
+            known.push((far, source));
+            self.for_each_neighbour(node, PathDirection::From, None, |other, cost| {
+                if found.get(other).is_some_and(|known| takes(known, source)) {
+                    open.push(Reverse((far + cost - self.node_dual_price(other), other, source)));
+                }
+            });
+        }
+        found
+    }
+
     /// Why each need lacks units; `None` for filled needs.
     pub fn missing(&self) -> Vec<Option<Missing>> {
+        let sources = std::cell::LazyCell::new(|| self.find_two_cheapest_sources());
+        // The cheapest unit for a need can be its own last one, which explains nothing.
+        self.explain_missing(|node| match self.cost_from_root(node)? {
+            (_, from) if from == node => sources.get(node)?.iter().copied().find(|(_, from)| *from != node),
+            cheapest => Some(cheapest),
+        })
+    }
+
+    /// Like `missing`, but a need may be named as its own source. Results up to commit `4bc8a7e9` did so, and must recount.
+    pub(crate) fn missing_with_own_source(&self) -> Vec<Option<Missing>> {
+        self.explain_missing(|node| self.cost_from_root(node))
+    }
+
+    fn explain_missing(&self, find_source: impl Fn(usize) -> Option<(i64, usize)>) -> Vec<Option<Missing>> {
         let why = |(need, filled): (usize, &i64)| {
             let wanted = self.matching.market().needs.get(need)?.units;
             let node = self.offer_count() + need;
@@ -327,7 +363,7 @@ impl<'m> Reasons<'m> {
             if self.edges.get(node).is_none_or(Vec::is_empty) {
                 return Some(Missing::Nobody);
             }
-            let taken = self.cost_from_root(node).zip(self.root_arc_unit_cost(node, PathDirection::From));
+            let taken = find_source(node).zip(self.root_arc_unit_cost(node, PathDirection::From));
             let Some(((brought, from), worth)) = taken else { return Some(Missing::AllGiven) };
             let need = from.checked_sub(self.offer_count())?;
             Some(Missing::TakenFrom { need, change: self.matching.split_into_fairness_and_penalty(brought + worth) })

@@ -255,7 +255,7 @@ proptest! {
             let filled = matching.filled();
             prop_assert_eq!(why.is_some(), filled[at] < market.needs[at].units);
             if let Some(Missing::TakenFrom { need, change }) = why {
-                prop_assert!(change >= Change::default() && filled[need] > 0);
+                prop_assert!(change >= Change::default() && filled[need] > 0 && need != at);
             }
         }
         for (at, why) in reasons.unused().into_iter().enumerate() {

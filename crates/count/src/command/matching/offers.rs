@@ -37,6 +37,9 @@ pub struct Match {
     /// A result without `method` came from the simplex, and its recount must name the same reasons.
     #[arg(skip)]
     pub(in crate::command) simplex: bool,
+    /// The published result names a need as its own source.
+    #[arg(skip)]
+    pub(in crate::command) names_own_source: bool,
 }
 
 #[derive(Debug, Serialize)]
@@ -220,7 +223,7 @@ impl Match {
                     units: flow.units,
                 })
                 .collect(),
-            reasons: collect_match_explanations(&matching, (&offers, &needs), &asked),
+            reasons: collect_match_explanations(&matching, (&offers, &needs), &asked, self.names_own_source),
         };
         let out = if self.json {
             serde_json::to_string_pretty(&answer).unwrap_or_default() + "\n"
@@ -236,6 +239,7 @@ fn collect_match_explanations(
     matching: &Matching,
     (offers, needs): (&[Name], &[Name]),
     asked: &[(usize, usize, Vec<usize>)],
+    names_own_source: bool,
 ) -> Vec<MatchReason> {
     let mut why = Reasons::new(matching);
     let (offer, need) = (|at: usize| name_at(offers, at), |at: usize| name_at(needs, at));
@@ -260,7 +264,9 @@ fn collect_match_explanations(
         }
     }
     let wanted = matching.market().needs.iter().zip(matching.filled()).map(|(need, filled)| need.units - filled);
-    for ((at, missing), reason) in wanted.enumerate().zip(why.missing()) {
+    for ((at, missing), reason) in
+        wanted.enumerate().zip(if names_own_source { why.missing_with_own_source() } else { why.missing() })
+    {
         let need_of = need(at);
         all.extend(reason.map(|reason| match reason {
             Missing::NoWeight => MatchReason::NoWeight { need: need_of, missing },
