@@ -26,6 +26,7 @@ pub mod map;
 pub mod message;
 pub mod metrics;
 pub mod moderation;
+pub mod nightly_counts;
 pub mod opaque_arc;
 pub mod pending_task;
 pub mod people;

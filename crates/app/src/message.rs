@@ -41,6 +41,8 @@ pub const REGISTRATION_REFUSED: MessageTemplate<1> =
 pub const FOLLOW_UP_QUESTION: MessageTemplate<2> =
     MessageTemplate { name: "follow_up", key: "follow-up-message", parameters: ["day", "to"] };
 /// The weekly SMS with news of the place where a household lives.
+pub const OFFER_QUESTION: MessageTemplate<1> =
+    MessageTemplate { name: "offer", key: "offer-message", parameters: ["to"] };
 pub const WEEKLY_SUMMARY: MessageTemplate<5> =
     MessageTemplate { name: "week", key: "week-message", parameters: ["place", "open", "became", "to", "stop"] };
 /// Tells somebody who follows a matter that it has moved on.

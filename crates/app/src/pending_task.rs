@@ -25,6 +25,8 @@ pub fn format_task_subject_title(wait: &ListedPendingTask, w: &Locale) -> String
             | PendingTaskKind::MeetingCall
             | PendingTaskKind::MeetingCome => "work-title-talk",
             PendingTaskKind::KitEnter => "noun-kit",
+            PendingTaskKind::ProposalReview | PendingTaskKind::PetitionCheck => "proposals-title",
+            PendingTaskKind::OfferAnswer => "menu-entry-offers",
             PendingTaskKind::NotificationDeliver => "notification-title",
             PendingTaskKind::DiscloseGeneral | PendingTaskKind::DiscloseFinance => "work-title-disclosure",
             PendingTaskKind::MonthClose | PendingTaskKind::MonthCheck => "noun-month_end",

@@ -240,6 +240,9 @@ ids! {
     RemitTag RemitId "a row of the routing table";
     ResponsibilityTag ResponsibilityId "a line of a responsibility matrix";
     FollowUpTag FollowUpId "the question whether something is mended";
+    DifferenceTag DifferenceId "a statement on which people differ";
+    ResourceTag ResourceId "an offer or a want";
+    AnnualReportTag AnnualReportId "one edition of a year's report";
     WeTooTag WeTooId "one resident's \"we too\"";
     VisitNoteTag VisitNoteId "a visit note";
     DangerTag DangerId "a danger";

@@ -239,6 +239,8 @@ unlisted! {
     crate::intake::open311::partner::Partner,
     crate::intake::danger::Danger,
     crate::intake::idea::IdeaLinks,
+    crate::build::resource::Resource,
+    crate::programme::annual_report::AnnualReport,
     decide::sounding::StrawPoll,
     crate::intake::referral::ReferralStep,
     people::responsibility::Responsibility,

@@ -675,10 +675,18 @@ pub(super) fn create_organisations(book: &mut WriteQueue, world: &CountyModel) -
     let at = world.when.timestamp_capped_at_now(day, 11, 0);
     let actor = world.officer.to_audit_actor();
     let mut all = Vec::new();
-    let mut enter = |kind, name: &str, place: PlaceId, parent: Option<&Organisation>, branch, contact: &str, state| {
+    let mut enter = |kind: OrganisationKind,
+                     name: &str,
+                     place: PlaceId,
+                     parent: Option<&Organisation>,
+                     branch,
+                     contact: &str,
+                     state| {
         let form = OrganisationForm { kind, name, place, parent, branch, contact };
         let id: OrganisationId = book.new_id(at);
-        let mut organisation = organisation::create_organisation(id, &form, day).allowed("an organisation")?;
+        // Associations are older than the installation, and bring their past activities along.
+        let founded = if kind.is_association() { day.plus_years(-1) } else { day };
+        let mut organisation = organisation::create_organisation(id, &form, founded).allowed("an organisation")?;
         book.queue_insert(&organisation, AuditVerb::Create, actor, at);
         let steps: &[OrganisationState] = match state {
             OrganisationState::Preparing => &[],
@@ -688,7 +696,7 @@ pub(super) fn create_organisations(book: &mut WriteQueue, world: &CountyModel) -
             OrganisationState::Dissolved => &[OrganisationState::Dissolved],
         };
         for to in steps {
-            organisation = organisation.transition_to(*to, day, day).allowed("the life of an organisation")?;
+            organisation = organisation.transition_to(*to, founded, day).allowed("the life of an organisation")?;
             book.queue_update(&mut organisation, AuditVerb::Change, actor, at);
         }
         all.push(organisation.clone());

@@ -34,6 +34,7 @@ const LOUDSPEAKER_IDEA: IdeaSpec = (
     "有上夜班的人家，早上要睡觉。",
 );
 
+pub(super) const TOPIC_TITLE: &str = "老学堂的空教室做什么用";
 const TOPIC_OPTIONS: [OptionForm<'static>; 2] = [
     OptionForm {
         title: "改成图书角",
@@ -86,7 +87,7 @@ pub(super) fn generate_ideas(db: &Db, county: CountyId, seed: u64, when: &Timeli
         let first = submit_and_answer_idea(&mut uow, &village, READING_ROOM_IDEA, Category::Venue, &rules)?;
         let matter = uow.get(first.matter)?;
         let form = TopicForm {
-            title: "老学堂的空教室做什么用",
+            title: TOPIC_TITLE,
             background: "教室空了三年，门窗还好。",
             affected_households: "",
             affected: "有孩子、有老人的人家",

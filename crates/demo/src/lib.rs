@@ -32,6 +32,7 @@ mod cash;
 mod competence;
 mod complaint;
 mod corpus;
+mod county_year;
 mod danger;
 mod disclosure;
 mod formal_meeting;
@@ -134,6 +135,7 @@ pub fn generate_demo_county(
     procedure::generate_procurement_data(db, files, summary.county, talk, seed, &Timeline::new(now)?)?;
     month_end::close_first_cash_book_month(db, summary.county, &summary.tour.number, seed, &Timeline::new(now)?)?;
     summary.entries += disclosure::generate_disclosures(db, summary.county, seed, &Timeline::new(now)?)?;
+    summary.matters += county_year::generate_county_year(db, summary.county, seed, &Timeline::new(now)?, &world)?;
     if size.history > 0 {
         summary.matters += with_writer_thread(db, |write| {
             history::generate_history(db, (world, &scans), (seed, size.history), progress, write)

@@ -10,6 +10,8 @@ use civic::record::AuditVerb;
 
 /// The login of the water station, which a demo visitor can play.
 pub(super) const WATER_STATION_LOGIN: &str = "demo-office";
+/// A demo visitor can play the chamber too.
+pub(super) const CHAMBER_LOGIN: &str = "demo-association";
 pub(super) const POWER_OFFICE_LOGIN: &str = "office-power";
 pub(super) const ROAD_OFFICE_LOGIN: &str = "office-road";
 pub(super) const SCHOOL_LOGIN: &str = "office-school";
@@ -17,7 +19,7 @@ pub(super) const COUNCIL_LOGIN: &str = "office-council";
 pub(super) const VOLUNTEERS_LOGIN: &str = "office-volunteers";
 pub(super) const FIRM_LOGIN: &str = "office-firm";
 
-const DEMO_OFFICES: [(&str, OrganisationKind, &str); 7] = [
+const DEMO_OFFICES: [(&str, OrganisationKind, &str); 8] = [
     (WATER_STATION_LOGIN, OrganisationKind::Utility, "官桥镇水管站"),
     (POWER_OFFICE_LOGIN, OrganisationKind::Utility, "官桥镇供电所"),
     (ROAD_OFFICE_LOGIN, OrganisationKind::Office, "官桥镇公路养护站"),
@@ -25,6 +27,7 @@ const DEMO_OFFICES: [(&str, OrganisationKind, &str); 7] = [
     (COUNCIL_LOGIN, OrganisationKind::VillagersCouncil, "柳塆理事会"),
     (VOLUNTEERS_LOGIN, OrganisationKind::VolunteerTeam, "竹溪村帮一把小队"),
     (FIRM_LOGIN, OrganisationKind::Firm, "官桥镇顺达工程队"),
+    (CHAMBER_LOGIN, OrganisationKind::Chamber, "官桥镇商会"),
 ];
 
 /// Creates the organisations that do not exist yet, and gives each an account with a term of office.

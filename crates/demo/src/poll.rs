@@ -121,6 +121,8 @@ fn generate_conversation_and_panel(
         draw_by: "塆会上当众摸三个球，每个球0到9",
     };
     let panel = panel::create_panel(&matter, &form, (book.new_id(at), at, on)).allowed("a panel")?;
+    let delegates = world.organisations.iter().filter(|one| one.branch && village.path.contains(&one.place)).take(2);
+    let panel = panel.seat_delegates(delegates.map(|one| one.id).collect()).allowed("the delegates")?;
     book.queue_insert(&panel, AuditVerb::Create, actor, at);
     for home in hamlet.homes.iter().filter(|home| !is_playable_resident_household(home)) {
         if let Some(person) = home.people.first().filter(|_| book.draw.is_true_with_percent_chance(30)) {
@@ -132,7 +134,7 @@ fn generate_conversation_and_panel(
 }
 
 /// Whether the household is the playable resident's.
-fn is_playable_resident_household(home: &HouseholdWithMembers) -> bool {
+pub(super) fn is_playable_resident_household(home: &HouseholdWithMembers) -> bool {
     home.people.iter().any(|one| one.resident.name == PLAYABLE_RESIDENT_NAME)
 }
 

@@ -145,6 +145,8 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     449 "0449_rebuild_pending_tasks"
     450 "0450_progress_and_followers"
     451 "0451_organisations_act"
+    452 "0452_proposals_and_advice"
+    453 "0453_resources_and_annual_reports"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

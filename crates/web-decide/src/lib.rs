@@ -5,6 +5,7 @@
 pub(crate) mod caster;
 pub mod competence;
 pub mod conversation;
+mod findings;
 pub mod kit;
 pub mod kit_shell;
 pub mod meeting;
@@ -13,6 +14,7 @@ pub mod panel;
 pub mod poll;
 pub mod posting;
 pub mod promise;
+mod reach;
 pub mod resolution;
 pub mod talk;
 mod tick_sheet;
@@ -34,5 +36,7 @@ pub fn routes() -> Vec<Route> {
     routes.extend(conversation::routes());
     routes.extend(poll::routes());
     routes.extend(panel::routes());
+    routes.extend(findings::routes());
+    routes.extend(reach::routes());
     routes
 }

@@ -10,6 +10,7 @@ pub mod idea;
 pub mod matter_status;
 pub mod need;
 pub mod open311;
+mod proposal;
 pub mod referral;
 pub mod remit;
 pub mod we_too;
@@ -19,6 +20,7 @@ use web::Route;
 pub fn routes() -> Vec<Route> {
     let mut routes = need::routes();
     routes.extend(we_too::routes());
+    routes.extend(proposal::routes());
     routes.extend(complaint::routes());
     routes.extend(danger::routes());
     routes.extend(idea::routes());

@@ -49,6 +49,11 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         K::ActivityCome | K::ActivityReport => format!("/organisations/{of}"),
         K::TaskDo | K::ProgrammeClose => format!("/programmes/{of}"),
         K::ActivityAttend => format!("/activities/{of}/details"),
+        K::ProposalTakeUp => format!("/ideas/{of}"),
+        K::PetitionCheck => format!("/ideas/{of}"),
+        K::PetitionConvene => format!("/ideas/{of}"),
+        K::FindingAnswer => format!("/m/{}/findings", wait.number.as_ref()?),
+        K::OfferAnswer => format!("/offers/own"),
         _ => format!("/m/{}", wait.number.as_ref()?),
     })
 }
@@ -119,6 +124,12 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::MatterManage => format!("/m/{}/stages/manage", number?),
         K::MatterEvaluate => format!("/m/{}/stages/evaluate", number?),
         K::MatterShare => format!("/m/{}/stages/share", number?),
+        K::ProposalReview => format!("/ideas/{of}/review"),
+        K::ProposalTakeUp => format!("/ideas/{of}/option"),
+        K::PetitionCheck => format!("/ideas/{of}/signatures"),
+        K::PetitionConvene => format!("/ideas/{of}/option"),
+        K::StatementConfirm => format!("/conversations/{of}/refusals"),
+        K::OfferAnswer => format!("/offers/own"),
         _ => return None,
     })
 }
@@ -161,7 +172,9 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::HonourAgree
         | K::TextAgree
         | K::LevyApprove
-        | K::FollowUpAnswer => "wait-go-answer",
+        | K::FollowUpAnswer
+        | K::FindingAnswer
+        | K::OfferAnswer => "wait-go-answer",
         K::GiftConfirm | K::AcceptanceConfirm | K::PaymentConfirm | K::RegistrationConfirm | K::PromiseJudge => {
             "wait-go-confirm"
         }
@@ -184,8 +197,10 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::FaultMend
         | K::AwardReturn => "wait-go-report",
         K::MeetingKeep => "wait-go-hold",
-        K::MeetingCall | K::MatterTalk | K::MatterDecide | K::LevyAdopt | K::LevyRelief => "wait-go-convene",
-        K::KitEnter | K::BillTake | K::WorksTranscribe => "wait-go-enter",
+        K::MeetingCall | K::MatterTalk | K::MatterDecide | K::LevyAdopt | K::LevyRelief | K::PetitionConvene => {
+            "wait-go-convene"
+        }
+        K::KitEnter | K::BillTake | K::WorksTranscribe | K::ProposalTakeUp => "wait-go-enter",
         K::Resolve => "wait-go-resolve",
         K::Certify => "wait-go-upload",
         K::Post
@@ -206,8 +221,15 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::DefectRecheck
         | K::RectifyRecheck
         | K::DoorstepLook
-        | K::MilestoneCheck => "wait-go-check",
-        K::LevyReview | K::ProjectReview | K::ClaimReview | K::TextClear | K::StatementLook => "wait-go-review",
+        | K::MilestoneCheck
+        | K::PetitionCheck => "wait-go-check",
+        K::LevyReview
+        | K::ProjectReview
+        | K::ClaimReview
+        | K::TextClear
+        | K::StatementLook
+        | K::ProposalReview
+        | K::StatementConfirm => "wait-go-review",
         K::BillApprove | K::ProjectApprove | K::ClaimDecide | K::ClaimApprove => "wait-go-approve",
         K::RemovalDecide | K::TenderChoose | K::ConventionAdopt | K::ResponsibilityFill => "wait-go-decide",
         K::BillWitness | K::TenderSign | K::LevySign => "wait-go-sign",

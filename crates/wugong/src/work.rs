@@ -440,8 +440,9 @@ impl Worker {
             app::evaluate::survey::delete_expired_survey_answers,
             app::share::honour::expire_honours,
         ];
-        let (mut done, mut failed) = (0, Ok(()));
-        let more: [Sweep; 4] = [
+        let (mut done, mut failed) = (0, app::nightly_counts::run_nightly_counts(&self.0, county).map_err(to_anyhow));
+        let more: [Sweep; 5] = [
+            app::build::resource::erase_expired_offerers,
             app::lifecycle::matter::followers::queue_progress_messages,
             app::decide::talk::sweep::end_overdue_meetings_and_expire_files,
             app::week::send::queue_weekly_messages,

@@ -3,4 +3,5 @@
 pub mod award;
 pub mod final_account;
 pub mod procedure;
+pub mod resource;
 pub mod timeline;

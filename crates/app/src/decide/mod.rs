@@ -9,6 +9,7 @@ pub mod panel;
 pub mod poll;
 pub mod posting;
 pub mod promise;
+pub mod reach;
 pub mod resolution;
 pub mod talk;
-pub(crate) mod topic;
+pub mod topic;

@@ -6,4 +6,5 @@ pub mod danger;
 pub mod follow_up;
 pub mod need;
 pub mod open311;
+pub mod proposal;
 pub mod referral;

@@ -100,3 +100,6 @@ help-close = Close
 help-more = Other questions
 list-files = Save as a table
 search-in-records = In the public records
+menu-entry-offers = Offers and wants
+menu-section-offers = Offers
+menu-entry-annual_reports = Annual reports

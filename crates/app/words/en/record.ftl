@@ -152,3 +152,5 @@ verb-object = objected
 verb-activate = taken into force
 verb-end = ended
 verb-erase = personal data erased
+noun-resource = Offer or want
+noun-annual_report = Annual report

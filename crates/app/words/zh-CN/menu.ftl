@@ -100,3 +100,6 @@ help-close = 收起
 help-more = 别的问题
 list-files = 存成表格
 search-in-records = 在公开的记录里
+menu-entry-offers = 牵线搭桥
+menu-section-offers = 牵线
+menu-entry-annual_reports = 年度总结

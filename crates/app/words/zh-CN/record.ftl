@@ -140,3 +140,5 @@ verb-object = 提出异议
 verb-activate = 启用
 verb-end = 结束
 verb-erase = 删除个人信息
+noun-resource = 牵线
+noun-annual_report = 年度总结

@@ -13,6 +13,7 @@ pub mod milestone;
 pub mod procedure;
 pub mod project;
 pub mod reconciliation;
+pub mod resource;
 pub mod spending;
 pub mod workday;
 pub mod works;

@@ -4,8 +4,9 @@
 //! Answers are confidential, as in a priority vote. Until the last day they are linked to the resident, so that they
 //! can be changed; afterwards only totals are kept. States and limits: `docs/states/conversation.md`.
 
-use crate::id::{ConversationId, MatterId, PlaceId};
+use crate::id::{ConversationId, DifferenceId, MatterId, PlaceId};
 use crate::lifecycle::matter::Matter;
+use crate::people::standing::StaffRole;
 use crate::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -25,6 +26,11 @@ pub const STATEMENT_COUNT_BOUNDS: (usize, usize) = (3, 60);
 pub const STATEMENTS_PER_PERSON_MAX: i64 = 3;
 /// Maximum duration of a conversation, in days.
 pub const CONVERSATION_DAYS_MAX: i32 = 60;
+
+/// A later statement would reach too few people.
+const LAST_DAYS_WITHOUT_NEW_STATEMENTS: i32 = 3;
+/// How long the committee has to answer an open difference or a panel's advice.
+pub const FINDING_ANSWER_DAYS: i32 = 15;
 
 str_enum! {
     pub enum ConversationState = "conversation-state" {
@@ -75,6 +81,10 @@ pub struct Statement {
     pub fault: Option<StatementDeclineReason>,
     /// The totals, once the conversation is closed and enough people answered.
     pub sums: Option<StanceCounts>,
+    /// Set for an open difference, which the committee must answer.
+    pub difference: Option<DifferenceId>,
+    /// The committee's reason for leaving that difference open (存异).
+    pub stays_open: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,7 +119,7 @@ impl HasPersonalData for Conversation {
                 PersonalDataKind::Answers,
                 "conversation_answer.resident_id",
                 RetentionPeriod::Counted,
-                "to let each person answer once",
+                "to let each person answer once, and to mark a hamlet as heard",
             )
             .with_erasure_policy(ErasurePolicy::Stays),
             PersonalDataColumns::new(
@@ -139,6 +149,7 @@ refusals! {
         Enough => Conflict("refusal-conversation-enough").field("text").values(n = STATEMENTS_PER_PERSON_MAX),
         /// The statement was already reviewed.
         Looked => Conflict("refusal-conversation-looked"),
+        TooLate => Conflict("refusal-conversation-too-late").field("text"),
         /// The conversation runs until its last day; no interim result is shown.
         Running { until: Day } => Conflict("refusal-conversation-running").values(day = until),
     } wraps {
@@ -172,8 +183,15 @@ pub fn create_conversation(
         faults.add(ConversationRefusal::Days);
     }
     let made = (|| {
-        let shown =
-            |(position, text)| Statement { position, text, state: StatementState::Shown, fault: None, sums: None };
+        let shown = |(position, text)| Statement {
+            position,
+            text,
+            state: StatementState::Shown,
+            fault: None,
+            sums: None,
+            difference: None,
+            stays_open: None,
+        };
         let statements = (1..).zip(texts.into_iter().collect::<Option<Vec<String>>>()?).map(shown).collect();
         let conversation = Conversation {
             id,
@@ -236,6 +254,9 @@ impl Conversation {
         if !asked {
             return Err(ConversationRefusal::NotAsked);
         }
+        if today.days_until(self.until) < LAST_DAYS_WITHOUT_NEW_STATEMENTS {
+            return Err(ConversationRefusal::TooLate);
+        }
         if own >= STATEMENTS_PER_PERSON_MAX {
             return Err(ConversationRefusal::Enough);
         }
@@ -243,7 +264,15 @@ impl Conversation {
             return Err(ConversationRefusal::Statements);
         }
         let text = text::parse_line(typed, STATEMENT_CHARS_MAX).map_err(TextFieldError::for_field("text"))?;
-        Ok(Statement { position: all + 1, text, state: StatementState::Waiting, fault: None, sums: None })
+        Ok(Statement {
+            position: all + 1,
+            text,
+            state: StatementState::Waiting,
+            fault: None,
+            sums: None,
+            difference: None,
+            stays_open: None,
+        })
     }
 
     /// Closes the conversation. Allowed only after its last day.
@@ -305,12 +334,24 @@ pub fn decode_answers(text: &str) -> Option<Vec<(i64, StatementStance)>> {
     text.split(' ').filter(|part| !part.is_empty()).map(one).collect()
 }
 
+/// What still waits among a conversation's statements.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct StatementBacklog {
+    pub unread: bool,
+    /// The committee wants to refuse one, which the supervision committee must confirm.
+    pub refused: bool,
+    pub unanswered_difference: bool,
+}
+
 impl Waits for Conversation {
-    /// Whether any statement awaits the committee's review.
-    type Known = bool;
-    fn waits(&self, unread: &bool) -> Vec<PendingTask> {
+    type Known = StatementBacklog;
+    fn waits(&self, backlog: &StatementBacklog) -> Vec<PendingTask> {
         if self.state == ConversationState::Closed {
-            return Vec::new();
+            return PendingTask::new_staff_task(PendingTaskKind::FindingAnswer, self.place)
+                .with_matter(self.matter)
+                .with_title(&self.title)
+                .with_due_day(self.until.plus_days(FINDING_ANSWER_DAYS))
+                .into_vec_if(backlog.unanswered_difference);
         }
         let mut waits = vec![
             PendingTask::new_participation_opportunity(
@@ -327,7 +368,11 @@ impl Waits for Conversation {
             .with_matter(self.matter)
             .with_visibility(PendingTaskVisibility::Staff)
             .with_title(&self.title);
-        waits.extend(look.with_due_day(self.until).with_last_shown_day(self.until).into_vec_if(*unread));
+        let look = look.with_due_day(self.until).with_last_shown_day(self.until);
+        let confirm = PendingTask { kind: PendingTaskKind::StatementConfirm, ..look.clone() }
+            .with_addressee(PendingTaskAddressee::Post(StaffRole::Supervision));
+        waits.extend(look.into_vec_if(backlog.unread));
+        waits.extend(confirm.into_vec_if(backlog.refused));
         waits
     }
 }

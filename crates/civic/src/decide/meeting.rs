@@ -3,6 +3,7 @@
 
 use super::attendance::QuorumHeadcount;
 use super::talk::InformalMeetingHostKind;
+use crate::decide::panel::PanelSitting;
 use crate::id::{MatterId, MeetingId, OrganisationId, PlaceId, RollId};
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
@@ -137,8 +138,9 @@ pub struct Meeting {
     pub created_at: Timestamp,
     /// The organisation that called the talk.
     pub organisation: Option<OrganisationId>,
-    /// The village's own name for this form of talk, such as 板凳会.
+    /// The village's own name for this form of talk, such as 井台会.
     pub form_name: Option<String>,
+    pub panel: Option<PanelSitting>,
     pub version: i64,
 }
 
@@ -264,6 +266,7 @@ fn new_draft_meeting(
         version: 1,
         form_name: None,
         organisation: None,
+        panel: None,
     }
 }
 
@@ -512,6 +515,11 @@ impl Auditable for Meeting {
         }
         if let Some(name) = &self.form_name {
             sheet.write_text_digest("form_name", name);
+        }
+        if let Some(sitting) = self.panel {
+            sheet.write_id("panel", sitting.panel);
+            sheet.write_int("villagers", sitting.villagers);
+            sheet.write_int("delegates", sitting.delegates);
         }
     }
     fn shown(&self) -> DossierTextVisibility {

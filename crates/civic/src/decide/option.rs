@@ -2,7 +2,7 @@
 //! feasible. All of these are required, so that options can be compared.
 
 use crate::decide::topic::{Topic, TopicState};
-use crate::id::{MatterId, OptionId, TopicId};
+use crate::id::{MatterId, OptionId, OrganisationId, TopicId};
 use crate::money::Fen;
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -10,6 +10,7 @@ use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
 use crate::text;
 use crate::time::Day;
+use crate::token::StrEnum;
 use crate::wait::never_waits;
 use uuid::Uuid;
 
@@ -41,7 +42,29 @@ pub struct TopicOption {
     pub feasibility: String,
     pub created: Day,
     pub withdrawn: Option<Day>,
+    /// Whether the title is a resident's proposal, which the committee cannot reword.
+    pub is_proposed: bool,
+    pub notes: Vec<AdviserNote>,
     pub version: i64,
+}
+
+crate::str_enum! {
+    pub enum Feasibility = "feasibility" {
+        Feasible = "feasible",
+        Conditional = "conditional",
+        Infeasible = "infeasible",
+    }
+}
+
+/// What an advising organisation says about an option. It binds nobody.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AdviserNote {
+    pub organisation: OrganisationId,
+    /// The organisation's present name, which is not stored with the note.
+    pub name: String,
+    pub verdict: Feasibility,
+    pub text: String,
+    pub written: Day,
 }
 
 refusals! {
@@ -107,6 +130,8 @@ pub fn add_option(
         created: today,
         withdrawn: None,
         version: 1,
+        is_proposed: false,
+        notes: Vec::new(),
     })
 }
 
@@ -195,6 +220,17 @@ impl Auditable for TopicOption {
         sheet.write_text_digest("feasibility", &self.feasibility);
         sheet.write_day("created", self.created);
         sheet.write_optional_day("withdrawn", self.withdrawn);
+        if self.is_proposed {
+            sheet.write_bool("proposed", true);
+        }
+        if !self.notes.is_empty() {
+            let lines: Vec<_> = self
+                .notes
+                .iter()
+                .map(|one| format!("{} {} {} {}", one.organisation, one.written, one.verdict.as_str(), one.text))
+                .collect();
+            sheet.write_text_digest("notes", &lines.join("\n"));
+        }
     }
     fn shown(&self) -> DossierTextVisibility {
         DossierTextVisibility::Texts(&["title", "benefits", "pays", "upkeep", "feasibility"])

@@ -4,9 +4,10 @@
 //! numbered candidate lists are published first, and a publicly drawn number then selects one. States and limits:
 //! `docs/states/panel.md`.
 
-use crate::id::{MatterId, PanelId, PlaceId, ResidentId};
+use crate::id::{MatterId, OrganisationId, PanelId, PlaceId, ResidentId};
 use crate::lifecycle::matter::Matter;
 use crate::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
+use crate::programme::evidence::join_ids_with_commas;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
@@ -106,6 +107,8 @@ pub struct Panel {
     /// The members who dropped out since the draw, in order.
     pub changes: Vec<PanelMemberReplacement>,
     pub created_at: Timestamp,
+    /// The organisations with one seat each. The program never learns who sits there (E1).
+    pub delegates: Vec<OrganisationId>,
     pub version: i64,
 }
 
@@ -154,6 +157,10 @@ refusals! {
         Number => Invalid("refusal-panel-number").field("number"),
         /// The person reported as dropping out has no seat.
         NoSeat => Conflict("refusal-panel-no-seat").field("gone"),
+        /// Drawn villagers must outnumber the delegates, in seats and at each sitting.
+        Outnumbered => Invalid("refusal-panel-outnumbered").field("delegates"),
+        /// At least half of the drawn villagers must come.
+        Present { seats: u16 } => Invalid("refusal-panel-present").field("villagers").values(seats),
         /// The retention period of the volunteers' data has not ended.
         Kept { until: Day } => Conflict("refusal-panel-kept").values(day = until),
     } wraps {
@@ -222,12 +229,39 @@ pub fn create_panel(
             changes: Vec::new(),
             created_at: now,
             version: 1,
+            delegates: Vec::new(),
         })
     })();
     faults.into_result(panel)
 }
 
+/// Who came to one talk of a panel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PanelSitting {
+    pub panel: PanelId,
+    pub villagers: u16,
+    pub delegates: u16,
+}
+
 impl Panel {
+    pub fn seat_delegates(self, delegates: Vec<OrganisationId>) -> Result<Self, PanelRefusal> {
+        self.check_state(PanelState::Open)?;
+        if delegates.len() >= self.seats.into() {
+            return Err(PanelRefusal::Outnumbered);
+        }
+        Ok(Self { delegates, ..self })
+    }
+
+    pub fn hold_sitting(&self, villagers: u32, delegates: usize) -> Result<PanelSitting, PanelRefusal> {
+        self.check_state(PanelState::Drawn)?;
+        let villagers = u16::try_from(villagers)
+            .ok()
+            .filter(|n| (self.seats.div_ceil(2)..=self.seats).contains(n))
+            .ok_or(PanelRefusal::Present { seats: self.seats })?;
+        let delegates = u16::try_from(delegates).ok().filter(|n| *n < villagers).ok_or(PanelRefusal::Outnumbered)?;
+        Ok(PanelSitting { panel: self.id, villagers, delegates })
+    }
+
     fn check_state(&self, state: PanelState) -> Result<(), PanelRefusal> {
         if self.state == state { Ok(()) } else { Err(PanelRefusal::State { state: self.state }) }
     }
@@ -394,6 +428,9 @@ impl Auditable for Panel {
         }
         if !self.changes.is_empty() {
             sheet.write_unsalted_str("changes", &encode_member_replacements(&self.changes));
+        }
+        if !self.delegates.is_empty() {
+            sheet.write_unsalted_str("delegates", &join_ids_with_commas(&self.delegates));
         }
     }
     fn shown(&self) -> DossierTextVisibility {

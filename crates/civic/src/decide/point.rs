@@ -2,6 +2,7 @@
 //! never stored.
 
 use super::meeting::{Meeting, MeetingState};
+use crate::decide::conversation::FINDING_ANSWER_DAYS;
 use crate::id::{FileId, MatterId, MeetingId, MotionId, NeedId, PointId};
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -12,6 +13,11 @@ use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, PendingTaskVi
 use uuid::Uuid;
 
 str_enum! {
+    pub enum PanelAdvice = "panel-advice" {
+        CommonGround = "common",
+        /// At least one member objects.
+        OpenDifference = "difference",
+    }
     pub enum DiscussionPointOutcome = "point-outcome" {
         Adopted = "adopted",
         /// Not adopted, with a reason.
@@ -64,6 +70,8 @@ pub struct DiscussionPoint {
     /// The same for `taken_by`.
     pub withheld_by: Option<String>,
     pub raised_at: Timestamp,
+    /// Set for a point of a panel, which the committee must answer.
+    pub advice: Option<PanelAdvice>,
     pub version: i64,
 }
 
@@ -136,6 +144,7 @@ pub fn create_discussion_point(
         withheld_by: None,
         raised_at: now,
         version: 1,
+        advice: None,
     })
 }
 
@@ -184,6 +193,10 @@ pub fn is_editable_without_revision(point: &DiscussionPoint, meeting: &Meeting) 
 }
 
 impl DiscussionPoint {
+    pub fn is_unanswered_advice(&self) -> bool {
+        self.advice.is_some() && self.taken_by.is_none() && self.outcome.is_none()
+    }
+
     /// Clears the point's content. Lists omit points without text and recording.
     pub fn clear_content(&self) -> Self {
         // List every field instead of using `..`, so that a new field does not compile until it is explicitly erased
@@ -207,6 +220,7 @@ impl DiscussionPoint {
             reason: kept.reason,
             raised_at: kept.raised_at,
             version: kept.version,
+            advice: None,
         }
     }
 
@@ -230,6 +244,14 @@ impl Waits for DiscussionPoint {
                 .with_visibility(PendingTaskVisibility::Staff)
                 .with_pending_since_day(meeting.day)
                 .into_vec_if(meeting.open);
+        }
+        if self.is_unanswered_advice() {
+            return vec![
+                PendingTask::new_staff_task(PendingTaskKind::FindingAnswer, meeting.place)
+                    .with_matter(self.matter)
+                    .with_detail(&self.text)
+                    .with_due_day(meeting.day.map(|day| day.plus_days(FINDING_ANSWER_DAYS))),
+            ];
         }
         PendingTask::new_staff_task(PendingTaskKind::PointSettle, meeting.place)
             .with_matter(self.matter)
@@ -276,6 +298,9 @@ impl Auditable for DiscussionPoint {
             if let Some(id) = id {
                 sheet.write_text_digest(field, &id.to_string());
             }
+        }
+        if let Some(advice) = self.advice {
+            sheet.write_enum("advice", advice);
         }
     }
     fn shown(&self) -> DossierTextVisibility {

@@ -34,6 +34,8 @@ str_enum! {
         Residents = "residents",
         /// A council or an association, or a body that leads or does the matter.
         Organisation = "organisation",
+        /// A panel drawn by lot.
+        Panel = "panel",
     }
 }
 

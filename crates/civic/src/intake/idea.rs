@@ -4,8 +4,9 @@
 use crate::decide::topic::TopicState;
 use crate::id::{IdeaId, MatterId, NeedId, OptionId};
 use crate::intake::need::{Need, NeedEntryPoint, NeedState};
-use crate::record::{AuditFieldWriter, Auditable, EntityKind};
-use crate::wait::never_waits;
+use crate::intake::proposal::Proposal;
+use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
+use crate::wait::{PendingTask, Waits};
 use crate::{refusals, str_enum};
 use uuid::Uuid;
 
@@ -18,6 +19,7 @@ pub struct IdeaLinks {
     /// The public matter for which the idea was submitted.
     pub given_for: Option<MatterId>,
     pub option: Option<OptionId>,
+    pub proposal: Option<Proposal>,
     pub version: i64,
 }
 
@@ -71,12 +73,25 @@ pub fn check_can_become_option(need: &Need, earlier: Option<IdeaOutcome>) -> Res
     if matches!(earlier, Some(IdeaOutcome::Stands | IdeaOutcome::Chosen)) { Err(IdeaRefusal::Already) } else { Ok(()) }
 }
 
-never_waits!(IdeaLinks);
+impl Waits for IdeaLinks {
+    /// Whether the proposal stands as an option, or the petition's assembly is called.
+    type Known = bool;
+    fn waits(&self, is_taken_up: &bool) -> Vec<PendingTask> {
+        self.proposal.iter().flat_map(|one| one.list_pending_tasks(self.given_for, *is_taken_up)).collect()
+    }
+}
 
 impl Auditable for IdeaLinks {
     const NOUN: EntityKind = EntityKind::Idea;
     fn noun_id(&self) -> Uuid {
         self.id.uuid()
+    }
+    fn shown(&self) -> DossierTextVisibility {
+        if self.proposal.as_ref().is_some_and(Proposal::is_shown) {
+            DossierTextVisibility::Texts(&["title", "words"])
+        } else {
+            DossierTextVisibility::Nothing
+        }
     }
     fn matters(&self) -> Vec<MatterId> {
         Vec::new()
@@ -85,5 +100,8 @@ impl Auditable for IdeaLinks {
         sheet.write_text_digest("need", &self.need.to_string());
         sheet.write_optional_id("given_for", self.given_for);
         sheet.write_optional_id("option", self.option);
+        if let Some(proposal) = &self.proposal {
+            proposal.write_facts(sheet);
+        }
     }
 }

@@ -10,6 +10,7 @@ pub mod idea;
 pub mod look_alike;
 pub mod need;
 pub mod open311;
+pub mod proposal;
 pub mod referral;
 pub mod remit;
 pub mod we_too;

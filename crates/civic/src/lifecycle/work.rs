@@ -233,6 +233,20 @@ str_enum! {
         AnnouncementRead = "announcement_read",
         /// An organisation is invited to an activity.
         ActivityAttend = "activity_attend",
+        /// A resident's proposal waits to be shown.
+        ProposalReview = "proposal_review",
+        /// A backed proposal must become an option.
+        ProposalTakeUp = "proposal_take_up",
+        /// The township checks the names under a petition.
+        PetitionCheck = "petition_check",
+        /// A checked petition obliges the committee to call the assembly.
+        PetitionConvene = "petition_convene",
+        /// The committee's refusal of a statement needs a second body.
+        StatementConfirm = "statement_confirm",
+        /// An open difference or a panel's advice waits for the committee's answer.
+        FindingAnswer = "finding_answer",
+        /// An offerer is asked to give to a want.
+        OfferAnswer = "offer_answer",
         /// The background worker must count, close or clean up an entity on its due day.
         Sweep = "sweep",
     }
@@ -315,6 +329,13 @@ impl PendingTaskKind {
             Self::Pledge => Action::Contribute,
             Self::RosterTurn => Action::SignUp,
             Self::Sweep => Action::Operate,
+            Self::OfferAnswer => Action::OwnThings,
+            Self::FindingAnswer => Action::KeepConversation,
+            Self::StatementConfirm => Action::ClearText,
+            Self::PetitionConvene => Action::Convene,
+            Self::PetitionCheck => Action::HandleComplaints,
+            Self::ProposalTakeUp => Action::PrepareTopic,
+            Self::ProposalReview => Action::ClearText,
             Self::ActivityAttend => Action::ReadPublic,
             Self::FollowUpCarry => Action::HandleNeeds,
             Self::FollowUpAnswer => Action::OwnThings,

@@ -40,6 +40,9 @@ str_enum! {
         Need = "need",
         /// Matters that the resident marked as affecting their own household too ("we too").
         WeToo = "we_too",
+        Offer = "offer",
+        /// Support for a proposal, or a signature under a petition.
+        Support = "support",
         /// Notes that the resident agreed to at a visit.
         VisitNote = "visit_note",
         /// Objections that were not submitted anonymously.

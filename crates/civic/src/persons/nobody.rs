@@ -24,6 +24,7 @@ nobody! {
     crate::intake::danger::Danger,
     crate::intake::duty_phone::DutyPhone,
     crate::intake::idea::IdeaLinks,
+    crate::programme::annual_report::AnnualReport,
     crate::decide::sounding::StrawPoll,
     crate::lifecycle::matter::Matter,
     crate::intake::open311::inbound::InboundRequest,

@@ -3,6 +3,7 @@
 
 use super::{ErasurePolicy, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::decide::talk;
+use crate::intake::proposal::PROPOSAL_SUPPORT_DAYS;
 use crate::intake::we_too;
 use crate::moderation::clearance;
 use crate::people::{notification, opening, visit_note};
@@ -59,7 +60,13 @@ pub fn non_entity_personal_data_columns() -> Vec<PersonalDataColumns> {
             PersonalDataKind::WeToo,
             "we_too.household_id, resident_id",
             RetentionPeriod::Days(we_too::SUPPORT_RETENTION_DAYS),
-            "to count a household once, and to show the resident what became of the matter",
+            "to count a household once, also for reach and the year's report, and to show the resident what became of the matter",
+        ),
+        PersonalDataColumns::new(
+            PersonalDataKind::Support,
+            "idea_support.household_id, resident_id",
+            RetentionPeriod::Days(PROPOSAL_SUPPORT_DAYS),
+            "to count a household once, and to let the township check a petition",
         ),
         PersonalDataColumns::new(
             PersonalDataKind::VisitNote,

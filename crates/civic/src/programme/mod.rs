@@ -2,6 +2,7 @@
 //! and villages' periodic disclosures.
 
 pub mod announcement;
+pub mod annual_report;
 pub mod disclosure;
 pub mod evidence;
 #[expect(clippy::module_inception, reason = "a noun has one name in every room, and its stage is called like it")]

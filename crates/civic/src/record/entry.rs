@@ -172,6 +172,8 @@ str_enum! {
         OutboundRequest = "outbound_request",
         /// An activity of an organisation.
         Activity = "activity",
+        Resource = "resource",
+        AnnualReport = "annual_report",
         /// An assessment of whether a place needs an association.
         ShouldBuild = "should_build",
         PracticeBase = "practice_base",

@@ -111,7 +111,10 @@ impl Revisable for Topic {
 impl Revisable for option::TopicOption {
     fn texts(&mut self) -> Vec<(RevisableField, Option<&mut String>)> {
         vec![
-            (single_line_field("title", option::OPTION_TITLE_CHARS_MAX), Some(&mut self.title)),
+            (
+                single_line_field("title", option::OPTION_TITLE_CHARS_MAX),
+                (!self.is_proposed).then_some(&mut self.title),
+            ),
             (multiline_field("benefits", option::OPTION_TEXT_CHARS_MAX), Some(&mut self.benefits)),
             (multiline_field("pays", option::OPTION_TEXT_CHARS_MAX), Some(&mut self.pays)),
             (multiline_field("upkeep", option::OPTION_TEXT_CHARS_MAX), Some(&mut self.upkeep)),

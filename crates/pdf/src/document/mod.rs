@@ -76,6 +76,10 @@ pub enum DocumentPart {
     },
     /// A section heading. It is never left alone at the bottom of a page.
     Heading { text: String },
+    /// A heading of the second level.
+    Subheading { text: String },
+    /// The office's name and the date below the body, on the right. Annexes follow it.
+    Closing { text: String },
     /// A list of labelled values.
     Facts {
         /// Each label with the lines of its value.
@@ -153,7 +157,11 @@ impl DocumentPart {
 
     fn count_bytes(&self) -> usize {
         match self {
-            Self::Text { text, .. } | Self::Heading { text } | Self::Lines { heading: text, .. } => count_bytes([text]),
+            Self::Text { text, .. }
+            | Self::Heading { text }
+            | Self::Subheading { text }
+            | Self::Closing { text }
+            | Self::Lines { heading: text, .. } => count_bytes([text]),
             Self::Facts { rows } => rows.iter().map(|(name, lines)| count_bytes(lines.iter().chain([name]))).sum(),
             Self::Table { caption, head, rows, sum, .. } => {
                 count_bytes(rows.iter().flatten().chain(head).chain(sum).chain([caption]))

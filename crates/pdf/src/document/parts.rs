@@ -1,5 +1,6 @@
 //! Lays out each kind of [`DocumentPart`] as blocks for the page.
 
+use crate::text::Align;
 use std::num::NonZeroU16;
 
 use az::Az;
@@ -39,6 +40,13 @@ impl DocumentLayoutBuilder<'_> {
                     keep_with_next: true,
                     ..self.lay_out_text(text, self.heading_style(), self.width, kind)
                 }]
+            }
+            DocumentPart::Subheading { text } => {
+                let kind = Tag::Hn(NonZeroU16::MIN.saturating_add(2), Some(text.clone()));
+                vec![LayoutBlock { keep_with_next: true, ..self.lay_out_text(text, self.body, self.width, kind) }]
+            }
+            DocumentPart::Closing { text } => {
+                vec![self.lay_out_text(text, self.body.with_alignment(Align::Right), self.width, Tag::P)]
             }
             DocumentPart::Facts { rows } => self.lay_out_labelled_values(rows),
             DocumentPart::Table { caption, columns, head, rows, sum, tall } => self.lay_out_table(&Table {

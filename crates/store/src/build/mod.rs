@@ -11,6 +11,7 @@ pub mod givers;
 pub mod milestone;
 pub mod procedure;
 pub mod project;
+pub mod resource;
 pub mod settlement;
 pub mod tender;
 pub mod works;

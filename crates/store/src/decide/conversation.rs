@@ -6,10 +6,11 @@ use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql, wait};
 use civic::decide::conversation::{
     Conversation, ConversationOutcome, Statement, StatementStance, decode_answers, encode_answers,
 };
-use civic::id::{ConversationId, MatterId, PlaceId, ResidentId};
+use civic::id::{ConversationId, DifferenceId, MatterId, PlaceId, ResidentId};
 use civic::record::AuditVerb;
 use civic::time::Day;
 use civic::token::StrEnum;
+use std::collections::BTreeMap;
 
 entity_table! {
     Conversation in "conversation", |row, one| {
@@ -46,7 +47,7 @@ impl FromRow for Statement {
             [Some(agree), Some(disagree), Some(pass)] => Some([agree, disagree, pass]),
             _ => None,
         };
-        Ok(Self { position, text, state, fault, sums })
+        Ok(Self { position, text, state, fault, sums, difference: row.get()?, stays_open: row.get()? })
     }
 }
 
@@ -103,7 +104,7 @@ pub fn update_statement_review_result(tx: &mut Tx<'_>, id: ConversationId, one: 
 pub fn list_statements(tx: &mut Tx<'_>, id: ConversationId) -> Result<Vec<Statement>> {
     tx.fetch_all(
         sql!(
-            "SELECT position, text, state, fault, agree, disagree, pass FROM statement
+            "SELECT position, text, state, fault, agree, disagree, pass, difference_id, stays_open FROM statement
              WHERE county_id = $1 AND conversation_id = $2 ORDER BY position LIMIT 200"
         ),
         args![id],
@@ -223,4 +224,24 @@ pub fn find_result(tx: &mut Tx<'_>, id: ConversationId) -> Result<Option<(String
         args![id],
     )?;
     Ok(rows.into_iter().next())
+}
+
+/// Marks a statement as an open difference, with the committee's reason if it stays open.
+pub fn mark_difference(
+    tx: &mut Tx<'_>,
+    (id, position): (ConversationId, i64),
+    difference: DifferenceId,
+    stays_open: Option<&str>,
+) -> Result<()> {
+    tx.execute_one(sql!("UPDATE statement SET difference_id = $4, stays_open = $5 WHERE county_id = $1 AND conversation_id = $2 AND position = $3"), args![id, position, difference, stays_open])
+}
+
+/// Counts how often each statement was answered, among at most 500 people.
+pub fn count_answers_by_position(tx: &mut Tx<'_>, id: ConversationId) -> Result<BTreeMap<i64, usize>> {
+    let rows: Vec<AnswerRow> = tx.fetch_all(sql!("SELECT said FROM conversation_answer WHERE county_id = $1 AND conversation_id = $2 ORDER BY resident_id LIMIT 500"), args![id])?;
+    let mut counts = BTreeMap::new();
+    for (position, _) in rows.into_iter().flat_map(|AnswerRow(said)| said) {
+        *counts.entry(position).or_default() += 1;
+    }
+    Ok(counts)
 }

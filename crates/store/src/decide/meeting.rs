@@ -5,8 +5,9 @@ use crate::lifecycle::matter::PlaceListScope;
 use crate::{FromRow, Result, RowReader, Tx, args, sql, wait};
 use civic::decide::meeting::{Meeting, MeetingKind, MeetingState};
 use civic::decide::motion::Motion;
+use civic::decide::panel::PanelSitting;
 use civic::decide::point::DiscussionPoint;
-use civic::id::{Id, MatterId, MeetingId, PlaceId};
+use civic::id::{Id, MatterId, MeetingId, PanelId, PlaceId};
 use civic::lifecycle::matter::Matter;
 use civic::record::{AuditEntry, AuditFields};
 use civic::time::{Day, Timestamp};
@@ -40,6 +41,11 @@ entity_table! {
         agreed: mutable,
         created_at: fixed,
         version: fixed,
+        panel: {
+            panel_id: fixed -> Option<PanelId> = one.panel.map(|it| it.panel),
+            panel_villagers: fixed as int_or_none = one.panel.map(|it| it.villagers),
+            panel_delegates: fixed as int_or_none = one.panel.map(|it| it.delegates),
+        } => panel_id.and_then(|panel| Some(PanelSitting { panel, villagers: panel_villagers?, delegates: panel_delegates? })),
         organisation: fixed "organisation_id",
         form_name: mutable,
     }
@@ -81,6 +87,7 @@ impl Entity for Meeting {
     }
 
     fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, verb: civic::record::AuditVerb) -> Result<()> {
+        crate::intake::proposal::sync_petitions_with_meeting(uow, self)?;
         crate::decide::promise::source::sync_promise_with_meeting(uow, self, verb)
     }
 

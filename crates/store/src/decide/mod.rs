@@ -22,6 +22,7 @@ pub mod poll_paper;
 pub mod posting;
 pub mod prior_step;
 pub mod promise;
+pub mod reach;
 pub mod resolution;
 pub mod roll;
 pub mod sounding;

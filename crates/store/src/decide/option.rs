@@ -1,9 +1,11 @@
 //! Queries for the options of topics.
 
 use crate::entity::{Entity, entity_table};
-use crate::{Result, Tx, args, sql};
-use civic::decide::option::TopicOption;
+use crate::{FromRow, Result, RowReader, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
+use civic::decide::option::{AdviserNote, TopicOption};
 use civic::id::{MatterId, OptionId, TopicId};
+use civic::record::AuditVerb;
+use civic::token::StrEnum;
 
 entity_table! {
     TopicOption in "topic_option", |row, one| {
@@ -20,12 +22,18 @@ entity_table! {
         created: fixed "created_on",
         withdrawn: mutable "withdrawn_on",
         version: fixed,
+        is_proposed: fixed,
+        notes: {} => Vec::new(),
     }
 }
 
 impl Entity for TopicOption {
     type Id = OptionId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn load_children(self, tx: &mut Tx<'_>) -> Result<Self> {
+        load_notes(tx, vec![self])?.pop().ok_or(crate::Error::Missing)
+    }
 }
 
 /// Lists a topic's options by position, including withdrawn ones.
@@ -37,6 +45,7 @@ pub fn list_by_topic(tx: &mut Tx<'_>, topic: TopicId) -> Result<Vec<TopicOption>
         ),
         args![topic],
     )
+    .and_then(|options| load_notes(tx, options))
 }
 
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<TopicOption>> {
@@ -47,4 +56,44 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<TopicOpti
         ),
         args![matter],
     )
+    .and_then(|options| load_notes(tx, options))
+}
+
+impl FromRow for AdviserNote {
+    const TABLE: &'static str = "option_note";
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self {
+            organisation: row.get()?,
+            name: row.get()?,
+            verdict: row.get_enum()?,
+            text: row.get()?,
+            written: row.get()?,
+        })
+    }
+}
+
+/// `options` belong to one matter.
+fn load_notes(tx: &mut Tx<'_>, mut options: Vec<TopicOption>) -> Result<Vec<TopicOption>> {
+    let Some(first) = options.first() else { return Ok(options) };
+    let notes: Vec<RowWithExtraColumn<AdviserNote, OptionId>> = tx.fetch_all(
+        sql!(
+            "SELECT o.id, o.name, n.verdict, n.text, n.written_on, n.option_id FROM option_note n
+               JOIN organisation o ON o.county_id = $1 AND o.id = n.organisation_id
+             WHERE n.county_id = $1 AND n.matter_id = $2 ORDER BY n.option_id, n.organisation_id LIMIT 2000"
+        ),
+        args![first.matter],
+    )?;
+    for one in &mut options {
+        one.notes = notes.iter().filter(|row| row.1 == one.id).map(|row| row.0.clone()).collect();
+    }
+    Ok(options)
+}
+
+pub fn insert_note(uow: &mut UnitOfWork<'_, '_>, to: &TopicOption, note: &AdviserNote) -> Result<()> {
+    uow.tx.execute(
+        sql!("INSERT INTO option_note (county_id, matter_id, option_id, organisation_id, verdict, text, written_on) VALUES ($1, $2, $3, $4, $5, $6, $7)"),
+        args![to.matter, to.id, note.organisation, note.verdict.as_str(), note.text.as_str(), note.written],
+    )?;
+    let after = uow.get(to.id)?;
+    uow.update(&after, AuditVerb::Answer).map(drop)
 }

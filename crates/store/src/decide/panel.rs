@@ -6,6 +6,9 @@ use civic::decide::panel::{
     Panel, PublishedCandidateLists, Volunteer, decode_member_replacements, encode_member_replacements,
 };
 use civic::id::{HouseholdId, MatterId, PanelId, PlaceId, ResidentId};
+use civic::lifecycle::matter::Matter;
+use civic::people::organisation::Organisation;
+use civic::programme::evidence::{join_ids_with_commas, parse_comma_separated_ids};
 use civic::time::Day;
 
 entity_table! {
@@ -22,6 +25,9 @@ entity_table! {
         state: mutable as token,
         created_at: fixed,
         version: fixed,
+        delegates: {
+            delegate_ids: fixed -> String = join_ids_with_commas(&one.delegates),
+        } => parse_comma_separated_ids(&delegate_ids).ok_or_else(|| row.corrupt_error())?,
         booked: {
             people: mutable = one.booked.as_ref().map(|it| it.people),
             book: mutable "book_digest" = one.booked.as_ref().map(|it| it.book.clone()),
@@ -241,4 +247,20 @@ pub fn find_published_files(tx: &mut Tx<'_>, panel: PanelId) -> Result<Option<[S
         args![panel],
     )?;
     Ok(rows.into_iter().next().map(|(categories, respondents, book)| [categories, respondents, book]))
+}
+
+/// Lists the organisations of the register that neither do a matter's work nor give to it.
+pub fn list_possible_delegates(tx: &mut Tx<'_>, about: &Matter, today: Day) -> Result<Vec<Organisation>> {
+    let interested: Vec<(Option<String>,)> = tx.fetch_all(
+        sql!(
+            "SELECT o.name FROM responsibility r JOIN organisation o ON o.county_id = $1 AND o.id = r.organisation_id
+             WHERE r.county_id = $1 AND r.role = 'do' AND COALESCE(r.until_day, '9999') >= $3 AND r.about_id IN (
+               SELECT id FROM matter WHERE county_id = $1 AND id = $2 UNION ALL SELECT id FROM project WHERE county_id = $1 AND matter_id = $2)
+             UNION SELECT giver_name FROM contribution WHERE county_id = $1 AND matter_id = $2 AND state NOT IN ('withdrawn', 'returned') LIMIT 2000"
+        ),
+        args![about.id, today],
+    )?;
+    let mut all = crate::people::responsibility::list_register_at(tx, about.place)?;
+    all.retain(|one| interested.iter().all(|(name,)| name.as_ref() != Some(&one.name)));
+    Ok(all)
 }

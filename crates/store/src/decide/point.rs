@@ -12,7 +12,7 @@ entity_table! {
         meeting: fixed "meeting_id",
         matter: fixed "matter_id",
         text: mutable,
-        motion: fixed "motion_id",
+        motion: mutable "motion_id",
         voice: mutable "audio_id",
         photo: mutable "photo_id",
         became: mutable as token_or_none,
@@ -25,6 +25,7 @@ entity_table! {
         withheld_by: mutable,
         raised_at: fixed,
         version: fixed,
+        advice: mutable as token_or_none,
     }
 }
 
@@ -114,4 +115,17 @@ pub fn fill_text_from_need(uow: &mut crate::UnitOfWork<'_, '_>, need: &civic::in
     let Some(point) = point.filter(|point| point.text.is_empty()) else { return Ok(()) };
     let text = text.chars().take(civic::decide::point::POINT_TEXT_CHARS_MAX).collect();
     uow.update(&DiscussionPoint { text, ..point }, civic::record::AuditVerb::Change).map(drop)
+}
+
+/// Lists the advice of the panels of a matter and of those merged into it.
+pub fn list_advice(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<DiscussionPoint>> {
+    tx.fetch_all(
+        sql!(
+            DiscussionPoint,
+            "SELECT {} FROM point WHERE county_id = $1 AND advice IS NOT NULL AND matter_id IN (
+               SELECT id FROM matter WHERE county_id = $1 AND id = $2 UNION ALL SELECT id FROM matter WHERE county_id = $1 AND merged_into = $2)
+             ORDER BY raised_at, id LIMIT 200"
+        ),
+        args![matter],
+    )
 }

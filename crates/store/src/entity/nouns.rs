@@ -49,6 +49,8 @@ nouns! {
     civic::intake::duty_phone::DutyPhone,
     civic::intake::follow_up::FollowUp,
     civic::intake::idea::IdeaLinks,
+    civic::build::resource::Resource,
+    civic::programme::annual_report::AnnualReport,
     civic::decide::kit::OfflineKit,
     civic::lifecycle::matter::Matter,
     civic::decide::meeting::Meeting,

@@ -7,17 +7,40 @@ use civic::decide::topic::Topic;
 use civic::id::{IdeaId, MatterId, NeedId, OptionId, PlaceId};
 use civic::intake::idea::{IdeaLinks, IdeaOutcome};
 use civic::intake::need::Need;
+use civic::intake::proposal::Proposal;
 use civic::record::{Actor, AuditVerb};
 use civic::time::Day;
+use civic::token::StrEnum;
 use uuid::Uuid;
 
 entity_table! {
     IdeaLinks in "idea", |row, one| {
         id: fixed,
         need: fixed "need_id",
-        given_for: fixed "matter_id",
+        given_for: mutable "matter_id",
         option: mutable "option_id",
         version: fixed,
+        proposal: {
+            place: fixed "place_id" -> Option<PlaceId> = one.proposal.as_ref().map(|it| it.place),
+            kind: fixed as token_or_none = one.proposal.as_ref().map(|it| it.kind.as_str()),
+            title: mutable -> Option<String> = one.proposal.as_ref().map(|it| it.title.clone()),
+            words: mutable -> Option<String> = one.proposal.as_ref().map(|it| it.words.clone()),
+            varies: fixed "varies_id" = one.proposal.as_ref().and_then(|it| it.varies),
+            state: mutable as token_or_none = one.proposal.as_ref().map(|it| it.state.as_str()),
+            desk: mutable as token_or_none = one.proposal.as_ref().map(|it| it.desk.as_str()),
+            since: mutable -> Option<Day> = one.proposal.as_ref().map(|it| it.since),
+            fault: mutable as token_or_none = one.proposal.as_ref().and_then(|it| it.fault).map(StrEnum::as_str),
+            twin: mutable "twin_id" = one.proposal.as_ref().and_then(|it| it.twin),
+            support: mutable -> Option<i64> = one.proposal.as_ref().map(|it| it.support),
+            backed: mutable "backed_on" = one.proposal.as_ref().and_then(|it| it.backed),
+            checked_on: mutable -> Option<Day> = one.proposal.as_ref().and_then(|it| it.checked).map(|(day, _)| day),
+            entitled: mutable = one.proposal.as_ref().and_then(|it| it.checked).map(|(_, all)| all),
+            struck: mutable -> Option<i64> = one.proposal.as_ref().map(|it| it.struck),
+            meeting: mutable "meeting_id" = one.proposal.as_ref().and_then(|it| it.meeting),
+        } => place.and_then(|place| Some(Proposal {
+            place, kind: kind?, title: title?, words: words?, varies, state: state?, desk: desk?, since: since?, fault, twin,
+            support: support?, backed, checked: checked_on.zip(entitled), struck: struck?, meeting,
+        })),
     }
 }
 
@@ -28,21 +51,22 @@ impl Entity for IdeaLinks {
 
 /// Links a new idea to the matter for which it was submitted. The audit log entry does not identify the resident.
 pub fn link_to_matter(uow: &mut UnitOfWork<'_, '_>, need: NeedId, matter: MatterId) -> Result<()> {
-    let idea = IdeaLinks { id: uow.new_id(), need, given_for: Some(matter), option: None, version: 1 };
+    let idea = IdeaLinks { id: uow.new_id(), need, given_for: Some(matter), option: None, version: 1, proposal: None };
     let actor = std::mem::replace(&mut uow.actor, Actor::ANONYMOUS_OR_SYSTEM);
     uow.insert(&idea, AuditVerb::Create)?;
     uow.actor = actor;
     Ok(())
 }
 
+pub fn find_by_need(tx: &mut Tx<'_>, need: NeedId) -> Result<Option<IdeaLinks>> {
+    tx.fetch_optional(sql!(IdeaLinks, "SELECT {} FROM idea WHERE county_id = $1 AND need_id = $2"), args![need])
+}
+
 pub fn link_to_option(uow: &mut UnitOfWork<'_, '_>, need: NeedId, option: OptionId) -> Result<()> {
-    let old: Option<IdeaLinks> = uow
-        .tx
-        .fetch_optional(sql!(IdeaLinks, "SELECT {} FROM idea WHERE county_id = $1 AND need_id = $2"), args![need])?;
-    if let Some(old) = old {
+    if let Some(old) = find_by_need(uow.tx, need)? {
         return uow.update(&IdeaLinks { option: Some(option), ..old }, AuditVerb::Change).map(drop);
     }
-    let new = IdeaLinks { id: uow.new_id(), need, given_for: None, option: Some(option), version: 1 };
+    let new = IdeaLinks { id: uow.new_id(), need, given_for: None, option: Some(option), version: 1, proposal: None };
     uow.insert(&new, AuditVerb::Create)
 }
 

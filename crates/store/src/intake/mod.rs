@@ -11,6 +11,7 @@ pub mod idea;
 pub mod need;
 pub(crate) mod need_count;
 pub mod open311;
+pub mod proposal;
 pub mod referral;
 pub mod remit;
 pub mod we_too;

@@ -69,6 +69,7 @@ pub(super) static PUBLIC_TEXT_TABLES: &[PublicTextTable] = tables! {
     programme::programme::Programme, "programme" "id" versioned []: "name" "brand" "goals" "work_plan" "outcome";
     programme::programme::ParticipatingPlace, "local_brand" "id" versioned []: "text";
     programme::work_plan::Task, "task" "id" versioned ["programme_id" > "programme"]: "goal" "document" "funding" "reason";
+    programme::annual_report::AnnualReport, "annual_report" "id" versioned []: "opening" "problems" "next_steps" "reason";
     people::organisation::Organisation, "organisation" "id" versioned []: "name" "contact" "document";
     people::activity::Activity, "activity" "id" versioned []: "purpose" "venue" "reason";
     people::should_build::AssociationNeededJudgement, "should_build" "id" fixed []: "reason";
@@ -100,7 +101,9 @@ pub(super) static PUBLIC_TEXT_TABLES: &[PublicTextTable] = tables! {
     decide::panel::Panel, "panel" "id" versioned []: "title" "task" "draw_by";
     decide::conversation::Conversation, "conversation" "id" versioned []: "title";
     decide::conversation::Conversation, "statement" "conversation_id" fixed ["conversation_id" > "conversation"] if "state = 'shown'":
-        "text";
+        "text" "stays_open";
+    civic::intake::idea::IdeaLinks, "idea" "id" versioned [] if "state = 'shown'": "title" "words";
+    decide::option::TopicOption, "option_note" "option_id" fixed ["matter_id" > "matter"]: "text";
     stage::StageConditionWaiver, "waiver" "id" fixed ["matter_id" > "matter"]: "name" "reason";
     build::project::Project, "project" "id" versioned []:
         "title" "what" "spot" "lead_body" "partners" "scale" "upkeep" "safety" "result" "stopped_because";

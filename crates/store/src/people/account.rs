@@ -159,7 +159,7 @@ pub fn list_unconfirmed_registrations(
 
 /// The user names of the demo county's accounts, one per role that a visitor can try. Resident accounts have one too,
 /// but it cannot be used to sign in.
-pub const DEMO_LOGINS: [&str; 9] = [
+pub const DEMO_LOGINS: [&str; 10] = [
     "demo-resident",
     "demo-elder",
     "demo-facilitator",
@@ -169,6 +169,7 @@ pub const DEMO_LOGINS: [&str; 9] = [
     "demo-county",
     "demo-auditor",
     "demo-office",
+    "demo-association",
 ];
 
 /// A role that a visitor of the demo can try.
@@ -196,7 +197,7 @@ pub fn list_demo_roles(tx: &mut Tx<'_>, day: Day) -> Result<Vec<DemoRole>> {
              FROM account a JOIN place p ON p.county_id = a.county_id AND p.id = COALESCE(
                  (SELECT s.place_id FROM standing s WHERE s.county_id = $1 AND s.account_id = a.id AND s.from_day <= $2
                      AND (s.until_day IS NULL OR s.until_day >= $2) ORDER BY s.from_day, s.id LIMIT 1), a.place_id)
-             WHERE a.county_id = $1 AND a.state = 'active' AND a.login IN ($3, $4, $5, $6, $7, $8, $9, $10, $11) LIMIT 9"
+             WHERE a.county_id = $1 AND a.state = 'active' AND a.login IN ($3, $4, $5, $6, $7, $8, $9, $10, $11, $12) LIMIT 10"
         ),
         &args,
     )?;

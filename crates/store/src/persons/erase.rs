@@ -48,6 +48,14 @@ fn erase_data_kind(uow: &mut UnitOfWork<'_, '_>, holding: PersonalDataKind, who:
             .iter()
             .filter_map(|one| one.honour.withdraw_and_erase().ok())
             .try_for_each(|gone| uow.save_erased_entity(&gone).map(drop)),
+        PersonalDataKind::Support => execute_sql_for_resident(
+            uow,
+            sql!("DELETE FROM idea_support WHERE county_id = $1 AND resident_id = $2"),
+            who,
+        ),
+        PersonalDataKind::Offer => crate::build::resource::list_by_resident(uow.tx, who)?
+            .iter()
+            .try_for_each(|one| uow.save_erased_entity(&one.end_and_erase(uow.today)).map(drop)),
         PersonalDataKind::WeToo => {
             execute_sql_for_resident(uow, sql!("DELETE FROM we_too WHERE county_id = $1 AND resident_id = $2"), who)
         }

@@ -9,6 +9,7 @@ use crate::people::{card, consent, membership, name_request, notification};
 use crate::share::honour_pause;
 use crate::{Result, RowWithExtraColumn, Tx, args, sql};
 use civic::build::contribution::{Contribution, ContributionKind};
+use civic::build::resource::Trade;
 use civic::decide::attendance::AttendanceState;
 use civic::decide::objection::ObjectionState;
 use civic::id::{AccountId, ResidentId};
@@ -121,6 +122,14 @@ fn list_data_kind_rows(
             ),
             own,
         ),
+        PersonalDataKind::Support => tx.fetch_all(
+            sql!(
+                "SELECT s.id, s.said_on, i.title, CAST(NULL AS TEXT) FROM idea_support s JOIN idea i ON i.county_id = $1 AND i.id = s.idea_id
+                 WHERE s.county_id = $1 AND s.resident_id = $2 ORDER BY 2 DESC, 1 LIMIT $3"
+            ),
+            own,
+        ),
+PersonalDataKind::Offer => query_summaries_with_state::<Trade>(tx, sql!("SELECT id, posted_on, CAST(NULL AS TEXT), trade FROM resource WHERE county_id = $1 AND resident_id = $2 ORDER BY 2 DESC, 1 LIMIT $3"), own),
         PersonalDataKind::WeToo => tx.fetch_all(
             sql!(
                 "SELECT w.id, w.said_on, t.title, CAST(NULL AS TEXT) FROM we_too w JOIN matter t ON t.county_id = $1 AND t.id = w.matter_id

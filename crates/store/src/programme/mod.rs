@@ -1,10 +1,13 @@
 //! Storage of programmes, announcements, questions and disclosures.
 
 pub mod announcement;
+pub mod annual_report;
 pub mod disclosure;
 pub mod evidence;
 pub mod involvement;
 #[expect(clippy::module_inception, reason = "a noun has one name in every room, and its stage is called like it")]
 pub mod programme;
 pub mod question;
+mod report_figures;
+pub mod stage_households;
 pub mod work_plan;

@@ -6,7 +6,7 @@ use civic::build::claim::{Claim, Payment};
 use civic::build::contribution::Contribution;
 use civic::build::final_account::FinalAccount;
 use civic::build::project::{Project, ProjectState};
-use civic::decide::conversation::Conversation;
+use civic::decide::conversation::{Conversation, StatementBacklog};
 use civic::decide::motion::Motion;
 use civic::decide::objection::{Objection, ObjectionTarget};
 use civic::decide::point::DiscussionPoint;
@@ -194,12 +194,18 @@ impl LoadWaitContext<AnswerDelivery> for Need {
     }
 }
 
-impl LoadWaitContext<Conversation> for bool {
+impl LoadWaitContext<Conversation> for StatementBacklog {
     fn load(tx: &mut Tx<'_>, one: &Conversation) -> Result<Self> {
-        Ok(tx.fetch_number(
-            sql!("SELECT COUNT(*) FROM statement WHERE county_id = $1 AND conversation_id = $2 AND state = 'waiting'"),
+        let (waiting, refused, unanswered): (i64, i64, i64) = tx.fetch_one(
+            sql!(
+                "SELECT COUNT(CASE WHEN s.state = 'waiting' THEN 1 END), COUNT(CASE WHEN s.state = 'waiting' THEN s.fault END),
+                   COUNT(CASE WHEN s.stays_open IS NULL AND p.id IS NULL THEN s.difference_id END)
+                 FROM statement s LEFT JOIN promise p ON p.county_id = s.county_id AND p.source_id = s.difference_id
+                 WHERE s.county_id = $1 AND s.conversation_id = $2"
+            ),
             args![one.id],
-        )? > 0)
+        )?;
+        Ok(Self { unread: waiting > refused, refused: refused > 0, unanswered_difference: unanswered > 0 })
     }
 }
 

@@ -111,7 +111,10 @@ fn build_answer_page(
     f: FormState,
 ) -> Page<AnswerPage> {
     let w = ctx.locale();
-    let shown: Vec<_> = loaded.statements.iter().filter(|one| one.state == StatementState::Shown).collect();
+    let mut shown: Vec<_> = loaded.statements.iter().filter(|one| one.state == StatementState::Shown).collect();
+    shown.sort_by_key(|one| {
+        f.value("order").split('.').position(|at| at.parse() == Ok(one.position)).unwrap_or(usize::MAX)
+    });
     let some = shown.iter().skip(from).take(STATEMENTS_PER_PAGE);
     let here = loaded.href();
     Page(AnswerPage {
@@ -127,8 +130,7 @@ fn build_answer_page(
         ),
         statements: some.map(|one| (format!("say-{}", one.position), one.text.clone())).collect(),
         says: StatementStance::ALL.iter().map(|say| (say.as_str().to_owned(), w.enum_label(*say))).collect(),
-        others: (from + STATEMENTS_PER_PAGE < shown.len())
-            .then(|| format!("{here}/answer?from={}", from + STATEMENTS_PER_PAGE)),
+        others: (from + STATEMENTS_PER_PAGE < shown.len()).then(|| format_next_page_url(&here, from, &f)),
         faults: law::StatementDeclineReason::ALL.iter().map(|fault| w.enum_label(*fault)).collect(),
         here,
         f,
@@ -161,6 +163,18 @@ pub(super) async fn show_answer_form(
         .iter()
         .fold(FormState::empty(&ctx.app), |f, (position, say)| f.with_value(&format!("say-{position}"), say.as_str()));
     let from = parse_offset(&asked);
+    // The first page fixes the order, so that answering does not shuffle the later pages.
+    let order = if from > 0 {
+        asked.value("order").to_owned()
+    } else {
+        let counts = ctx.read_transaction(move |tx| Ok(conversation::count_answers_by_position(tx, own)?)).await?;
+        let mut positions: Vec<_> =
+            loaded.statements.iter().filter(|one| one.state == StatementState::Shown).map(|one| one.position).collect();
+        // In fives, so that the order does not show what one person answered.
+        positions.sort_by_key(|at| (said.iter().any(|(own, _)| own == at), counts.get(at).map_or(0, |n| n / 5)));
+        positions.iter().map(i64::to_string).collect::<Vec<_>>().join(".")
+    };
+    let f = f.with_value("order", order);
     build_answer_page(&ctx, &loaded, from, f.with_value("from", from.to_string())).render_ok()
 }
 
@@ -199,7 +213,7 @@ pub(super) async fn submit_answers(ctx: RequestContext, Path(id): Path<String>, 
         .await;
     match written {
         Ok(()) if from + STATEMENTS_PER_PAGE < many => {
-            let next = redirect_see_other(&format!("{}/answer?from={}", loaded.href(), from + STATEMENTS_PER_PAGE));
+            let next = redirect_see_other(&format_next_page_url(&loaded.href(), from, &f));
             Ok((axum::Extension(DelegatedTaskContinuesMarker), next).into_response())
         }
         Ok(()) => Ok(redirect_see_other(&format!("{}?said=1", loaded.href()))),
@@ -241,4 +255,9 @@ pub(super) async fn submit_statement(
             build_answer_page(&ctx, &loaded, 0, f).render_unprocessable()
         }
     }
+}
+
+fn format_next_page_url(here: &str, from: usize, f: &FormState) -> String {
+    let order = f.value("order").replace(|c: char| c != '.' && !c.is_ascii_digit(), "");
+    format!("{here}/answer?from={}&order={order}", from + STATEMENTS_PER_PAGE)
 }

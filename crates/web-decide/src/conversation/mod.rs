@@ -2,10 +2,8 @@
 //! and the public result shows consensus and differences.
 
 mod forms;
-mod map;
 mod pages;
 mod review;
-mod verdict;
 
 use app::decide::conversation::{ConversationWithStatements, load_conversation};
 use app::{Error, Result};
@@ -50,6 +48,13 @@ pub fn routes() -> Vec<Route> {
             review::show_review_form,
         ),
         Route::post("/conversations/{id}/look", Action::KeepConversation, review::review_statement),
+        Route::get(
+            "/conversations/{id}/refusals",
+            Action::ClearText,
+            MenuEntry::Consultations,
+            review::show_review_form,
+        ),
+        Route::post("/conversations/{id}/refusals", Action::ClearText, review::review_statement),
     ]
 }
 

@@ -1,7 +1,8 @@
 //! The page of a conversation.
 
-use super::verdict::{VERDICT_HEADINGS, judge_statement};
-use super::{load_authorised_conversation, map};
+use super::load_authorised_conversation;
+use app::decide::conversation::analysis;
+use app::decide::conversation::verdict::{VERDICT_HEADINGS, judge_statement};
 use app::decide::conversation::{ConversationWithStatements, describe_conversation_state};
 use app::{Error, Locale, Result};
 use askama::Template;
@@ -67,7 +68,7 @@ fn build_statement_view(w: &Locale, one: &Statement, sums: StanceCounts) -> Stat
 fn build_sections(
     w: &Locale,
     statements: &[Statement],
-    answer: Option<&map::OpinionAnalysis>,
+    answer: Option<&analysis::OpinionAnalysis>,
 ) -> Vec<StatementSectionView> {
     let view = |position: i64| {
         let one = statements.iter().find(|one| one.position == position)?;
@@ -119,10 +120,14 @@ pub(super) async fn show_conversation(
     let (loaded, _) = load_authorised_conversation(&ctx, &id).await?;
     let (w, today, path, one) = (ctx.locale(), ctx.today, loaded.place_and_ancestor_ids(), &loaded.one);
     let files = load_result(&ctx, &loaded).await?;
-    let answer = files.as_ref().map(|(result, _)| map::parse_analysis(result)).transpose()?;
+    let answer = files.as_ref().map(|(result, _)| analysis::parse_analysis(result)).transpose()?;
     let shown = || loaded.statements.iter().filter(|one| one.state == StatementState::Shown);
     let declined = |fault: &civic::decide::conversation::StatementDeclineReason| {
-        let n = loaded.statements.iter().filter(|one| one.fault == Some(*fault)).count();
+        let n = loaded
+            .statements
+            .iter()
+            .filter(|one| one.fault == Some(*fault) && one.state == StatementState::Declined)
+            .count();
         (n > 0).then(|| (w.enum_label(*fault), n))
     };
     let (open, here) = (one.check_accepts_answers(today).is_ok(), loaded.href());

@@ -21,6 +21,7 @@ struct StatementReviewPage {
     here: String,
     waiting: Vec<(i64, String)>,
     finds: Vec<(String, String)>,
+    action: &'static str,
 }
 
 fn build_review_page(
@@ -31,11 +32,27 @@ fn build_review_page(
     let w = ctx.locale();
     let mut finds = vec![(String::new(), w.t("field-choose")), ("show".to_owned(), w.t("conversation-show"))];
     finds.extend(StatementDeclineReason::ALL.iter().map(|fault| (fault.as_str().to_owned(), w.enum_label(*fault))));
-    let waiting = loaded.statements.iter().filter(|one| one.state == StatementState::Waiting);
+    let waiting = loaded
+        .statements
+        .iter()
+        .filter(|one| one.state == StatementState::Waiting && one.fault.is_some() == is_confirmation(ctx));
     Page(StatementReviewPage {
         title: loaded.one.title.clone(),
         here: loaded.href(),
-        waiting: waiting.map(|one| (one.position, one.text.clone())).collect(),
+        action: if is_confirmation(ctx) { "refusals" } else { "look" },
+        waiting: waiting
+            .map(|one| {
+                (
+                    one.position,
+                    one.fault.map_or_else(
+                        || one.text.clone(),
+                        |fault| {
+                            w.t2("conversation-refused-by-committee", "text", &one.text, "why", w.enum_label(fault))
+                        },
+                    ),
+                )
+            })
+            .collect(),
         finds,
         f,
         v: PageLayout::for_place(ctx, &loaded.about.line),
@@ -55,7 +72,7 @@ pub(super) async fn review_statement(
     mut f: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_conversation(&ctx, &id).await?;
-    let own = loaded.one.id;
+    let (own, confirms) = (loaded.one.id, is_confirmation(&ctx));
     let position: i64 = f.value("position").parse().map_err(|_| Error::Malformed)?;
     let found = match f.value("find") {
         "show" => Some(None),
@@ -68,14 +85,26 @@ pub(super) async fn review_statement(
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         let statements = conversation::list_statements(uow.tx, own)?;
         let one = statements.iter().find(|one| one.position == position).ok_or(Error::NotFound)?;
-        conversation::update_statement_review_result(uow.tx, own, &one.approve_or_decline(found).refuse()?)?;
+        let mut after = one.approve_or_decline(found).refuse()?;
+        // A refusal takes two bodies.
+        match (confirms, found, one.fault) {
+            (true, _, None) => return Err(Error::Forbidden),
+            (false, Some(_), _) => after.state = StatementState::Waiting,
+            _ => {}
+        }
+        conversation::update_statement_review_result(uow.tx, own, &after)?;
         let of = uow.get(own)?;
         uow.update(&of, AuditVerb::Sort)?;
-        Ok(format!("/conversations/{own}/keep"))
+        Ok(format!("/conversations/{own}/{}", if confirms { "refusals" } else { "keep" }))
     })
     .await;
     if let Some(done) = f.catch_refusal_as_field_error(written, "find", &ctx)? {
         return Ok(done);
     }
     build_review_page(&ctx, &loaded, f).render_unprocessable()
+}
+
+/// Whether the supervision committee is checking the committee's refusals.
+fn is_confirmation(ctx: &RequestContext) -> bool {
+    ctx.route == "/conversations/{id}/refusals"
 }

@@ -3,6 +3,7 @@
 use super::agenda;
 use super::load::{MeetingData, cite_rule, load_authorised_meeting};
 use crate::competence;
+use crate::reach::load_meeting_reminders;
 use crate::talk::invitation;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
@@ -172,6 +173,7 @@ struct CallMeetingPage {
     ad_hoc: bool,
     earliest: String,
     duties: Vec<LegalDutyView>,
+    reminders: Vec<String>,
 }
 
 struct CallMeetingFormContext<'a> {
@@ -249,6 +251,7 @@ async fn build_call_meeting_page(
     let mut petitions = vec![word("call-petition-none")];
     petitions.extend(petitioners.into_iter().map(|by| (by.as_str().to_owned(), w.enum_label(by))));
     Ok(Page(CallMeetingPage {
+        reminders: Vec::new(),
         who_decides: ground.back.strip_suffix("/prepare").map(|matter| format!("{matter}/body")),
         action: ground.action,
         back: ground.back,
@@ -475,7 +478,20 @@ pub(super) async fn show_new_meeting_form(ctx: RequestContext, mut query: FormSt
     if let Some(first) = choices.first() {
         f = f.with_value("mode", first.form_value());
     }
-    build_call_meeting_page(&ctx, build_new_meeting_context(&w, &heard, &choices), f).await?.render_ok()
+    let at = heard.place_path().first().copied().ok_or(Error::NotFound)?;
+    let backed = ctx.read_transaction(move |tx| Ok(store::intake::proposal::list_backed(tx, at)?)).await?;
+    let mut petitions = backed
+        .iter()
+        .filter(|(idea, one)| one.meeting.is_none() && heard.matters.iter().any(|own| Some(own.id) == idea.given_for));
+    if let Some((asked, (_, all))) = petitions.find_map(|(_, one)| Some((one.support, one.checked?))) {
+        f = f
+            .with_value("petition_by", MeetingPetitioner::Members.as_str())
+            .with_value("petition_asked", asked.to_string())
+            .with_value("petition_of", all.to_string());
+    }
+    let Page(page) = build_call_meeting_page(&ctx, build_new_meeting_context(&w, &heard, &choices), f).await?;
+    Page(CallMeetingPage { reminders: load_meeting_reminders(&ctx, at, &heard.matters, None).await?, ..page })
+        .render_ok()
 }
 
 /// Creates the meeting and its convocation in one transaction.

@@ -3,6 +3,7 @@
 
 use super::load::{MeetingData, cite_rule, format_meeting_time, format_voter_name, load_authorised_meeting};
 use super::pages::{build_meeting_notice_view, list_applicable_rules};
+use crate::reach::load_meeting_reminders;
 use app::decide::resolution::explanation::CountExplanationView;
 use app::record::rules::labels::format_count_in_voting_units;
 use app::{Locale, Result};
@@ -257,12 +258,15 @@ pub(super) async fn show_minutes(ctx: RequestContext, Path(id): Path<String>, as
             })
         })
         .await?;
+    let mut facts = build_header_rows(&w, &loaded, &beside, &rules, &today)?;
+    let reminders = load_meeting_reminders(&ctx, loaded.meeting.place, &loaded.matters, loaded.meeting.held_on).await?;
+    facts.extend((!reminders.is_empty()).then(|| (w.t("reach-reminders"), reminders)));
     let motions = amendment::sort_by_voting_order(&loaded.motions).into_iter();
     let page = MinutesPage {
         back: format!("/meetings/{id}"),
         organ: format_letterhead(&loaded.line),
         title: loaded.title(),
-        facts: build_header_rows(&w, &loaded, &beside, &rules, &today)?,
+        facts,
         said: beside.discussion_point_lines(&w, None),
         blank: if beside.points.is_empty() { BLANK_NOTE_LINES } else { 0 },
         motions: motions

@@ -1,6 +1,7 @@
 //! Printable sheets for a meeting: the notice and the tally sheet.
 
 use super::load::{MeetingData, cite_rule, format_meeting_time, load_authorised_meeting};
+use crate::reach::load_meeting_reminders;
 use app::record::rules::labels::format_count_in_voting_units;
 use app::{Error, Locale, Result};
 use askama::Template;
@@ -47,6 +48,7 @@ struct NoticePage {
     sources: String,
     /// A note on the date from which the accounts can be inspected, if a rule requires it.
     accounts: Option<String>,
+    reminders: Vec<String>,
 }
 
 impl NoticePage {
@@ -62,7 +64,14 @@ impl NoticePage {
                 (t("meeting-stamp-agenda"), agenda),
             ],
         }];
-        parts.extend(self.needed.clone().into_iter().chain(self.accounts.clone()).map(DocumentPart::paragraph));
+        parts.extend(
+            self.needed
+                .clone()
+                .into_iter()
+                .chain(self.accounts.clone())
+                .chain(self.reminders.clone())
+                .map(DocumentPart::paragraph),
+        );
         let phone = v.phone.as_ref().map(|phone| v.w.t1("notice-say-phone", "phone", phone));
         let ways = [Some(t("notice-say-there")), phone, Some(t("notice-say-code"))];
         parts.push(DocumentPart::Box {
@@ -117,7 +126,9 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         _ => None,
     };
     let (who, stand_in) = super::pages::describe_attendance_rules(&w, body, mode, force.proxy_rule(body, mode).0);
+    let reminders = load_meeting_reminders(&ctx, loaded.meeting.place, &[], loaded.meeting.held_on).await?;
     let page = NoticePage {
+        reminders,
         back: format!("/meetings/{id}"),
         organ: format_letterhead(&loaded.line),
         title: loaded.title(),

@@ -14,6 +14,7 @@ use store::decide::panel;
 use store::evaluate::survey;
 use store::{Tx, UnauditedWriteReason};
 use web::parts::matter::{load_authorised_matter, parse_date_fields};
+use web::parts::organisation::parse_ticked_organisations;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other};
 
 #[derive(Template)]
@@ -23,10 +24,22 @@ struct NewPanelPage {
     f: FormState,
     number: String,
     title: String,
+    delegates: Vec<(String, String)>,
 }
 
-fn build_new_panel_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormState) -> Page<NewPanelPage> {
-    Page(NewPanelPage { number: about.number(), title: about.title(), f, v: PageLayout::for_place(ctx, &about.line) })
+fn build_new_panel_page(
+    ctx: &RequestContext,
+    about: &MatterWithPlace,
+    delegates: Vec<(String, String)>,
+    f: FormState,
+) -> Page<NewPanelPage> {
+    Page(NewPanelPage {
+        delegates,
+        number: about.number(),
+        title: about.title(),
+        f,
+        v: PageLayout::for_place(ctx, &about.line),
+    })
 }
 
 pub(super) async fn show_panel_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
@@ -36,7 +49,7 @@ pub(super) async fn show_panel_form(ctx: RequestContext, Path(number): Path<Stri
         .with_value("until", ctx.today.plus_days(10).to_string())
         .with_value("draw_on", ctx.today.plus_days(15).to_string())
         .with_value("draw_by", ctx.locale().t("panel-draw-usual"));
-    build_new_panel_page(&ctx, &about, f).render_ok()
+    build_new_panel_page(&ctx, &about, load_delegate_options(&ctx, &about).await?, f).render_ok()
 }
 
 pub(super) async fn create_panel(
@@ -48,7 +61,9 @@ pub(super) async fn create_panel(
     let w = ctx.locale();
     let (seats, given) =
         (f.parse_count("seats", SEAT_COUNT_BOUNDS.1.into(), &w), parse_date_fields(&mut f, ["until", "draw_on"], &w));
-    if let (Some(seats), Some([until, draw_on])) = (seats, given) {
+    let options = load_delegate_options(&ctx, &about).await?;
+    let delegates = parse_ticked_organisations(&mut f, "delegates", &options, &w);
+    if let (Some(seats), Some([until, draw_on]), true) = (seats, given, f.is_valid()) {
         let id = about.matter.id;
         let (sent, seats) = (f.clone(), u16::try_from(seats).unwrap_or(u16::MAX));
         let written = idempotent_write(&ctx, post, &f, move |uow| {
@@ -56,7 +71,7 @@ pub(super) async fn create_panel(
             let (title, task, draw_by) = (sent.value("title"), sent.value("task"), sent.value("draw_by"));
             let form = PanelForm { title, task, seats, until, draw_on, draw_by };
             let with = (uow.new_id(), uow.now, uow.today);
-            let made = law::create_panel(&own, &form, with)?;
+            let made = law::create_panel(&own, &form, with)?.seat_delegates(delegates.clone()).refuse()?;
             uow.insert(&made, AuditVerb::Create)?;
             uow.touch_matter_last_activity(own.id)?;
             Ok(format!("/panels/{}", made.id))
@@ -66,7 +81,7 @@ pub(super) async fn create_panel(
             return Ok(done);
         }
     }
-    build_new_panel_page(&ctx, &about, f).render_unprocessable()
+    build_new_panel_page(&ctx, &about, options, f).render_unprocessable()
 }
 
 /// Registers the current resident as a volunteer. Only the committee may know a panel's members, so no audit log entry
@@ -115,4 +130,15 @@ pub(super) async fn leave_panel(ctx: RequestContext, Path(id): Path<String>, f: 
     };
     ctx.app.db().write(ctx.county.id, act).await?;
     Ok(redirect_see_other(&format!("{}?done=leave", loaded.href())))
+}
+
+async fn load_delegate_options(ctx: &RequestContext, about: &MatterWithPlace) -> Result<Vec<(String, String)>> {
+    let (own, today) = (about.matter.clone(), ctx.today);
+    ctx.read_transaction(move |tx| {
+        Ok(panel::list_possible_delegates(tx, &own, today)?
+            .into_iter()
+            .map(|one| (one.id.to_string(), one.name))
+            .collect())
+    })
+    .await
 }

@@ -1,6 +1,7 @@
 //! Panels drawn by lot (docs/states/panel.md): residents volunteer, numbered lists are published, and a publicly drawn
 //! number selects one.
 
+mod advice;
 mod forms;
 mod lottery;
 mod manage;
@@ -44,6 +45,9 @@ pub fn routes() -> Vec<Route> {
         Route::post("/panels/{id}/lists", Action::KeepPanel, manage::publish_candidate_lists),
         Route::post("/panels/{id}/draw", Action::KeepPanel, manage::record_drawn_number),
         Route::post("/panels/{id}/gone", Action::KeepPanel, manage::record_dropout),
+        Route::get("/panels/{id}/advice", Action::HoldTalk, MenuEntry::Consultations, advice::show_form),
+        Route::post("/panels/{id}/advice", Action::HoldTalk, advice::record_sitting),
+        Route::post("/panels/{id}/advice/{point}", Action::HoldTalk, advice::object_to_point),
     ]
 }
 

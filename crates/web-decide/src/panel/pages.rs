@@ -7,7 +7,7 @@ use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::panel::{CANDIDATE_LISTS_PER_LOTTERY, PanelMemberReplacement};
+use civic::decide::panel::{CANDIDATE_LISTS_PER_LOTTERY, PanelMemberReplacement, PanelState};
 use civic::people::place::format_full_place_name;
 use civic::people::standing::Action;
 use count::sortition::certificate::Pressing;
@@ -54,6 +54,8 @@ struct PanelPage {
     digest: Option<String>,
     keep: Option<String>,
     done: Option<String>,
+    delegates: Vec<(String, String)>,
+    keeps_talk: bool,
 }
 
 /// Groups consecutive numbers into (first, last) ranges.
@@ -173,6 +175,9 @@ pub(super) async fn show_panel(ctx: RequestContext, Path(id): Path<String>, aske
     ];
     let done = [("join", "panel-done-join"), ("leave", "panel-done-leave")];
     let page = PanelPage {
+        delegates: super::advice::load_delegates(&ctx, one).await?,
+        keeps_talk: one.state == PanelState::Drawn
+            && (super::advice::is_facilitator(&ctx, &loaded) || super::advice::is_member(&ctx, one).await?),
         f: FormState::empty(&ctx.app),
         number: loaded.about.number(),
         place: format_full_place_name(&loaded.about.line),

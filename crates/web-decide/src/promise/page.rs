@@ -53,7 +53,7 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
         .read_transaction(move |tx| {
             let source = match one.source {
                 PromiseSource::Resolution(id) => Some(format!("/r/{id}")),
-                PromiseSource::Answer => None,
+                PromiseSource::Answer | PromiseSource::Difference(_) => None,
                 PromiseSource::Point(id) => {
                     let held = tx.get(id)?.meeting;
                     Some(format!(

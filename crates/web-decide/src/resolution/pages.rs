@@ -23,7 +23,7 @@ use store::intake::need;
 use store::people::place;
 use web::parts::promise::view::PromiseView;
 use web::parts::resolution::load_resolution_data;
-use web::{Page, PageLayout, RequestContext, photo_file};
+use web::{ListItemLinkView, Page, PageLayout, RequestContext, photo_file};
 
 /// Parses the id from the URL; an invalid id gives 404.
 pub(super) fn parse_resolution_id(text: &str) -> Result<ResolutionId> {
@@ -62,6 +62,7 @@ struct ResolutionPage {
     certify: Option<String>,
     post: Option<String>,
     scans: Vec<String>,
+    taken_up: Vec<ListItemLinkView>,
 }
 
 struct PostingView {
@@ -107,6 +108,7 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
     let keeps = ctx.is_allowed(Action::KeepMeeting, &path);
     let void = state == ResolutionState::Void;
     let page = ResolutionPage {
+        taken_up: crate::findings::list_taken_up(&ctx, id).await?,
         matter_href: format!("/m/{number}"),
         matter_title: loaded.matter.title.clone().unwrap_or_default(),
         text: loaded.resolution.text.clone(),

@@ -71,6 +71,10 @@ pub(super) async fn load_meeting_for_organiser(
         }
         _ => ctx.authorise(path, seen),
     }?;
+    // The committee answers a panel's advice, and must not be able to reword or strike it.
+    if loaded.meeting.panel.is_some() {
+        return Err(Error::Forbidden);
+    }
     Ok((loaded, post))
 }
 
@@ -110,6 +114,9 @@ where
 impl InformalMeetingData {
     /// Says who called the talk; empty for staff.
     pub fn describe_caller(&self, w: &Locale) -> String {
+        if let Some(sitting) = self.meeting.panel {
+            return w.t2("panel-sitting", "villagers", sitting.villagers, "delegates", sitting.delegates);
+        }
         let named = self.organisation.as_ref().map(|name| w.t1("talk-called-by", "name", name));
         named.or(self.meeting.caller.map(|caller| w.enum_label(caller))).unwrap_or_default()
     }
@@ -128,7 +135,8 @@ impl InformalMeetingData {
 
     /// Whether the current user may manage the talk. For showing buttons, not for authorisation.
     pub fn can_current_user_manage(&self, ctx: &RequestContext) -> bool {
-        ctx.is_allowed(Action::HoldTalk, &self.path) || self.is_hosted_by_current_user(ctx)
+        self.meeting.panel.is_none()
+            && (ctx.is_allowed(Action::HoldTalk, &self.path) || self.is_hosted_by_current_user(ctx))
     }
 
     pub fn url(&self) -> String {

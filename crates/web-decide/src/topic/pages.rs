@@ -12,6 +12,7 @@ use civic::decide::prior_step::{
 use civic::decide::topic::{self as law, Topic, TopicForm, TopicState};
 use civic::id::{MatterId, OptionId, PlaceId};
 use civic::intake::need::Need;
+use civic::intake::proposal::ProposalRefusal;
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::people::place::{Place, PlaceLevel, find_village};
@@ -44,6 +45,8 @@ pub fn routes() -> Vec<Route> {
         Route::post("/m/{number}/option", Action::PrepareTopic, add_option),
         Route::post("/m/{number}/option/{id}/withdraw", Action::PrepareTopic, withdraw_option),
         Route::post("/m/{number}/step", Action::PrepareTopic, record_prior_step),
+        Route::get("/m/{number}/options", Action::ReadPublic, MenuEntry::Matters, super::comparison::show_options),
+        Route::post("/m/{number}/options/note", Action::ActForOrganisation, super::comparison::add_note),
     ]
 }
 
@@ -379,6 +382,12 @@ async fn withdraw_option(
     idempotent_write(&ctx, post, &fields, move |uow| {
         let standing = uow.get(id)?;
         let own = uow.get(standing.topic)?;
+        if store::intake::proposal::list_by_matter(uow.tx, standing.matter)?
+            .iter()
+            .any(|(idea, one)| idea.option == Some(id) && one.backed.is_some())
+        {
+            return Err(ProposalRefusal::Backed).refuse();
+        }
         let withdrawn = standing.withdraw(&own, uow.today).refuse()?;
         uow.update(&withdrawn, AuditVerb::End)?;
         Ok(to.clone())

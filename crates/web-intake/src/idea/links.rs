@@ -2,7 +2,7 @@
 
 use app::{Error, Locale, Result};
 use askama::Template;
-use civic::intake::idea::check_can_become_option;
+use civic::intake::idea::{IdeaLinks, check_can_become_option};
 use civic::intake::need::{Need, NeedEntryPoint};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{DISCUSSION_STATES, Matter};
@@ -69,7 +69,7 @@ pub fn describe_idea_outcome(became: &OptionCreatedFromIdea, w: &Locale) -> Stri
 }
 
 /// Builds links to the idea's option and to the matter for which it was submitted.
-fn build_idea_links(one: &ListedIdea, w: &Locale) -> Vec<ListItemLinkView> {
+pub(crate) fn build_idea_links(one: &ListedIdea, w: &Locale) -> Vec<ListItemLinkView> {
     let became = one.became.as_ref().map(|became| ListItemLinkView {
         href: format!("/m/{}", became.matter.0),
         name: describe_idea_outcome(became, w),
@@ -88,13 +88,22 @@ fn build_idea_links(one: &ListedIdea, w: &Locale) -> Vec<ListItemLinkView> {
 /// Renders the links for an idea's receipt or staff page; empty for other needs. `prepares` adds the button that turns
 /// the idea into an option.
 pub async fn render_idea_links_for_need(ctx: &RequestContext, need: &Need, prepares: bool) -> Result<String> {
-    if need.door != NeedEntryPoint::Idea || need.is_private() {
+    if need.door != NeedEntryPoint::Idea {
         return Ok(String::new());
     }
     let (id, w) = (need.id, ctx.locale());
     let Some(one) = ctx.read_transaction(move |tx| Ok(idea::list_related_ideas(tx, id.uuid())?)).await?.pop() else {
         return Ok(String::new());
     };
+    if let Some(IdeaLinks { id, proposal: Some(own), .. }) =
+        ctx.read_transaction(move |tx| Ok(idea::find_by_need(tx, id)?)).await?
+    {
+        let fate = IdeaLinksPartial { heading: w.t("idea-where"), lines: build_idea_links(&one, &w), button: None };
+        return Ok(crate::proposal::render_proposal_state(ctx, need, id, &own)? + &fate.render_html()?);
+    }
+    if need.is_private() {
+        return Ok(String::new());
+    }
     let may = prepares && check_can_become_option(need, one.became.as_ref().map(|became| became.fate)).is_ok();
     let button = may.then(|| (format!("/needs/{id}/option"), w.t("idea-to-option")));
     IdeaLinksPartial { heading: w.t("idea-where"), lines: build_idea_links(&one, &w), button }.render_html()

@@ -115,6 +115,9 @@ pub(super) async fn create_option_from_idea(
     let (id, typed) = (loaded.need.id, f.clone());
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         check_idea_can_become_option(&uow.get(id)?, idea::list_related_ideas(uow.tx, id.uuid())?.first())?;
+        if idea::find_by_need(uow.tx, id)?.is_some_and(|one| one.proposal.is_some()) {
+            return Err(Error::invalid("proposal-keeps-title", None));
+        }
         let form = OptionForm {
             title: typed.value("option_title"),
             cost: typed.value("cost"),

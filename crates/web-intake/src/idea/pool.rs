@@ -5,13 +5,16 @@ use app::list_limits::truncate_to_page;
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::response::Response;
+use civic::id::IdeaId;
 use civic::lifecycle::code::PublicNumber;
-use civic::people::standing::Visibility;
+use civic::people::place::find_village;
+use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
 use store::intake::idea::{self, ListedIdea};
 use store::lifecycle::matter;
 use web::parts::place::read_at_requested_place;
-use web::{FormState, Page, PageLayout, RequestContext};
+use web::parts::proposal::build_proposal_items;
+use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext};
 
 const IDEAS_PER_PAGE: u32 = 20;
 /// Maximum length of a text excerpt in the list, in characters.
@@ -34,6 +37,10 @@ struct IdeaListPage {
     lines: Vec<IdeaRowView>,
     first: Option<String>,
     next: Option<String>,
+    proposals: Vec<ListItemLinkView>,
+    older_proposals: Option<String>,
+    unshown: String,
+    may_propose: bool,
 }
 
 fn build_row_view(one: &ListedIdea, w: &Locale, today: Day) -> Option<IdeaRowView> {
@@ -65,7 +72,22 @@ pub(super) async fn list_ideas(ctx: RequestContext, asked: FormState) -> Result<
     let (w, own) = (ctx.locale(), places.first().ok_or(Error::NotFound)?);
     let (more, here) = (truncate_to_page(&mut rows, IDEAS_PER_PAGE), format!("/ideas?at={}", own.code));
     let last = rows.last().and_then(|one| one.own.as_ref()).filter(|_| more);
+    let (at, village, today, before) =
+        (own.id, find_village(&places).unwrap_or(own).id, ctx.today, IdeaId::parse(asked.value("before")));
+    let (mut proposals, (waiting, declined)) = ctx
+        .read_transaction(move |tx| {
+            Ok((
+                store::intake::proposal::list_shown(tx, at, before, IDEAS_PER_PAGE + 1)?,
+                store::intake::proposal::count_unshown(tx, village, today)?,
+            ))
+        })
+        .await?;
+    let has_older = truncate_to_page(&mut proposals, IDEAS_PER_PAGE);
     Page(IdeaListPage {
+        older_proposals: proposals.last().filter(|_| has_older).map(|(last, _)| format!("{here}&before={}", last.id)),
+        proposals: build_proposal_items(&proposals, &ctx),
+        unshown: w.t2("proposals-unshown", "waiting", waiting, "declined", declined),
+        may_propose: ctx.should_show_button(Action::SayWeToo, &[village]),
         title: w.t1("ideas-of", "name", &own.name),
         code: own.code.to_string(),
         lines: rows.iter().filter_map(|one| build_row_view(one, &w, ctx.today)).collect(),

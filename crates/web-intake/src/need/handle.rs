@@ -6,6 +6,7 @@ use super::look_alikes::find_matter_following_merge;
 use crate::complaint::hand_over;
 use crate::complaint::pass;
 use app::intake::need::{check_handler_is_not_named, refusals_to_error};
+use app::intake::proposal::check_proposal_stays_public;
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
 use axum::http::StatusCode;
@@ -110,6 +111,7 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
             handed: Some(handed.clone()?),
         };
         let (need, own) = sorted(&need, &own, &form, number, uow.today).map_err(|faults| refusals_to_error(&faults))?;
+        check_proposal_stays_public(uow.tx, &need)?;
         uow.update(&own, AuditVerb::Sort)?;
         uow.update(&need, AuditVerb::Sort)?;
         store::decide::point::fill_text_from_need(uow, &need)?;

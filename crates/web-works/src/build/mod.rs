@@ -9,6 +9,7 @@ pub mod final_account;
 pub mod milestone;
 pub mod procedure;
 pub mod project;
+mod resource;
 pub(crate) mod upload;
 pub mod works;
 
@@ -19,6 +20,7 @@ pub fn routes() -> Vec<Route> {
     routes.extend(procedure::routes());
     routes.extend(doorstep::routes());
     routes.extend(contribution::routes());
+    routes.extend(resource::routes());
     routes.extend(works::routes());
     routes.extend(milestone::routes());
     routes.extend(acceptance::routes());

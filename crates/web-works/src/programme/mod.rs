@@ -1,6 +1,7 @@
 //! Pages for county and township programmes, announcements and villages' mandatory disclosures.
 
 pub mod announcement;
+mod annual_report;
 pub mod disclosure;
 #[expect(clippy::module_inception, reason = "a noun has one name in every room, and its stage is called like it")]
 pub mod programme;
@@ -10,6 +11,7 @@ use web::Route;
 pub fn routes() -> Vec<Route> {
     let mut routes = announcement::routes();
     routes.extend(disclosure::routes());
+    routes.extend(annual_report::routes());
     routes.extend(programme::routes());
     routes
 }

@@ -20,6 +20,7 @@ civic::str_enum! {
         Settings = "settings",
         Organisation = "organisation",
         Record = "record",
+        Offers = "offers",
     }
 }
 
@@ -30,11 +31,14 @@ pub(super) const MONEY: &[E] = &[E::Cash, E::Bills, E::Months, E::Levies, E::Awa
 pub(super) const BOARD: &[E] =
     &[E::Cash, E::Notices, E::Postings, E::Disclosures, E::Rules, E::Record, E::Organisations];
 const PUBLIC: &[E] = &[E::Notices, E::Postings, E::Disclosures, E::Rules, E::Record];
-const WORKS: &[E] = &[E::Works, E::Facilities];
+const WORKS: &[E] = &[E::Works, E::Facilities, E::Offers];
 
 pub(super) const RESIDENT: Sections = &[
-    (MenuSection::Near, &[E::Place, E::Programmes, E::Cases]),
-    (MenuSection::Matters, &[E::Matters, E::Promises, E::Meetings, E::Consultations, E::Works, E::Facilities]),
+    (MenuSection::Near, &[E::Place, E::Programmes, E::Cases, E::AnnualReports]),
+    (
+        MenuSection::Matters,
+        &[E::Matters, E::Promises, E::Meetings, E::Consultations, E::Works, E::Facilities, E::Offers],
+    ),
     (MenuSection::Say, &[E::Needs, E::Contacts]),
     (MenuSection::Public, BOARD),
     (MenuSection::Mine, &[E::Mine]),
@@ -45,12 +49,12 @@ const VILLAGE_STAFF: Sections = &[
     (MenuSection::Meetings, &[E::Meetings, E::Consultations]),
     (MenuSection::Works, WORKS),
     (MenuSection::Money, MONEY),
-    (MenuSection::Public, PUBLIC),
+    (MenuSection::Public, &[E::Notices, E::Postings, E::Disclosures, E::AnnualReports, E::Rules, E::Record]),
     (MenuSection::Roll, &[E::Roll, E::Organisations, E::Contacts, E::Places]),
 ];
 const GOVERNMENT: Sections = &[
     (MenuSection::Work, &[E::Work]),
-    (MenuSection::Overview, &[E::Place, E::Programmes, E::Cases, E::Organisations]),
+    (MenuSection::Overview, &[E::Place, E::Programmes, E::Cases, E::AnnualReports, E::Organisations]),
     (MenuSection::Matters, &[E::Matters, E::Needs, E::Complaints, E::Promises, E::Meetings, E::Consultations]),
     (MenuSection::Works, WORKS),
     (MenuSection::Money, MONEY),
@@ -59,9 +63,10 @@ const GOVERNMENT: Sections = &[
 ];
 const ORGANISATION: Sections = &[
     (MenuSection::Work, &[E::Work]),
-    (MenuSection::Organisation, &[E::Organisations, E::Place, E::Programmes, E::Cases, E::Contacts]),
+    (MenuSection::Organisation, &[E::Organisations, E::Place, E::Programmes, E::Cases, E::AnnualReports, E::Contacts]),
     (MenuSection::Matters, &[E::Matters, E::Needs, E::Promises, E::Meetings, E::Consultations]),
-    (MenuSection::Works, WORKS),
+    (MenuSection::Offers, &[E::Offers]),
+    (MenuSection::Works, &[E::Works, E::Facilities]),
     (MenuSection::Public, &[E::Notices, E::Cash, E::Postings, E::Disclosures, E::Rules, E::Record]),
 ];
 const AUDITOR: Sections = &[
@@ -70,7 +75,10 @@ const AUDITOR: Sections = &[
     (MenuSection::Works, WORKS),
     (MenuSection::Matters, &[E::Matters, E::Needs, E::Promises, E::Meetings, E::Consultations]),
     (MenuSection::Public, &[E::Notices, E::Postings, E::Disclosures]),
-    (MenuSection::Overview, &[E::Place, E::Programmes, E::Cases, E::Organisations, E::Contacts, E::Work]),
+    (
+        MenuSection::Overview,
+        &[E::Place, E::Programmes, E::Cases, E::AnnualReports, E::Organisations, E::Contacts, E::Work],
+    ),
 ];
 
 /// `None` for a resident, their helper or a visitor. An officer who also holds a village post gets the government's menu, which therefore

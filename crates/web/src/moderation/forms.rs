@@ -187,9 +187,9 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
-        routes: "/m/{number}/topic /m/{number}/option /m/{number}/step",
+        routes: "/m/{number}/topic /m/{number}/option /m/{number}/step /m/{number}/options/note",
         pages: "decide/topic/",
-        public: "title background affected option_title benefits pays upkeep feasibility document",
+        public: "title background affected option_title benefits pays upkeep feasibility document text",
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
@@ -234,7 +234,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec { routes: "/m/{number}/poll", pages: "decide/poll/new", public: "title options decided_by", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec { routes: "/m/{number}/panel", pages: "decide/panel/new", public: "title task draw_by", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec { routes: "/m/{number}/conversation", pages: "decide/conversation/new", public: "title statements", ..EMPTY_MODERATION_SPEC },
-    FormModerationSpec { routes: "/conversations/{id}/look", stored: ExtraModeratedTextSource::Statement, ..EMPTY_MODERATION_SPEC },
+    FormModerationSpec { routes: "/conversations/{id}/look /conversations/{id}/refusals", stored: ExtraModeratedTextSource::Statement, ..EMPTY_MODERATION_SPEC },
     FormModerationSpec { routes: "/m/{number}/stages/{stage}/waive", pages: "stage/gate", public: "reason", signed: "name", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec {
         routes: "/m/{number}/project /projects/{id}/edit /projects/{id}/change /projects/{id}/stop",
@@ -381,6 +381,40 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         private: "table table_note",
         ..EMPTY_MODERATION_SPEC
     },
+    FormModerationSpec {
+        routes: "/ideas/new /ideas/{id}/option",
+        pages: "intake/proposal/",
+        public: "title words benefits pays upkeep feasibility",
+        ..EMPTY_MODERATION_SPEC
+    },
+    FormModerationSpec {
+        routes: "/ideas/{id}/review",
+        stored: ExtraModeratedTextSource::Draft(EntityKind::Idea),
+        ..EMPTY_MODERATION_SPEC
+    },
+    FormModerationSpec {
+        routes: "/panels/{id}/advice",
+        pages: "decide/panel/advice",
+        public: "point_#",
+        ..EMPTY_MODERATION_SPEC
+    },
+    FormModerationSpec {
+        routes: "/m/{number}/findings/{id}",
+        pages: "decide/findings/",
+        public: "what taken_by reason",
+        ..EMPTY_MODERATION_SPEC
+    },
+    FormModerationSpec {
+        routes: "/annual-reports/new",
+        pages: "programme/annual_report/",
+        public: "opening problems next_steps reason",
+        ..EMPTY_MODERATION_SPEC
+    },
+    FormModerationSpec {
+        routes: "/annual-reports/{id}",
+        stored: ExtraModeratedTextSource::Draft(EntityKind::AnnualReport),
+        ..EMPTY_MODERATION_SPEC
+    },
     FormModerationSpec { routes: "/operator/retirements", pages: "retirement/keep", public: "reason alternative", ..EMPTY_MODERATION_SPEC },
 ];
 
@@ -416,6 +450,8 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /meetings/{id}/kit /talks/kit /kit/{kit}/jottings /kit/{kit}/files/{sha256} /meetings/{id}/lost /meetings/{id}/lifebelt
     /m/{number}/chat-list /meetings/{id}/chat-list /meetings/{id}/motion/{motion}/chat-list /projects/{id}/chat-list
     /programmes/{id}/matters
+    /ideas/{id}/support /ideas/{id}/signatures /s/{code}/appeal /panels/{id}/advice/{point}
+    /offers/new /offers/own /offers/want /offers/{id}
     /mine/relatives /m/{number}/follow /standings/import
     /mine/honours/allow /mine/quiet /messages /stop /follow-ups /s/{code}/mended /s/{code}/ask-me /operator/retirements/call-off
     /mine/texts/answer /mine/texts/drop /need /need/help /needs/alike /needs/answers /needs/{id}/arrived

@@ -185,6 +185,7 @@ mod tests {
             ("/meetings/1".to_owned(), ""),
         ] {
             let found = match parse_link(&line) {
+                Some(ParsedLink::Other(_)) => "other",
                 Some(ParsedLink::Matter(_)) => "m",
                 Some(ParsedLink::Meeting(_)) => "meeting",
                 Some(ParsedLink::Posting(_)) => "posting",

@@ -36,6 +36,7 @@ pub const ROLES_BY_ROUTE: &[(&str, &[ResponsibilityRole])] = &[
     ("/tasks/{id}", LEAD_ROLES),
     ("/tasks/{id}/show", LEAD_ROLES),
     ("/tasks/{id}/drop", LEAD_ROLES),
+    ("/m/{number}/options/note", ADVISER_ROLES),
     ("/projects/{id}/works/new", DIARY_WRITER_ROLES),
     ("/defects/{id}/mended", MAINTENANCE_RESPONSIBILITY_ROLES),
     ("/f/{number}/edit", MAINTENANCE_RESPONSIBILITY_ROLES),

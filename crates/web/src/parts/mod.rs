@@ -32,6 +32,7 @@ pub mod place;
 pub mod procedure;
 pub mod project;
 pub mod promise;
+pub mod proposal;
 pub mod referral;
 pub mod remit;
 pub mod resident_search;

@@ -11,7 +11,7 @@ pub const WORK_LIST_PATH: &str = "/work/organisation";
 const BODY_FIELD_ROUTES: &str = "/m/{number}/resolve /meetings/{id}/resolve /talks/new /talks/{id} /talks/{id}/note /talks/{id}/point
     /talks/{id}/point/{point} /talks/{id}/point/{point}/correct /talks/{id}/doorstep /m/{number}/project /projects/{id}/edit
     /m/{number}/rectify /m/{number}/facility /p/{code}/facility /f/{number}/edit /f/{number}/work-order /f/{number}/inspection-plan
-    /m/{number}/findings /m/{number}/findings/{id}";
+    /m/{number}/findings/{id}";
 
 /// Loads the names that a "who does it" field suggests: the register around the user's post, or the user's own organisation.
 pub(crate) async fn load_register_names(ctx: &RequestContext) -> Result<Option<Vec<String>>> {

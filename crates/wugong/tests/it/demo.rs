@@ -294,7 +294,10 @@ fn everybody_whom_a_visitor_can_play_is_there_and_every_village_has_its_posts() 
     let named: Vec<&str> = roles.iter().map(|role| role.role).collect();
     assert_eq!(named, store::people::account::DEMO_LOGINS);
     let places: Vec<&str> = roles.iter().map(|role| role.place_name.as_str()).collect();
-    assert_eq!(places, ["柳塆", "柳塆", "竹溪村", "竹溪村", "竹溪村", "官桥镇", "青渡县", "青渡县", "官桥镇"]);
+    assert_eq!(
+        places,
+        ["柳塆", "柳塆", "竹溪村", "竹溪村", "竹溪村", "官桥镇", "青渡县", "青渡县", "官桥镇", "官桥镇"]
+    );
     for post in ["committee", "facilitator", "supervision"] {
         let without = format!(
             "SELECT COUNT(*) FROM place p WHERE county_id = $1 AND kind IN ('village', 'community') AND NOT EXISTS

@@ -1042,6 +1042,55 @@ const TABLE: &[Row] = &[
     private(post("/terms/{id}/hand-over", Who::Here(&OFFICES))),
     private(post("/terms/{id}/end", Who::Here(&OFFICES))),
     get("/work/organisation", Who::Organisation),
+    get("/activities/{id}/details", Who::Anybody),
+    get("/activities/{id}/files/{file}", Who::Here(&OFFICES)),
+    get("/organisations/import", Who::Anywhere(&OFFICES)),
+    post("/organisations/import", Who::Anywhere(&OFFICES)),
+    post("/promises/{id}/hand-back", Who::Organisation),
+    get("/programmes/{id}/matters", Who::Anybody),
+    post("/programmes/{id}/matters", Who::Root(&[StaffRole::County])),
+    get("/programmes/{id}/tasks/import", Who::Root(&[StaffRole::County])),
+    post("/programmes/{id}/tasks/import", Who::Root(&[StaffRole::County])),
+    get("/overlays/coverage", Who::Anywhere(&[StaffRole::County])),
+    post("/overlays/coverage", Who::Anywhere(&[StaffRole::County])),
+    get("/cases/{id}/copy", Who::Anywhere(&[StaffRole::Committee])),
+    get("/ideas/new", Who::AtHome(&[])),
+    post("/ideas/new", Who::AtHome(&[])),
+    get("/ideas/{id}", Who::Anybody),
+    post("/ideas/{id}/support", Who::Neighbour),
+    get("/ideas/{id}/review", Who::Here(&[StaffRole::Supervision, StaffRole::Township, StaffRole::County])),
+    post("/ideas/{id}/review", Who::Here(&[StaffRole::Supervision, StaffRole::Township, StaffRole::County])),
+    get("/ideas/{id}/signatures", Who::Here(&[StaffRole::Township, StaffRole::County])),
+    post("/ideas/{id}/signatures", Who::Here(&[StaffRole::Township, StaffRole::County])),
+    get("/ideas/{id}/option", Who::Here(&[StaffRole::Committee])),
+    post("/ideas/{id}/option", Who::Here(&[StaffRole::Committee])),
+    post("/s/{code}/appeal", Who::Anybody),
+    get("/m/{number}/options", Who::Anybody),
+    post("/m/{number}/options/note", Who::Organisation),
+    get("/m/{number}/findings", Who::Anybody),
+    get("/m/{number}/findings/{id}", Who::Here(&[StaffRole::Committee])),
+    post("/m/{number}/findings/{id}", Who::Here(&[StaffRole::Committee])),
+    get("/m/{number}/reach", Who::Anybody),
+    get("/conversations/{id}/refusals", Who::Here(&[StaffRole::Supervision, StaffRole::Township, StaffRole::County])),
+    post("/conversations/{id}/refusals", Who::Here(&[StaffRole::Supervision, StaffRole::Township, StaffRole::County])),
+    get("/panels/{id}/advice", Who::Here(&[StaffRole::Facilitator])),
+    post("/panels/{id}/advice", Who::Here(&[StaffRole::Facilitator])),
+    post("/panels/{id}/advice/{point}", Who::Here(&[StaffRole::Facilitator])),
+    get("/offers", Who::Anybody),
+    get("/offers/new", Who::AtHome(&[])),
+    post("/offers/new", Who::AtHome(&[])),
+    get("/offers/own", Who::AtHome(&[])),
+    post("/offers/own", Who::AtHome(&[])),
+    get("/offers/want", Who::Anywhere(&[StaffRole::Committee])),
+    post("/offers/want", Who::Anywhere(&[StaffRole::Committee])),
+    get("/offers/{id}", Who::Anybody),
+    post("/offers/{id}", Who::Here(&[StaffRole::Committee])),
+    get("/annual-reports", Who::Anybody),
+    get("/annual-reports/new", Who::Anywhere(&OFFICES)),
+    post("/annual-reports/new", Who::Anywhere(&OFFICES)),
+    get("/annual-reports/{id}", Who::Anybody),
+    post("/annual-reports/{id}", Who::Root(&[StaffRole::County])),
+    get("/annual-reports/{id}/{figure}", Who::Anybody),
     get("/mine/contact", Who::Organisation),
     post("/mine/contact", Who::Organisation),
     get("/contacts", Who::Anybody),
@@ -1212,6 +1261,8 @@ pub fn ways(town: &Town, scene: &Scene) -> Vec<Way> {
 
 /// The things that rows with parts in their path are about.
 pub struct Scene {
+    /// Each route's pattern, or its beginning, with the sample for it.
+    county_half: Vec<(&'static str, String)>,
     style: String,
     pub number: String,
     /// A partner, and its ticket.
@@ -1429,8 +1480,10 @@ impl Scene {
         let (cash, movement) = crate::cash::scene(town);
         let bills = crate::bill::scene(town, cash);
         let months = crate::month_end::scene(town, cash);
+        let county_half = make_county_half(town, &topic_number, &organisation, &county);
         Self {
             organisation,
+            county_half,
             activity,
             base,
             programme,
@@ -1520,7 +1573,12 @@ impl Scene {
 
     /// The address of a row's thing; `None` where a path has no sample yet.
     pub fn path(&self, path: &'static str, draft: bool) -> Option<String> {
+        if let Some((start, sample)) = self.county_half.iter().find(|(start, _)| path.starts_with(start)) {
+            return Some(path.replace(start, sample).replace("{figure}", "talks"));
+        }
         Some(match (path, draft) {
+            ("/cases/{id}/copy", false) => format!("{}/copy", self.case),
+            ("/panels/{id}/advice/{point}", false) => format!("{}/advice/{}", self.panel, uuid::Uuid::nil()),
             ("/assets/{name}", false) => self.style.clone(),
             ("/open311/v2/{file}", false) => "/open311/v2/requests.json".to_owned(),
             ("/open311/v2/services/{file}", false) => "/open311/v2/services/road.xml".to_owned(),
@@ -1801,10 +1859,25 @@ struct Asking {
 }
 
 /// What every organisation opens during its term. A route without a method stands for both.
-const IN_TERM: &[&str] = &["/work", "/work/organisation", "/mine/contact", "/dangers", "/duty-phones"];
+const IN_TERM: &[&str] = &[
+    "/work",
+    "/work/organisation",
+    "/mine/contact",
+    "/dangers",
+    "/duty-phones",
+    "/offers/new",
+    "/offers/own",
+    "/offers/want",
+    "/annual-reports/new",
+];
 
 /// What the organisation opens that [`Scene::holder`] made responsible for the scene's things.
 const HELD: &[&str] = &[
+    "/activities/{id}/files/{file}",
+    "/m/{number}/prepare",
+    "/m/{number}/topic",
+    "/m/{number}/option",
+    "/m/{number}/options/note",
     "/organisations/{id}/activity",
     "/activities/{id}",
     "/activities/{id}/held",
@@ -1855,9 +1928,12 @@ impl Scene {
     pub fn holder(&self, town: &Town) -> OrganisationId {
         let id = OrganisationId::parse(self.organisation.trim_start_matches("/organisations/")).unwrap();
         let committee = town.staff(StaffRole::Committee, town.village);
-        for (page, role) in
-            [(&format!("/m/{}", self.topic_number), "lead"), (&self.project, "do"), (&self.facility, "do")]
-        {
+        for (page, role) in [
+            (&format!("/m/{}", self.topic_number), "lead"),
+            (&format!("/m/{}", self.topic_number), "advise"),
+            (&self.project, "do"),
+            (&self.facility, "do"),
+        ] {
             crate::responsibility::assign(&committee, page, role, id).is(303);
         }
         let hand = committee.get(&format!("/referrals/{}", self.climbed)).ok().form_ending("/hand-on");
@@ -2092,4 +2168,43 @@ fn lists_of_routes_name_only_routes_that_exist() {
     for route in web::UNLOGGED_ROUTES.iter().chain(logged).chain(by_role) {
         assert!(crate::crawl::ROUTES.iter().any(|known| known.path == *route), "{route}");
     }
+}
+
+fn make_county_half(town: &Town, number: &str, organisation: &str, county: &Visitor) -> Vec<(&'static str, String)> {
+    let staff = town.staff(StaffRole::Committee, town.village);
+    let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "塘边1号"), "闵秋生"));
+    let (slip, proposal) = crate::proposal::shown(town, &crate::proposal::proposal_form(&author, "", "公开水塘承包款"));
+    let form = staff
+        .get(&format!("{organisation}/activity"))
+        .form_ending("/activity")
+        .set("kind", "training")
+        .set("open_to", "invited")
+        .set("purpose", "学记账")
+        .set("held", &town.today().plus_days(3).to_string());
+    let file = form
+        .upload("files", "a.jpg", "image/jpeg", &crate::resolution::photo(7))
+        .send()
+        .is(303)
+        .follow()
+        .click("学记账")
+        .links("材料1")
+        .remove(0);
+    let talk =
+        crate::topic::hold_talk(&staff, number).rsplit('/').next().and_then(civic::id::MeetingId::parse).unwrap();
+    let advice = town.deed(move |uow| {
+        let mut point = store::decide::point::list_by_meeting(uow.tx, talk)?.remove(0);
+        point.advice = Some(civic::decide::point::PanelAdvice::CommonGround);
+        uow.update(&point, civic::record::AuditVerb::Change)
+    });
+    vec![
+        ("/ideas/{id}", proposal),
+        ("/s/{code}/appeal", slip.replace("?sent=1", "/appeal")),
+        ("/activities/{id}/files/{file}", file),
+        ("/m/{number}/options", format!("/m/{number}/options")),
+        ("/m/{number}/reach", format!("/m/{number}/reach")),
+        ("/m/{number}/findings/{id}", format!("/m/{number}/findings/{}", advice.id)),
+        ("/m/{number}/findings", format!("/m/{number}/findings")),
+        ("/offers/{id}", crate::resource::want(&staff, "matter", "wiring", "1")),
+        ("/annual-reports/{id}", crate::annual_report::publish(&crate::annual_report::report_form(county)).path),
+    ]
 }

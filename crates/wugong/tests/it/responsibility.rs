@@ -10,7 +10,7 @@ use civic::people::standing::StaffRole;
 
 /// The address of the matrix of the page `/m/..`, `/projects/..` or `/f/..`.
 pub fn matrix_of(page: &str) -> String {
-    let kinds = [("/m/", "matter"), ("/projects/", "project"), ("/f/", "facility")];
+    let kinds = [("/m/", "matter"), ("/projects/", "project"), ("/f/", "facility"), ("/programmes/", "programme")];
     kinds.iter().find_map(|(start, kind)| Some(format!("/matrix/{kind}/{}", page.strip_prefix(start)?))).unwrap()
 }
 

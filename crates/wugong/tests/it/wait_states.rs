@@ -7,7 +7,7 @@ use civic::build::final_account::FinalAccount;
 use civic::build::procedure::appraisal::Appraisal;
 use civic::build::procedure::tender::Tender;
 use civic::build::project::Project;
-use civic::decide::conversation::Conversation;
+use civic::decide::conversation::{Conversation, StatementBacklog};
 use civic::decide::meeting::Meeting;
 use civic::decide::objection::Objection;
 use civic::decide::panel::Panel;
@@ -102,7 +102,7 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
         ("claim", 0) => ask(&(parent, civic::money::Fen::default()), |one: &mut Claim| one.state = token(state)),
         ("claim", 1) => ask(&parent, |one: &mut Payment| one.state = token(state)),
         ("contribution", 0) => ask(&parent, |one: &mut Contribution| one.state = token(state)),
-        ("conversation", 0) => ask(&false, |one: &mut Conversation| one.state = token(state)),
+        ("conversation", 0) => ask(&StatementBacklog::default(), |one: &mut Conversation| one.state = token(state)),
         ("disclosure", 0) => ask(&(), |one: &mut Disclosure| one.state = token(state)),
         ("facility", 0) => ask(&(), |one: &mut Facility| one.state = token(state)),
         ("final_account", 0) => ask(&parent, |one: &mut FinalAccount| one.state = token(state)),
@@ -137,7 +137,10 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
             ask(&parent, |one: &mut UpkeepAgreement| (one.state, one.terms.until) = (token(state), Some(town.today())))
         }
         ("conversation", 1) => {
-            let waits = ask(&(state == "waiting"), |one: &mut Conversation| one.state = token("open"));
+            let waits = ask(
+                &StatementBacklog { unread: state == "waiting", ..Default::default() },
+                |one: &mut Conversation| one.state = token("open"),
+            );
             waits.into_iter().filter(|wait| wait.kind == PendingTaskKind::StatementLook).collect()
         }
         ("matter", 0) => ask(&civic::stage::MatterProgress::default(), |one: &mut Matter| {

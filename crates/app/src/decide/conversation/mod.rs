@@ -1,8 +1,10 @@
 //! This module loads a conversation (residents' votes on short statements), describes its state, and closes
 //! conversations that are past their last day.
 
+pub mod analysis;
 mod map;
 pub mod timeline;
+pub mod verdict;
 
 use crate::evaluate::MatterWithPlace;
 use crate::{App, Error, Locale, OrRefuse, Result};
@@ -63,8 +65,18 @@ pub fn close_due_conversations(app: &App, county: &County) -> Result<usize> {
         };
         let (loaded, answers) = app.db().read_blocking(county.id, read)?;
         let reckoned = map::compute_conversation_totals(&loaded.statements, &answers)?;
+        let groups =
+            Some(reckoned.result.as_str()).filter(|text| !text.is_empty()).map(analysis::parse_analysis).transpose()?;
         let step = move |uow: &mut UnitOfWork<'_, '_>| {
             let closed = loaded.one.close(reckoned.people, reckoned.digest.clone(), uow.today).refuse()?;
+            for (position, sums) in &reckoned.sums {
+                if verdict::judge_statement(*position, *sums, groups.as_ref())
+                    == verdict::StatementVerdict::OpenDifference
+                {
+                    let difference = uow.new_id();
+                    conversation::mark_difference(uow.tx, (id, *position), difference, None)?;
+                }
+            }
             uow.update(&closed, AuditVerb::Close)?;
             conversation::anonymise_answers(uow.tx, id, &reckoned.sums)?;
             if !reckoned.result.is_empty() {

@@ -3,10 +3,14 @@
 
 pub mod timeline;
 
-use crate::{App, Locale, OrRefuse, Result};
-use civic::decide::panel::{Panel, PanelState};
+use crate::{App, Error, Locale, OrRefuse, Result};
+use civic::decide::meeting::{InformalMeetingFormat, Meeting, draft_informal_meeting};
+use civic::decide::panel::{Panel, PanelSitting, PanelState};
+use civic::decide::point::{DiscussionPoint, PanelAdvice, create_discussion_point};
+use civic::decide::talk::{InformalMeetingHostKind, close_informal_meeting};
 use civic::record::AuditVerb;
 use civic::time::Day;
+use store::UnitOfWork;
 use store::decide::panel;
 use store::people::county::County;
 
@@ -38,4 +42,34 @@ pub fn describe_panel_state(one: &Panel, w: &Locale, today: Day) -> String {
             w.t3("panel-say-drawn", "day", w.format_day(&on, &today), "ticket", format!("{ticket:03}"), "n", seats)
         }
     }
+}
+
+/// Saves a panel's talk, whose points were read back, as advice to the committee.
+pub fn save_sitting(
+    uow: &mut UnitOfWork<'_, '_>,
+    sitting: PanelSitting,
+    day: Day,
+    points: &[(String, PanelAdvice)],
+) -> Result<()> {
+    let one = uow.get(sitting.panel)?;
+    if one.drawn.is_none_or(|(_, drawn)| day < drawn) {
+        return Err(Error::invalid("panel-before-draw", Some("held_on")));
+    }
+    let about = store::lifecycle::matter::get_following_merge(uow.tx, one.matter)?.id;
+    let draft = draft_informal_meeting(uow.new_id(), one.place, vec![about], InformalMeetingFormat::Council, uow.now);
+    let draft = Meeting {
+        form_name: Some(one.title),
+        caller: Some(InformalMeetingHostKind::Panel),
+        panel: Some(sitting),
+        ..draft
+    };
+    let held = close_informal_meeting(&draft, day, None, true, points.len(), uow.today).refuse()?;
+    uow.insert(&held, AuditVerb::Create)?;
+    for ((text, advice), n) in points.iter().zip(0..) {
+        // Points are listed by their time.
+        let made =
+            create_discussion_point(&held, uow.new_id(), Some(about), text.clone(), uow.now.plus_millis(n)).refuse()?;
+        uow.insert(&DiscussionPoint { advice: Some(*advice), ..made }, AuditVerb::Create)?;
+    }
+    Ok(uow.touch_matter_last_activity(about)?)
 }

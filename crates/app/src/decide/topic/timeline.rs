@@ -2,6 +2,7 @@
 
 use crate::Locale;
 use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
+use civic::decide::option::AdviserNote;
 use civic::decide::prior_step::PriorStep;
 use civic::time::Day;
 
@@ -37,4 +38,8 @@ pub fn build_pre_decision_step_events(steps: &[PriorStep], w: &Locale, today: Da
             }
         })
         .collect()
+}
+
+pub fn describe_adviser_note(note: &AdviserNote, w: &Locale) -> String {
+    w.t3("option-note", "name", &note.name, "verdict", w.enum_label(note.verdict), "text", &note.text)
 }

@@ -3,6 +3,7 @@
 
 use crate::decide::meeting::timeline::{self as formal, MeetingHistory, TimelineFormatContext};
 use crate::decide::resolution::timeline::{self as resolved, ResolutionTimelineRecords};
+use crate::decide::topic::timeline::describe_adviser_note;
 use crate::evaluate::timeline as judged;
 use crate::intake::referral::trail::ReferralHistory;
 use crate::manage::timeline as managed;
@@ -325,7 +326,9 @@ fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatCont
                     o.benefits.clone(),
                     o.pays.clone(),
                     o.upkeep.clone(),
-                    o.feasibility.clone(),
+                    o.notes
+                        .iter()
+                        .fold(o.feasibility.clone(), |text, note| format!("{text} {}", describe_adviser_note(note, w))),
                 ]
             })
             .collect();

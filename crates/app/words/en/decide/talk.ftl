@@ -198,5 +198,5 @@ talk-called-by = Called by { $name }
 talk-own-form = Our village's name for it
 talk-own-form-none = Use the name above
 talk-form-name = A name of our own
-talk-form-name-hint = Such as “bench talk”. Next time you can choose it.
+talk-form-name-hint = Such as “well-side talk”. Next time you can choose it.
 talk-promises-for-itself = An organisation's talk promises only for that organisation. Enter its name, or note a need for the village.

@@ -114,3 +114,4 @@ refusal-password-long = Too long: at most { $max } characters
 refusal-password-is-name = Leave your name, staff name and number out of the password
 refusal-password-simple = Too easy to guess: no row of digits and no single character over and over
 refusal-password-characters = There is a sign in it that cannot be typed; please take another
+demo-association-title = A chamber of commerce

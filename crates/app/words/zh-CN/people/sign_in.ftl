@@ -111,3 +111,4 @@ refusal-password-long = 太长了，最多{ $max }个字
 refusal-password-is-name = 密码里不要有您的名字、用户名或手机号
 refusal-password-simple = 太好猜了，别用一串连着的数字或同一个字
 refusal-password-characters = 里面有打不出来的符号，请换一个
+demo-association-title = 商会

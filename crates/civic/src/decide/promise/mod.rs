@@ -118,7 +118,7 @@ refusals! {
 }
 
 /// Accepts a date between `from` and `DUE_YEARS_AHEAD_MAX` years later.
-fn validate_promised_day(day: Day, from: Day) -> Result<Day, PromiseRefusal> {
+pub fn validate_promised_day(day: Day, from: Day) -> Result<Day, PromiseRefusal> {
     let until = from.plus_years(DUE_YEARS_AHEAD_MAX);
     if (from..=until).contains(&day) { Ok(day) } else { Err(PromiseRefusal::Day { from, until }) }
 }

@@ -1,13 +1,14 @@
-//! The four sources of a promise: a resolution, an answer to a need, a meeting's discussion point, and a work plan
+//! The sources of a promise: a resolution, an answer to a need, a meeting's point, an open difference, and a work plan
 //! task. Each yields `PromiseTerms`, which create the promise and keep it in sync with the source.
 
 use super::{Promise, PromiseRefusal, PromiseState, validate_promised_day};
 use crate::build::project::{Project, ProjectState};
+use crate::decide::conversation::Conversation;
 use crate::decide::meeting::{Meeting, MeetingState};
 use crate::decide::point::{self, DiscussionPoint, DiscussionPointOutcome};
 use crate::decide::resolution::Resolution;
 use crate::decide::talk::InformalMeetingHostKind;
-use crate::id::{MatterId, PlaceId, PointId, PromiseId, ResolutionId, TaskId};
+use crate::id::{DifferenceId, MatterId, PlaceId, PointId, PromiseId, ResolutionId, TaskId};
 use crate::intake::need::{AdoptionDecision, Need};
 use crate::lifecycle::matter::Matter;
 use crate::people::organisation::Organisation;
@@ -25,6 +26,7 @@ str_enum! {
         Answer = "answer",
         Point = "point",
         Task = "task",
+        Difference = "difference",
     }
 }
 
@@ -36,6 +38,7 @@ pub enum PromiseSource {
     Answer,
     Point(PointId),
     Task(TaskId),
+    Difference(DifferenceId),
 }
 
 impl PromiseSource {
@@ -46,6 +49,7 @@ impl PromiseSource {
             PromiseSourceKind::Answer => id.is_none().then_some(Self::Answer),
             PromiseSourceKind::Point => Some(Self::Point(id?.into())),
             PromiseSourceKind::Task => Some(Self::Task(id?.into())),
+            PromiseSourceKind::Difference => Some(Self::Difference(id?.into())),
         }
     }
 
@@ -55,6 +59,7 @@ impl PromiseSource {
             Self::Answer => PromiseSourceKind::Answer,
             Self::Point(_) => PromiseSourceKind::Point,
             Self::Task(_) => PromiseSourceKind::Task,
+            Self::Difference(_) => PromiseSourceKind::Difference,
         }
     }
 
@@ -65,6 +70,7 @@ impl PromiseSource {
             Self::Answer => None,
             Self::Point(id) => Some(id.uuid()),
             Self::Task(id) => Some(id.uuid()),
+            Self::Difference(id) => Some(id.uuid()),
         }
     }
 }
@@ -154,6 +160,27 @@ impl PromiseTerms {
                 (_, None) => PromiseState::Open,
             },
             note: one.reason.clone(),
+        })
+    }
+
+    /// The terms of the committee's answer to an open difference: `who` does `what` by `due`.
+    pub fn from_difference(
+        id: DifferenceId,
+        of: &Conversation,
+        (what, who, due): (String, String, Day),
+        today: Day,
+    ) -> Result<Self, PromiseRefusal> {
+        Ok(Self {
+            source: PromiseSource::Difference(id),
+            matter: Some(of.matter),
+            place: of.place,
+            post: StaffRole::Committee,
+            what,
+            who: Some(who),
+            made: today,
+            due: Some(validate_promised_day(due, today)?),
+            state: PromiseState::Open,
+            note: None,
         })
     }
 

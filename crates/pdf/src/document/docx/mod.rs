@@ -84,6 +84,8 @@ fn format_part(part: &DocumentPart, images: &mut Vec<Vec<u8>>) -> Result<String,
         DocumentPart::Text { text, strong: true } => format_paragraphs("StrongText", text),
         DocumentPart::Text { text, .. } | DocumentPart::Picture { alt: text, .. } => body(text),
         DocumentPart::Heading { text } => heading(text),
+        DocumentPart::Subheading { text } => format_paragraphs("Heading2", text),
+        DocumentPart::Closing { text } => format_paragraphs("Signature", &format!("\n{text}\n\n")),
         DocumentPart::Facts { rows } => {
             let rows: Vec<_> = rows.iter().map(|(label, lines)| vec![label.clone(), lines.join("\n")]).collect();
             format_table(&[ColumnLayout::Narrow, ColumnLayout::Wide], &[], rows.iter().map(Vec::as_slice))

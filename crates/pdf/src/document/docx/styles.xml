@@ -22,6 +22,11 @@
   <w:pPr><w:keepNext/><w:ind w:firstLineChars="200" w:firstLine="630"/><w:outlineLvl w:val="0"/></w:pPr>
   <w:rPr><w:rFonts w:eastAsia="黑体"/></w:rPr>
 </w:style>
+<w:style w:type="paragraph" w:styleId="Heading2">
+  <w:name w:val="heading 2"/><w:basedOn w:val="Normal"/>
+  <w:pPr><w:keepNext/><w:ind w:firstLineChars="200" w:firstLine="630"/><w:outlineLvl w:val="1"/></w:pPr>
+  <w:rPr><w:rFonts w:eastAsia="楷体"/></w:rPr>
+</w:style>
 <w:style w:type="paragraph" w:styleId="BodyText">
   <w:name w:val="Body Text"/><w:basedOn w:val="Normal"/>
   <w:pPr><w:ind w:firstLineChars="200" w:firstLine="630"/></w:pPr>

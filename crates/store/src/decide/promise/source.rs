@@ -177,7 +177,7 @@ pub(super) fn update_source_from_promise(uow: &mut UnitOfWork<'_, '_>, one: &Pro
         PromiseSource::Resolution(_) if !matches!(one.state, PromiseState::Open | PromiseState::Confirmed) => {
             one.matter.map(|id| uow.complete_stages_awaiting_condition(id, StageCondition::Promises))
         }
-        PromiseSource::Resolution(_) | PromiseSource::Answer => None,
+        PromiseSource::Resolution(_) | PromiseSource::Answer | PromiseSource::Difference(_) => None,
     };
     written.unwrap_or(Ok(()))
 }

@@ -45,6 +45,9 @@ pub(super) async fn list_actions(
         ("facility", "facility-enter", manages && may(Action::KeepFacility), true),
         ("project", "project-make", plans, loaded.built.projects.is_empty()),
         ("prepare", "matter-prepare", leads || may(Action::PrepareTopic), is_discussed),
+        ("options", "options-compare", true, is_discussed && !may(Action::PrepareTopic)),
+        ("findings", "findings-title", true, false),
+        ("reach", "reach-title", is_discussed, false),
         ("levies", "levy-title", has_levy || may_levy, has_levy),
         (
             "follow",

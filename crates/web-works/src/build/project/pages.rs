@@ -21,7 +21,9 @@ use paper::sheet::SheetCell;
 use store::build::{change_order, claim};
 use web::parts::project::{ProjectData, load_project_data, parse_project_id};
 use web::parts::revision::{self, HistoryLink};
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, redirect_see_other};
+use web::{
+    ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, redirect_see_other,
+};
 
 /// Describes a budget's funding and shortfall, with one sentence each for money, labour and goods.
 pub(super) fn describe_funding(funding: &FundingStatus, w: &Locale) -> Vec<String> {
@@ -230,6 +232,8 @@ struct ProjectPage {
     money: Option<(String, String)>,
     here: String,
     pledge: Option<String>,
+    wants: Vec<ListItemLinkView>,
+    want: Option<String>,
     /// Links to milestones, diary, acceptance and the other related pages.
     onward: Vec<(String, String)>,
 }
@@ -412,6 +416,9 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         book: format!("/projects/{id}/book"),
         money: money.map(|money| (money.summary_sentence(&w), money.journal_url())),
         here: format!("/projects/{id}"),
+        wants: crate::build::resource::list_project_wants(&ctx, one).await?,
+        want: (one.is_planned_or_under_way() && ctx.is_allowed(Action::PlanProject, &path))
+            .then(|| format!("/offers/want?project={id}")),
         pledge: one.is_planned_or_under_way().then(|| format!("/projects/{id}/pledge")),
         change: (plans && one.is_planned_or_under_way()).then(|| format!("/projects/{id}/change")),
         moves: (plans && !matches!(one.state, ProjectState::Accepted | ProjectState::Stopped))

@@ -1,11 +1,11 @@
 //! This module parses the output of `count opinion` into opinion groups and their representative statements.
 
-use app::{Error, Result};
+use crate::{Error, Result};
 use serde::Deserialize;
 
 /// The parts of the `count opinion` output that the page shows (docs/formats/opinion.md).
 #[derive(Clone, Debug, Default, Deserialize)]
-pub(super) struct OpinionAnalysis {
+pub struct OpinionAnalysis {
     #[serde(default)]
     pub groups: Vec<OpinionGroup>,
     #[serde(default)]
@@ -20,7 +20,7 @@ pub(super) struct OpinionAnalysis {
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq)]
 #[serde(untagged)]
-pub(super) enum OpinionGroupLabel {
+pub enum OpinionGroupLabel {
     Number(i64),
     Word(String),
 }
@@ -36,25 +36,25 @@ impl std::fmt::Display for OpinionGroupLabel {
 
 /// A group of participants with similar answers.
 #[derive(Clone, Debug, Deserialize)]
-pub(super) struct OpinionGroup {
+pub struct OpinionGroup {
     pub id: OpinionGroupLabel,
     pub size: i64,
 }
 
 /// Refers to a statement by its position.
 #[derive(Clone, Debug, Deserialize)]
-pub(super) struct StatementRef {
+pub struct StatementRef {
     pub statement: i64,
 }
 
 /// A statement that a group agrees or disagrees with more than others do.
 #[derive(Clone, Debug, Deserialize)]
-pub(super) struct RepresentativeStatement {
+pub struct RepresentativeStatement {
     pub group: OpinionGroupLabel,
     pub statement: i64,
     pub direction: String,
 }
 
-pub(super) fn parse_analysis(result: &str) -> Result<OpinionAnalysis> {
+pub fn parse_analysis(result: &str) -> Result<OpinionAnalysis> {
     serde_json::from_str(result).map_err(|error| Error::Internal(error.to_string()))
 }

@@ -1,12 +1,12 @@
 //! Decides what the answers to one statement allow a page to claim.
 
-use super::map::{OpinionAnalysis, StatementRef};
+use super::analysis::{OpinionAnalysis, StatementRef};
 use civic::decide::conversation::StanceCounts;
 use civic::small_counts::{PublishedCountKind, is_large_enough_to_publish};
 use count::opinion::Count;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum StatementVerdict {
+pub enum StatementVerdict {
     Agreed,
     Rejected,
     OpenDifference,
@@ -15,7 +15,7 @@ pub(super) enum StatementVerdict {
 }
 
 /// Each verdict with its heading, in the page's order.
-pub(super) const VERDICT_HEADINGS: [(StatementVerdict, &str); 5] = [
+pub const VERDICT_HEADINGS: [(StatementVerdict, &str); 5] = [
     (StatementVerdict::Agreed, "conversation-common"),
     (StatementVerdict::Rejected, "conversation-common-no"),
     (StatementVerdict::OpenDifference, "conversation-divisive"),
@@ -23,11 +23,7 @@ pub(super) const VERDICT_HEADINGS: [(StatementVerdict, &str); 5] = [
     (StatementVerdict::TooFew, "conversation-few-sided"),
 ];
 
-pub(super) fn judge_statement(
-    position: i64,
-    sums: StanceCounts,
-    analysis: Option<&OpinionAnalysis>,
-) -> StatementVerdict {
+pub fn judge_statement(position: i64, sums: StanceCounts, analysis: Option<&OpinionAnalysis>) -> StatementVerdict {
     let [agree, disagree, _] = sums;
     let is_listed = |list: &[StatementRef]| list.iter().any(|one| one.statement == position);
     if !is_large_enough_to_publish(PublishedCountKind::Answers, agree + disagree) {

@@ -1,0 +1,91 @@
+//! Sends a proposal, and counts its support.
+
+use crate::{OrRefuse, Result};
+use civic::decide::conversation::StatementState;
+use civic::decide::convocation::MeetingNoticeRefusal;
+use civic::evaluate::survey::SamplingFrame;
+use civic::id::{IdeaId, MatterId, ResidentId};
+use civic::intake::idea::IdeaLinks;
+use civic::intake::need::{NameDisclosure, Need, NeedEntryPoint, NewNeedInput, ReplyDeadline};
+use civic::intake::proposal::{Proposal, ProposalKind, ProposalRefusal, count_households_needed};
+use civic::people::place::PlaceKind;
+use civic::record::AuditVerb;
+use civic::rules::{DecisionBody, MeetingPetitioner, Rules};
+use civic::time::Day;
+use store::people::place;
+use store::{Tx, UnitOfWork};
+
+/// Saves a proposal with the need that gives it a slip, a clock and an answer.
+pub fn send_proposal(
+    uow: &mut UnitOfWork<'_, '_>,
+    one: Proposal,
+    given_for: Option<MatterId>,
+    author: Option<(ResidentId, &str)>,
+    due: Option<ReplyDeadline>,
+) -> Result<(Need, IdeaLinks)> {
+    let (id, what) = (uow.new_id(), format!("{}\n{}", one.title, one.words));
+    let mut input = NewNeedInput { door: NeedEntryPoint::Idea, ..NewNeedInput::new(one.place, &what) };
+    if let Some((resident, name)) = author {
+        (input.who, input.resident, input.name) = (NameDisclosure::Named, Some(resident), name);
+    }
+    let raised = store::intake::need::insert_with_matter(uow, id, &input, due)??;
+    // The id becomes public, so it must not tell the minute of sending.
+    let id = IdeaId::generate(uow.now.floor_to_multiple(24 * 3_600_000), uow.chance);
+    let idea = IdeaLinks { id, need: raised.id, given_for, option: None, proposal: Some(one), version: 1 };
+    uow.insert(&idea, AuditVerb::Create)?;
+    Ok((raised, idea))
+}
+
+/// Refuses to make the need of a proposal private, unless the proposal was declined.
+pub fn check_proposal_stays_public(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
+    let is_hidden = need.door == NeedEntryPoint::Idea && need.is_private();
+    if is_hidden
+        && store::intake::idea::find_by_need(tx, need.id)?
+            .and_then(|one| one.proposal)
+            .is_some_and(|one| one.state != StatementState::Declined)
+    {
+        return Err(ProposalRefusal::Public).refuse();
+    }
+    Ok(())
+}
+
+/// Returns how many must support a proposal, and how many could: households, or adults for a petition.
+pub fn load_support_threshold(tx: &mut Tx<'_>, rules: &Rules, one: &Proposal, today: Day) -> Result<(i64, i64)> {
+    if one.kind == ProposalKind::Option {
+        let all = store::evaluate::survey::count_eligible_respondents(tx, one.place, SamplingFrame::Household, today)?;
+        return Ok((count_households_needed(all), all));
+    }
+    let (path, all) = (
+        place::ancestor_ids(tx, one.place)?,
+        store::evaluate::survey::count_eligible_respondents(tx, one.place, SamplingFrame::Person, today)?,
+    );
+    let body = if tx.get(one.place)?.kind == PlaceKind::Village {
+        DecisionBody::VillagersAssembly
+    } else {
+        DecisionBody::ResidentsAssembly
+    };
+    let share = rules
+        .rules_in_force_at(&path, today)
+        .share_required_to_demand_meeting(body, MeetingPetitioner::Members)
+        .ok_or(MeetingNoticeRefusal::NoSuchPetition)
+        .refuse()?;
+    Ok((share.value.min_count_needed(all).max(1), all))
+}
+
+/// Publishes the support that was given before today, and deletes its rows after the last day.
+pub fn count_proposal_support(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: IdeaId) -> Result<()> {
+    let (idea, today) = (uow.get(id)?, uow.today);
+    let Some(one) = idea.proposal.as_ref().filter(|one| one.checked.is_none()) else { return Ok(()) };
+    let (households, persons) = store::intake::proposal::count_support(uow.tx, id, today)?;
+    let (needed, _) = load_support_threshold(uow.tx, rules, one, today)?;
+    let after =
+        one.record_support(if one.kind == ProposalKind::Petition { persons } else { households }, needed, today);
+    // A township must not be able to end a petition by waiting.
+    if !after.takes_support(today) && !after.awaits_name_check() {
+        store::intake::proposal::delete_all_support(uow.tx, id)?;
+    }
+    if after != *one {
+        store::intake::proposal::save(uow, &idea, after, AuditVerb::Count)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,391 @@
+//! An offer or a want of work, skills, machines, rooms or materials (牵线搭桥). It has no free text and no money.
+//! States and limits: `docs/states/resource.md`.
+
+use crate::build::contribution::{GivenOrLent, InKindGiftKind};
+use crate::build::project::{BudgetResourceKind, Project};
+use crate::id::{BaseId, MatterId, OrganisationId, PlaceId, ProjectId, ResidentId, ResourceId};
+use crate::persons::{HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
+use crate::programme::evidence::join_ids_with_commas;
+use crate::record::{AuditFieldWriter, Auditable, EntityKind};
+use crate::time::Day;
+use crate::token::StrEnum;
+use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
+use crate::{refusals, str_enum};
+use uuid::Uuid;
+
+pub const RESOURCE_DAYS_MAX: i32 = 180;
+/// Silence for this long counts as a refusal.
+const ANSWER_DAYS: i32 = 7;
+const INTRODUCTIONS_PER_OFFER_MAX: usize = 50;
+
+str_enum! {
+    pub enum ResourceSide = "resource-side" {
+        Offer = "offer",
+        Want = "want",
+    }
+    pub enum Trade = "trade" {
+        Labour = "labour",
+        Masonry = "masonry",
+        Carpentry = "carpentry",
+        Wiring = "wiring",
+        Plumbing = "plumbing",
+        Design = "design",
+        Farming = "farming",
+        Law = "law",
+        Health = "health",
+        Teaching = "teaching",
+        Excavator = "excavator",
+        Truck = "truck",
+        Mixer = "mixer",
+        Room = "room",
+        Cement = "cement",
+        Gravel = "gravel",
+        Bricks = "bricks",
+        Saplings = "saplings",
+        Lamps = "lamps",
+    }
+    /// Whether a question has lapsed follows from its day.
+    pub enum IntroductionState = "introduction-state" {
+        Asked = "asked",
+        Agreed = "agreed",
+        Declined = "declined",
+        /// Only without a project. With one, the pledges record delivery.
+        Delivered = "delivered",
+    }
+}
+
+impl Trade {
+    /// `None` for work and skills.
+    pub const fn as_thing(self) -> Option<(InKindGiftKind, GivenOrLent)> {
+        match self {
+            Self::Excavator | Self::Truck | Self::Mixer => Some((InKindGiftKind::Tool, GivenOrLent::Lent)),
+            Self::Room => Some((InKindGiftKind::Other, GivenOrLent::Lent)),
+            Self::Cement | Self::Gravel | Self::Bricks | Self::Saplings | Self::Lamps => {
+                Some((InKindGiftKind::Material, GivenOrLent::Given))
+            }
+            _ => None,
+        }
+    }
+
+    /// Each day of work becomes a pledge of its own, so work has the lower limit.
+    pub const fn units_max(self) -> i64 {
+        if self.as_thing().is_some() { 5000 } else { 60 }
+    }
+}
+
+/// The question to an offerer whether to give `units` to a want.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Introduction {
+    pub want: ResourceId,
+    pub units: i64,
+    pub state: IntroductionState,
+    /// The last day to answer.
+    pub until: Day,
+}
+
+impl Introduction {
+    pub fn awaits_answer(&self, today: Day) -> bool {
+        self.state == IntroductionState::Asked && today <= self.until
+    }
+
+    pub const fn is_agreed(&self) -> bool {
+        matches!(self.state, IntroductionState::Agreed | IntroductionState::Delivered)
+    }
+}
+
+pub fn encode_introductions(all: &[Introduction]) -> String {
+    all.iter()
+        .map(|one| format!("{} {} {} {}", one.want, one.units, one.state.as_str(), one.until))
+        .collect::<Vec<_>>()
+        .join(",")
+}
+
+pub fn decode_introductions(text: &str) -> Option<Vec<Introduction>> {
+    let decode = |part: &str| {
+        let mut words = part.split(' ');
+        Some(Introduction {
+            want: ResourceId::parse(words.next()?)?,
+            units: words.next()?.parse().ok()?,
+            state: IntroductionState::parse(words.next()?)?,
+            until: Day::parse(words.next()?)?,
+        })
+    };
+    text.split_terminator(',').map(decode).collect()
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Resource {
+    pub id: ResourceId,
+    pub side: ResourceSide,
+    pub trade: Trade,
+    pub units: i64,
+    /// Where a want is needed. For an offer, its township or the county.
+    pub place: PlaceId,
+    /// Where an offer can go, the preferred place first.
+    pub places: Vec<PlaceId>,
+    /// The offerer, or the host of the base that wants.
+    pub organisation: Option<OrganisationId>,
+    pub resident: Option<ResidentId>,
+    /// Whether a helper entered the offer, so that a helper may bring its questions.
+    pub by_helper: bool,
+    pub matter: Option<MatterId>,
+    pub project: Option<ProjectId>,
+    /// The project's budget line, counted from 1.
+    pub line: Option<i64>,
+    pub base: Option<BaseId>,
+    pub posted: Day,
+    pub until: Day,
+    pub agreed: i64,
+    /// The day of the first agreement.
+    pub agreed_on: Option<Day>,
+    /// Only an offer has them.
+    pub introductions: Vec<Introduction>,
+    pub version: i64,
+}
+
+refusals! {
+    #[derive(Copy)]
+    pub enum ResourceRefusal {
+        Units { max: i64 } => Invalid("refusal-resource-units").field("units").values(max),
+        LastDay { until: Day } => Invalid("refusal-resource-day").field("until").values(until),
+        /// The budget line is money, or of another kind than the trade.
+        Line => Invalid("refusal-resource-line").field("target"),
+        Project => Conflict("refusal-resource-project").field("target"),
+        /// One side has ended or has no units left.
+        Gone => Conflict("refusal-resource-gone"),
+        /// The two do not fit, or were introduced before.
+        Pair => Conflict("refusal-resource-pair"),
+        NotAsked => Conflict("refusal-resource-not-asked"),
+    }
+}
+
+fn check_units(units: i64, max: i64) -> Result<(), ResourceRefusal> {
+    if (1..=max).contains(&units) { Ok(()) } else { Err(ResourceRefusal::Units { max }) }
+}
+
+impl Resource {
+    pub fn new(
+        id: ResourceId,
+        side: ResourceSide,
+        place: PlaceId,
+        (trade, units, until): (Trade, i64, Day),
+        today: Day,
+    ) -> Result<Self, ResourceRefusal> {
+        check_units(units, trade.units_max())?;
+        let last = today.plus_days(RESOURCE_DAYS_MAX);
+        if !(today..=last).contains(&until) {
+            return Err(ResourceRefusal::LastDay { until: last });
+        }
+        Ok(Self {
+            id,
+            side,
+            trade,
+            units,
+            place,
+            places: Vec::new(),
+            organisation: None,
+            resident: None,
+            by_helper: false,
+            matter: None,
+            project: None,
+            line: None,
+            base: None,
+            posted: today,
+            until,
+            agreed: 0,
+            agreed_on: None,
+            introductions: Vec::new(),
+            version: 1,
+        })
+    }
+
+    pub fn attach_to_project(self, project: &Project, line: Option<i64>) -> Result<Self, ResourceRefusal> {
+        if !project.is_planned_or_under_way() {
+            return Err(ResourceRefusal::Project);
+        }
+        let cover =
+            if self.trade.as_thing().is_some() { BudgetResourceKind::Things } else { BudgetResourceKind::Labour };
+        if line
+            .is_some_and(|line| !project.budget.lines.iter().zip(1..).any(|(one, n)| n == line && one.cover == cover))
+        {
+            return Err(ResourceRefusal::Line);
+        }
+        Ok(Self { matter: Some(project.matter), project: Some(project.id), line, ..self })
+    }
+
+    pub fn count_units_left(&self, today: Day) -> i64 {
+        if today <= self.until { self.units - self.agreed } else { 0 }
+    }
+
+    /// Which of the offer's places takes in a want at `path`; `None` if the two do not fit.
+    pub fn find_preference(&self, want: &Self, path: &[PlaceId]) -> Option<usize> {
+        self.places
+            .iter()
+            .position(|at| path.contains(at))
+            .filter(|_| self.trade == want.trade && want.side == ResourceSide::Want)
+    }
+
+    pub fn find_introduction(&self, want: ResourceId) -> Option<&Introduction> {
+        self.introductions.iter().rfind(|one| one.want == want)
+    }
+
+    /// Asks the offerer. After a refusal nobody asks again for the same want.
+    pub fn introduce(&self, want: &Self, path: &[PlaceId], units: i64, today: Day) -> Result<Self, ResourceRefusal> {
+        let was_asked = self.find_introduction(want.id).is_some_and(|one| !one.is_agreed());
+        if was_asked
+            || self.find_preference(want, path).is_none()
+            || self.introductions.len() >= INTRODUCTIONS_PER_OFFER_MAX
+        {
+            return Err(ResourceRefusal::Pair);
+        }
+        check_units(
+            units,
+            Some(self.count_units_left(today).min(want.count_units_left(today)))
+                .filter(|left| *left > 0)
+                .ok_or(ResourceRefusal::Gone)?,
+        )?;
+        let mut after = self.clone();
+        after.introductions.push(Introduction {
+            want: want.id,
+            units,
+            state: IntroductionState::Asked,
+            until: today.plus_days(ANSWER_DAYS).min(self.until).min(want.until),
+        });
+        Ok(after)
+    }
+
+    /// Returns the offer with the offerer's answer, and the units that were asked for.
+    pub fn answer(&self, want: ResourceId, agrees: bool, today: Day) -> Result<(Self, i64), ResourceRefusal> {
+        let mut after = self.clone();
+        let asked = after
+            .introductions
+            .iter_mut()
+            .find(|one| one.want == want && one.awaits_answer(today))
+            .ok_or(ResourceRefusal::NotAsked)?;
+        asked.state = if agrees { IntroductionState::Agreed } else { IntroductionState::Declined };
+        let units = asked.units;
+        Ok((if agrees { after.add_agreed_units(units, today)? } else { after }, units))
+    }
+
+    pub fn add_agreed_units(&self, units: i64, today: Day) -> Result<Self, ResourceRefusal> {
+        if units > self.count_units_left(today) {
+            return Err(ResourceRefusal::Gone);
+        }
+        Ok(Self { agreed: self.agreed + units, agreed_on: self.agreed_on.or(Some(today)), ..self.clone() })
+    }
+
+    pub fn confirm_delivery(&self, want: &Self) -> Result<Self, ResourceRefusal> {
+        let mut after = self.clone();
+        let agreed = after
+            .introductions
+            .iter_mut()
+            .find(|one| one.want == want.id && one.state == IntroductionState::Agreed && want.project.is_none());
+        agreed.ok_or(ResourceRefusal::NotAsked)?.state = IntroductionState::Delivered;
+        Ok(after)
+    }
+
+    /// Ends it, and forgets the person and every question without a yes.
+    pub fn end_and_erase(&self, today: Day) -> Self {
+        // Every field is listed, so that a new one does not compile until it is erased or kept.
+        let Self {
+            id,
+            side,
+            trade,
+            units,
+            place,
+            organisation,
+            matter,
+            project,
+            line,
+            base,
+            posted,
+            agreed,
+            agreed_on,
+            version,
+            ..
+        } = *self;
+        Self {
+            resident: None,
+            by_helper: false,
+            places: Vec::new(),
+            until: self.until.min(today.plus_days(-1)),
+            introductions: self.introductions.iter().copied().filter(Introduction::is_agreed).collect(),
+            id,
+            side,
+            trade,
+            units,
+            place,
+            organisation,
+            matter,
+            project,
+            line,
+            base,
+            posted,
+            agreed,
+            agreed_on,
+            version,
+        }
+    }
+}
+
+impl HasPersonalData for Resource {
+    fn persons() -> Vec<PersonalDataColumns> {
+        vec![PersonalDataColumns::new(
+            PersonalDataKind::Offer,
+            "resource.resident_id",
+            RetentionPeriod::Days(RESOURCE_DAYS_MAX + 1),
+            "to ask the offerer, and to name them to the village after their yes",
+        )]
+    }
+}
+
+impl Waits for Resource {
+    type Known = ();
+    fn waits(&self, (): &()) -> Vec<PendingTask> {
+        let Some(whom) = self
+            .resident
+            .map(PendingTaskAddressee::Person)
+            .or(self.organisation.map(PendingTaskAddressee::Organisation))
+        else {
+            return Vec::new();
+        };
+        let asked = self.introductions.iter().filter(|one| one.state == IntroductionState::Asked).map(|one| {
+            PendingTask::new_participation_opportunity(PendingTaskKind::OfferAnswer, whom, self.place, one.until)
+                .with_visibility(PendingTaskVisibility::Addressee)
+        });
+        asked
+            .chain(self.resident.map(|_| PendingTask::new_background_worker_task(self.place, self.until.plus_days(1))))
+            .collect()
+    }
+}
+
+impl Auditable for Resource {
+    const NOUN: EntityKind = EntityKind::Resource;
+    fn noun_id(&self) -> Uuid {
+        self.id.uuid()
+    }
+    fn matters(&self) -> Vec<MatterId> {
+        Vec::new()
+    }
+    fn facts(&self, sheet: &mut AuditFieldWriter<'_>) {
+        sheet.write_enum("side", self.side);
+        sheet.write_enum("trade", self.trade);
+        sheet.write_int("units", self.units);
+        sheet.write_id("place", self.place);
+        sheet.write_text_digest("places", &join_ids_with_commas(&self.places));
+        sheet.write_optional_id("organisation", self.organisation);
+        sheet.write_optional_text_digest(
+            "resident",
+            self.resident.map(|id| format!("{id} {}", self.by_helper)).as_deref(),
+        );
+        sheet.write_optional_id("matter", self.matter);
+        sheet.write_optional_id("project", self.project);
+        sheet.write_optional_int("line", self.line);
+        sheet.write_optional_id("base", self.base);
+        sheet.write_day("posted", self.posted);
+        sheet.write_day("until", self.until);
+        sheet.write_int("agreed", self.agreed);
+        sheet.write_optional_day("agreed_on", self.agreed_on);
+        sheet.write_text_digest("introductions", &encode_introductions(&self.introductions));
+    }
+}

@@ -1,0 +1,291 @@
+//! A proposal is an idea in its author's own public words. A village can show it, but only the township or the county
+//! can decline it. States and limits: `docs/states/proposal.md`.
+
+use crate::decide::conversation::{StatementDeclineReason, StatementState};
+use crate::decide::option::OPTION_TITLE_CHARS_MAX;
+use crate::id::{IdeaId, MatterId, MeetingId, PlaceId};
+use crate::intake::complaint::GovernmentLevel;
+use crate::people::standing::StaffRole;
+use crate::record::AuditFieldWriter;
+use crate::refusal::{TextFieldError, ValidationErrors};
+use crate::time::Day;
+use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility};
+use crate::{refusals, str_enum, text};
+
+pub const PROPOSAL_WORDS_CHARS_MAX: usize = 300;
+pub const PROPOSALS_PER_DAY_MAX: i64 = 2;
+/// After this many days without a review, the next level gets the task too.
+const REVIEW_DAYS: i32 = 5;
+/// How long the committee has to act on a backed proposal.
+const TAKE_UP_DAYS: i32 = 15;
+/// How long a shown proposal takes support. Then the rows are deleted, and the number stays.
+pub const PROPOSAL_SUPPORT_DAYS: i32 = 180;
+
+str_enum! {
+    pub enum ProposalKind = "proposal-kind" {
+        /// It asks to stand beside the committee's options. Households support it in secret.
+        Option = "option",
+        /// It demands an assembly (R-VA-1). Adults sign it, and the township checks their names.
+        Petition = "petition",
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Proposal {
+    pub place: PlaceId,
+    pub kind: ProposalKind,
+    pub title: String,
+    pub words: String,
+    pub varies: Option<IdeaId>,
+    pub state: StatementState,
+    /// The level that must review it, or that did.
+    pub desk: GovernmentLevel,
+    /// The day on which it reached this state and desk.
+    pub since: Day,
+    /// Why it was declined. It stays during an appeal, and is `None` if the author withdrew the proposal.
+    pub fault: Option<StatementDeclineReason>,
+    /// The proposal that this one repeats.
+    pub twin: Option<IdeaId>,
+    /// Last night's count, rounded down to fives. A checked petition has its exact count.
+    pub support: i64,
+    pub backed: Option<Day>,
+    /// The day on which the township confirmed a petition, and how many were entitled to sign.
+    pub checked: Option<(Day, i64)>,
+    /// How many signatures the township struck.
+    pub struck: i64,
+    /// The assembly that was called for a petition.
+    pub meeting: Option<MeetingId>,
+}
+
+refusals! {
+    #[derive(Copy)]
+    pub enum ProposalRefusal {
+        Reviewed => Conflict("refusal-proposal-reviewed"),
+        /// This level may not decline it, or not decide its appeal.
+        Level => Forbidden("refusal-proposal-level"),
+        NoTwin => Invalid("refusal-proposal-no-twin").field("twin"),
+        NoAppeal => Conflict("refusal-proposal-no-appeal"),
+        Closed => Conflict("refusal-proposal-closed"),
+        /// Its need cannot be sorted as a private one.
+        Public => Invalid("refusal-proposal-public").field("sorting"),
+        /// Only a meeting can set its option aside.
+        Backed => Conflict("refusal-proposal-backed"),
+    } wraps {
+        Text(TextFieldError),
+    }
+}
+
+pub const fn round_down_to_fives(n: i64) -> i64 {
+    n - n % 5
+}
+
+/// A tenth of the households, rounded up to fives. Reaching it then shows no more than the rounded number does.
+pub fn count_households_needed(households: i64) -> i64 {
+    ((households + 49) / 50).max(1) * 5
+}
+
+impl Proposal {
+    pub fn new(
+        place: PlaceId,
+        kind: ProposalKind,
+        (title, words): (&str, &str),
+        today: Day,
+    ) -> Result<Self, Vec<ProposalRefusal>> {
+        let mut faults = ValidationErrors::<ProposalRefusal>::default();
+        let title = faults.take_value_or_add_error(
+            text::parse_line(title, OPTION_TITLE_CHARS_MAX).map_err(TextFieldError::for_field("title")),
+        );
+        let words = faults.take_value_or_add_error(
+            text::parse_multiline_text(words, PROPOSAL_WORDS_CHARS_MAX).map_err(TextFieldError::for_field("words")),
+        );
+        faults.into_result(title.zip(words).map(|(title, words)| Self {
+            place,
+            kind,
+            title,
+            words,
+            varies: None,
+            state: StatementState::Waiting,
+            desk: GovernmentLevel::Village,
+            since: today,
+            fault: None,
+            twin: None,
+            support: 0,
+            backed: None,
+            checked: None,
+            struck: 0,
+            meeting: None,
+        }))
+    }
+
+    pub fn is_shown(&self) -> bool {
+        self.state == StatementState::Shown
+    }
+
+    pub fn check_can_be_reviewed_by(&self, level: GovernmentLevel) -> Result<(), ProposalRefusal> {
+        match self.state {
+            StatementState::Waiting if level < self.desk => Err(ProposalRefusal::Level),
+            StatementState::Waiting => Ok(()),
+            _ => Err(ProposalRefusal::Reviewed),
+        }
+    }
+
+    pub fn show(&self, by: GovernmentLevel, today: Day) -> Result<Self, ProposalRefusal> {
+        self.check_can_be_reviewed_by(by)?;
+        Ok(Self { state: StatementState::Shown, desk: by, since: today, fault: None, twin: None, ..self.clone() })
+    }
+
+    pub fn pass_to_township(&self, today: Day) -> Result<Self, ProposalRefusal> {
+        self.check_can_be_reviewed_by(GovernmentLevel::Village)?;
+        Ok(Self { desk: GovernmentLevel::Township, since: today, ..self.clone() })
+    }
+
+    pub fn decline(
+        &self,
+        by: GovernmentLevel,
+        fault: StatementDeclineReason,
+        twin: Option<IdeaId>,
+        today: Day,
+    ) -> Result<Self, ProposalRefusal> {
+        self.check_can_be_reviewed_by(by)?;
+        if by == GovernmentLevel::Village {
+            return Err(ProposalRefusal::Level);
+        }
+        let twin = (fault == StatementDeclineReason::Twice).then(|| twin.ok_or(ProposalRefusal::NoTwin)).transpose()?;
+        Ok(Self { state: StatementState::Declined, desk: by, since: today, fault: Some(fault), twin, ..self.clone() })
+    }
+
+    /// Takes a township's refusal to the county, whose word is the last.
+    pub fn appeal(&self, today: Day) -> Result<Self, ProposalRefusal> {
+        if self.state != StatementState::Declined || self.desk != GovernmentLevel::Township || self.words.is_empty() {
+            return Err(ProposalRefusal::NoAppeal);
+        }
+        Ok(Self { state: StatementState::Waiting, desk: GovernmentLevel::County, since: today, ..self.clone() })
+    }
+
+    /// Words that never became public go with their need's personal data.
+    pub fn erase_unless_shown(&self) -> Option<Self> {
+        (!self.is_shown()).then(|| Self {
+            title: String::new(),
+            words: String::new(),
+            state: StatementState::Declined,
+            ..self.clone()
+        })
+    }
+
+    pub fn last_support_day(&self) -> Day {
+        self.since.plus_days(PROPOSAL_SUPPORT_DAYS - 1)
+    }
+
+    pub fn takes_support(&self, today: Day) -> bool {
+        self.is_shown() && self.checked.is_none() && today <= self.last_support_day()
+    }
+
+    /// Takes the night's count. Once backed, a proposal stays so.
+    pub fn record_support(&self, count: i64, needed: i64, today: Day) -> Self {
+        Self {
+            support: round_down_to_fives(count),
+            backed: self.backed.or((count >= needed).then_some(today)),
+            ..self.clone()
+        }
+    }
+
+    pub fn awaits_name_check(&self) -> bool {
+        self.kind == ProposalKind::Petition && self.backed.is_some() && self.checked.is_none()
+    }
+
+    /// Records the township's check. With too few valid signatures, the collection goes on.
+    pub fn record_name_check(
+        &self,
+        (valid, struck): (i64, i64),
+        (needed, entitled): (i64, i64),
+        today: Day,
+    ) -> Result<Self, ProposalRefusal> {
+        if !self.awaits_name_check() {
+            return Err(ProposalRefusal::Reviewed);
+        }
+        let after = Self { struck: self.struck + struck, ..self.clone() };
+        Ok(if valid < needed {
+            Self { support: round_down_to_fives(valid), backed: None, ..after }
+        } else {
+            Self { support: valid, checked: Some((today, entitled)), ..after }
+        })
+    }
+
+    /// The day by which the committee must make it an option, or call the assembly.
+    pub fn take_up_deadline(&self) -> Option<Day> {
+        let since = if self.kind == ProposalKind::Petition { self.checked.map(|(day, _)| day) } else { self.backed };
+        since.map(|day| day.plus_days(TAKE_UP_DAYS))
+    }
+
+    /// Gives a task to each level from `first` upwards, one after the other.
+    fn build_climbing_tasks(&self, kind: PendingTaskKind, first: GovernmentLevel, since: Day) -> Vec<PendingTask> {
+        let posts = [
+            (GovernmentLevel::Village, StaffRole::Supervision),
+            (GovernmentLevel::Township, StaffRole::Township),
+            (GovernmentLevel::County, StaffRole::County),
+        ];
+        let build = |((_, post), step): ((GovernmentLevel, StaffRole), i32)| {
+            let from = since.plus_days(step * (REVIEW_DAYS + 1));
+            PendingTask::new_staff_task(kind, self.place)
+                .with_addressee(PendingTaskAddressee::Post(post))
+                .with_visibility(PendingTaskVisibility::Staff)
+                .with_first_shown_day(from)
+                .with_due_day(from.plus_days(REVIEW_DAYS))
+        };
+        posts.into_iter().filter(|(level, _)| *level >= first).zip(0..).map(build).collect()
+    }
+
+    pub(super) fn list_pending_tasks(&self, matter: Option<MatterId>, is_taken_up: bool) -> Vec<PendingTask> {
+        if self.state == StatementState::Waiting {
+            return self.build_climbing_tasks(PendingTaskKind::ProposalReview, self.desk, self.since);
+        }
+        if let Some(day) = self.backed.filter(|_| self.awaits_name_check()) {
+            return self.build_climbing_tasks(PendingTaskKind::PetitionCheck, GovernmentLevel::Township, day);
+        }
+        let kind = if self.kind == ProposalKind::Petition {
+            PendingTaskKind::PetitionConvene
+        } else {
+            PendingTaskKind::ProposalTakeUp
+        };
+        let due = self.take_up_deadline();
+        PendingTask::new_staff_task(kind, self.place)
+            .with_matter(matter)
+            .with_title(&self.title)
+            .with_due_day(due)
+            .into_vec_if(due.is_some() && !is_taken_up)
+    }
+
+    pub(super) fn write_facts(&self, sheet: &mut AuditFieldWriter<'_>) {
+        sheet.write_id("place", self.place);
+        sheet.write_enum("kind", self.kind);
+        sheet.write_text_digest("title", &self.title);
+        sheet.write_text_digest("words", &self.words);
+        sheet.write_optional_id("varies", self.varies);
+        sheet.write_enum("state", self.state);
+        sheet.write_enum("desk", self.desk);
+        sheet.write_day("since", self.since);
+        sheet.write_optional_enum("fault", self.fault);
+        sheet.write_optional_id("twin", self.twin);
+        sheet.write_int("support", self.support);
+        sheet.write_optional_day("backed", self.backed);
+        sheet.write_optional_day("checked", self.checked.map(|(day, _)| day));
+        sheet.write_optional_int("entitled", self.checked.map(|(_, all)| all));
+        sheet.write_int("struck", self.struck);
+        sheet.write_optional_id("meeting", self.meeting);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tenth_of_the_households_backs_a_proposal_for_good() {
+        assert_eq!([0, 50, 51, 200, 204].map(count_households_needed), [5, 5, 10, 20, 25]);
+        let today = Day::parse("2026-04-12").unwrap();
+        let one = Proposal::new(uuid::Uuid::nil().into(), ProposalKind::Option, ("修路", "先修西巷"), today).unwrap();
+        assert_eq!(one.record_support(4, 25, today), one);
+        assert_eq!(one.record_support(24, 25, today), Proposal { support: 20, ..one.clone() });
+        assert_eq!(one.record_support(25, 25, today).record_support(0, 25, today.plus_days(1)).backed, Some(today));
+    }
+}

@@ -1,0 +1,254 @@
+//! The county's half: a leading group, a year of the branches' activities, a proposal, an introduction and the year's report.
+
+use super::danger::load_main_village;
+use super::offices::{CHAMBER_LOGIN, SCHOOL_LOGIN, WATER_STATION_LOGIN};
+use super::referral::get_office_by_login;
+use super::rng::SeededRng;
+use super::timeline::{COUNTY_CREATED_DAYS_AGO, Timeline};
+use app::build::resource::answer_introduction;
+use app::intake::proposal::{count_proposal_support, load_support_threshold, send_proposal};
+use app::locale::Translations;
+use app::{Error, Lang, Locale, OrRefuse, Result};
+use civic::build::resource::{Resource, ResourceSide, Trade};
+use civic::decide::option::{AdviserNote, Feasibility};
+use civic::decide::topic::Topic;
+use civic::id::{CountyId, HouseholdId, IdeaId, PlaceId, ResidentId};
+use civic::intake::complaint::GovernmentLevel;
+use civic::intake::need::ReplyDeadline;
+use civic::intake::proposal::{Proposal, ProposalKind};
+use civic::lifecycle::matter::Matter;
+use civic::people::activity::{
+    Activity, ActivityAudience, ActivityDetails, ActivityForm, ActivityKind, ActivityTurnout, create_activity,
+};
+use civic::people::organisation::{
+    Organisation, OrganisationForm, OrganisationKind, OrganisationState, create_organisation,
+};
+use civic::people::responsibility::{
+    ResponsibilityRole, ResponsibilitySubject, ResponsibilitySubjectKind, assign_role,
+};
+use civic::programme::annual_report::AnnualReport;
+use civic::programme::programme::{Programme, ProgrammeState};
+use civic::record::{Actor, AuditVerb};
+use civic::rules::Rules;
+use store::intake::proposal;
+use store::people::{organisation, place};
+use store::{Db, UnitOfWork};
+
+/// What each branch did before the county began to use the program, with the days before that.
+const EARLIER_ACTIVITIES: [(i32, ActivityKind, &str); 3] = [
+    (230, ActivityKind::Deployment, "商量今年联系哪几个塆子"),
+    (140, ActivityKind::Training, "学怎么主持屋场会"),
+    (40, ActivityKind::Fellowship, "到邻镇的分会看看，互相取经"),
+];
+
+fn assign(
+    uow: &mut UnitOfWork<'_, '_>,
+    subject: ResponsibilitySubject,
+    role: ResponsibilityRole,
+    to: &Organisation,
+) -> Result<()> {
+    let line = assign_role(uow.new_id(), subject, (role, Some(to)), uow.today, &[], uow.today).refuse()?;
+    Ok(uow.insert(&line, AuditVerb::Create)?)
+}
+
+fn enter_earlier_activities(uow: &mut UnitOfWork<'_, '_>, register: &[Organisation]) -> Result<()> {
+    let branches = register.iter().filter(|one| one.branch && one.state != OrganisationState::Preparing);
+    for (branch, n) in branches.zip(0_u8..) {
+        for (ago, kind, purpose) in EARLIER_ACTIVITIES {
+            let came = Some(ActivityTurnout { organisations: 2, people: u32::from(n) + 9 });
+            let form = ActivityForm {
+                kind,
+                held: uow.today.plus_days(-ago - i32::from(n)),
+                place: branch.place,
+                purpose: purpose.to_owned(),
+                open_to: ActivityAudience::Invited,
+                matter: None,
+                came,
+            };
+            let details = ActivityDetails {
+                minute: Some(14 * 60),
+                venue: Some("文化站".to_owned()),
+                invited: branch.parent.into_iter().collect(),
+                files: Vec::new(),
+            };
+            let made = create_activity(uow.new_id(), branch, &form, uow.today, uow.now)?;
+            uow.insert(&Activity { details, ..made }, AuditVerb::Create)?;
+        }
+    }
+    Ok(())
+}
+
+fn set_up_leading_group(uow: &mut UnitOfWork<'_, '_>, of: &Programme, register: &[Organisation]) -> Result<()> {
+    let form = OrganisationForm {
+        kind: OrganisationKind::LeadingGroup,
+        name: "青渡县共同缔造工作领导小组",
+        place: of.place,
+        parent: None,
+        branch: false,
+        contact: "",
+    };
+    let group = Organisation {
+        state: OrganisationState::Running,
+        ..create_organisation(uow.new_id(), &form, uow.today)?.with_document("青办〔通知〕3号").refuse()?
+    };
+    uow.insert(&group, AuditVerb::Create)?;
+    let subject = ResponsibilitySubject {
+        kind: ResponsibilitySubjectKind::Programme,
+        id: of.id.uuid(),
+        place: of.place,
+        matter: None,
+    };
+    assign(uow, subject, ResponsibilityRole::Lead, &group)?;
+    register
+        .iter()
+        .filter(|one| one.place == of.place && !one.branch)
+        .try_for_each(|member| assign(uow, subject, ResponsibilityRole::Do, member))
+}
+
+/// The school advises on the empty classroom, and the water station still can.
+fn advise_on_options(uow: &mut UnitOfWork<'_, '_>, topic: &Topic) -> Result<()> {
+    let subject = ResponsibilitySubject {
+        kind: ResponsibilitySubjectKind::Matter,
+        id: topic.matter.uuid(),
+        place: topic.place,
+        matter: Some(topic.matter),
+    };
+    let school = get_office_by_login(uow, SCHOOL_LOGIN)?;
+    for adviser in [&school, &get_office_by_login(uow, WATER_STATION_LOGIN)?] {
+        assign(uow, subject, ResponsibilityRole::Advise, adviser)?;
+    }
+    let option = store::decide::option::list_by_topic(uow.tx, topic.id)?.pop().ok_or(Error::NotFound)?;
+    let note = AdviserNote {
+        organisation: school.id,
+        name: school.name,
+        verdict: Feasibility::Conditional,
+        text: "烧水的地方要和孩子隔开。".to_owned(),
+        written: uow.today,
+    };
+    Ok(store::decide::option::insert_note(uow, &option, &note)?)
+}
+
+/// A shown proposal that lacks one household, so that a visitor can be the one who backs it.
+fn propose_beside_options(
+    uow: &mut UnitOfWork<'_, '_>,
+    topic: &Topic,
+    rules: &Rules,
+    neighbours: &[(ResidentId, HouseholdId)],
+) -> Result<IdeaId> {
+    let one = Proposal::new(
+        topic.place,
+        ProposalKind::Option,
+        ("留半间做快递点", "取快递要跑到镇上。隔出半间放货架，看门的老人顺手就管了。"),
+        uow.today,
+    )?;
+    let due = ReplyDeadline::from_rules(rules, &place::ancestor_ids(uow.tx, topic.place)?, uow.today);
+    let (_, idea) = send_proposal(uow, one.clone(), Some(topic.matter), None, due)?;
+    proposal::save(uow, &idea, one.show(GovernmentLevel::Village, uow.today).refuse()?, AuditVerb::Sort)?;
+    let (needed, _) = load_support_threshold(uow.tx, rules, &one, uow.today)?;
+    for (neighbour, _) in neighbours.iter().zip(1..needed) {
+        let id = uow.new_id();
+        proposal::insert_support(uow.tx, id, idea.id, *neighbour, uow.today)?;
+    }
+    Ok(idea.id)
+}
+
+fn post_resource(
+    uow: &mut UnitOfWork<'_, '_>,
+    (side, at): (ResourceSide, PlaceId),
+    (trade, units): (Trade, i64),
+    finish: impl FnOnce(Resource) -> Resource,
+) -> Result<Resource> {
+    let made =
+        finish(Resource::new(uow.new_id(), side, at, (trade, units, uow.today.plus_days(90)), uow.today).refuse()?);
+    uow.insert(&made, AuditVerb::Create)?;
+    Ok(made)
+}
+
+/// The chamber has promised a truck, is asked for cement, and has an excavator that nobody asked for yet.
+fn introduce_resources(uow: &mut UnitOfWork<'_, '_>, topic: &Topic, zh: &Locale) -> Result<()> {
+    let (chamber, path) = (get_office_by_login(uow, CHAMBER_LOGIN)?, place::ancestor_ids(uow.tx, topic.place)?);
+    let for_matter = |one: Resource| Resource { matter: Some(topic.matter), ..one };
+    let of_chamber = |one: Resource| Resource { organisation: Some(chamber.id), places: vec![chamber.place], ..one };
+    for terms @ (trade, units) in [(Trade::Truck, 1), (Trade::Cement, 10)] {
+        let want = post_resource(uow, (ResourceSide::Want, topic.place), terms, for_matter)?;
+        let offer = post_resource(uow, (ResourceSide::Offer, chamber.place), (trade, units * 3), of_chamber)?;
+        uow.update(&offer.introduce(&want, &path, units, uow.today).refuse()?, AuditVerb::Change)?;
+        if trade == Trade::Truck {
+            answer_introduction(uow, offer.id, want.id, true, zh)?;
+        }
+    }
+    post_resource(uow, (ResourceSide::Want, topic.place), (Trade::Wiring, 1), for_matter)?;
+    post_resource(uow, (ResourceSide::Offer, chamber.place), (Trade::Excavator, 4), of_chamber).map(drop)
+}
+
+fn publish_report(uow: &mut UnitOfWork<'_, '_>, county: PlaceId) -> Result<()> {
+    let texts = [
+        "今年，两个联谊会的分会陆续下到塆组，帮乡亲把房前屋后的事议起来、办起来。",
+        "山里几个乡镇还没有动起来。",
+        "先把到期的承诺办完，再开新的。",
+        "",
+    ];
+    let report = AnnualReport::continue_or_begin(None, uow.new_id(), (county, None), uow.today)
+        .with_texts(texts)?
+        .publish()
+        .refuse()?;
+    store::programme::annual_report::count_and_save(uow, report, AuditVerb::Post)?;
+    Ok(())
+}
+
+/// Returns the number of new matters.
+pub(super) fn generate_county_year(
+    db: &Db,
+    county: CountyId,
+    seed: u64,
+    when: &Timeline,
+    world: &super::world::CountyModel,
+) -> anyhow::Result<usize> {
+    let hamlets = world
+        .townships
+        .iter()
+        .take(1)
+        .flat_map(|town| &town.villages)
+        .filter(|one| one.abbreviation.as_str() == "ZX")
+        .flat_map(|one| &one.hamlets);
+    let homes = hamlets.flat_map(|one| &one.homes).filter(|home| !super::poll::is_playable_resident_household(home));
+    let neighbours: Vec<_> =
+        homes.filter_map(|home| Some((home.people.first()?.resident.id, home.household.id))).collect();
+    let (rules, when, zh) =
+        (super::base_data::load_rules(db, county)?, when.clone(), Locale::new(Translations::load(), Lang::Zh));
+    let written = db.write_blocking(county, move |tx| {
+        let (draw, moment) = (&mut SeededRng::new(seed ^ 0x0451), |ago: i32| {
+            (when.timestamp_capped_at_now(when.days_ago(ago), 10, 0), when.days_ago(ago))
+        });
+        let (now, day) = moment(COUNTY_CREATED_DAYS_AGO - 7);
+        let mut uow = UnitOfWork::new(tx, Actor::ANONYMOUS_OR_SYSTEM, now, day, draw);
+        let programme = store::programme::programme::list(uow.tx, ProgrammeState::Open, None, 1)?
+            .pop()
+            .ok_or(Error::NotFound)?
+            .programme;
+        let register: Vec<_> = organisation::list(uow.tx, programme.place, None, None, None, 1000)?
+            .into_iter()
+            .map(|one| one.organisation)
+            .collect();
+        enter_earlier_activities(&mut uow, &register)?;
+        set_up_leading_group(&mut uow, &programme, &register)?;
+
+        (uow.now, uow.today) = moment(2);
+        let village = load_main_village(&mut uow)?;
+        let topic = store::intake::idea::list_open_topics(uow.tx, village.id)?
+            .into_iter()
+            .find(|one| one.title == super::idea::TOPIC_TITLE)
+            .ok_or(Error::NotFound)?;
+        let about = uow.get(topic.matter)?;
+        uow.update(&Matter { programme: Some(programme.id), ..about }, AuditVerb::Change)?;
+        advise_on_options(&mut uow, &topic)?;
+        introduce_resources(&mut uow, &topic, &zh)?;
+        let proposed = propose_beside_options(&mut uow, &topic, &rules, &neighbours)?;
+
+        (uow.now, uow.today) = moment(0);
+        count_proposal_support(&mut uow, &rules, proposed)?;
+        publish_report(&mut uow, programme.place)?;
+        Ok::<_, Error>(uow.finish(1)?)
+    });
+    written.map_err(|error| anyhow::anyhow!("the county's year: {error:?}"))
+}

@@ -1,0 +1,106 @@
+//! Offers and wants.
+
+use crate::entity::{Entity, entity_table};
+use crate::{FromRow, Result, RowReader, Tx, args, sql};
+use civic::build::resource::{Resource, decode_introductions, encode_introductions};
+use civic::id::{PlaceId, ProjectId, ResidentId, ResourceId};
+use civic::programme::evidence::{join_ids_with_commas, parse_comma_separated_ids};
+use civic::time::Day;
+
+entity_table! {
+    Resource in "resource", |row, one| {
+        id: fixed,
+        side: fixed as token,
+        trade: fixed as token,
+        units: fixed,
+        place: fixed "place_id",
+        places: {
+            place_ids: mutable -> String = join_ids_with_commas(&one.places),
+        } => parse_comma_separated_ids(&place_ids).ok_or_else(|| row.corrupt_error())?,
+        organisation: fixed "organisation_id",
+        resident: mutable "resident_id",
+        by_helper: mutable,
+        matter: fixed "matter_id",
+        project: fixed "project_id",
+        line: fixed,
+        base: fixed "base_id",
+        posted: fixed "posted_on",
+        until: mutable "until_on",
+        agreed: mutable,
+        agreed_on: mutable,
+        introductions: {
+            introductions: mutable -> String = encode_introductions(&one.introductions),
+        } => decode_introductions(&introductions).ok_or_else(|| row.corrupt_error())?,
+        version: fixed,
+    }
+}
+
+impl Entity for Resource {
+    type Id = ResourceId;
+    const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+}
+
+#[derive(Clone, Debug)]
+pub struct ListedResource {
+    pub one: Resource,
+    /// The title of what a want is for, or the offering organisation's name.
+    pub title: Option<String>,
+    pub place_name: String,
+    /// The place and its ancestors.
+    pub path: Vec<PlaceId>,
+    /// False once its project has ended or its organisation is dissolved.
+    pub is_live: bool,
+}
+
+impl FromRow for ListedResource {
+    const TABLE: &'static str = "resource";
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        let (one, title, place_name) = (Resource::from_row(row)?, row.get()?, row.get()?);
+        let path = [Some(one.place), row.get()?, row.get()?, row.get()?].into_iter().flatten().collect();
+        Ok(Self { one, title, place_name, path, is_live: row.get()? })
+    }
+}
+
+/// Lists the offers and wants of a township or the county, with the county's own, that were open between `from` and `until`.
+pub fn list_in_area(tx: &mut Tx<'_>, area: PlaceId, (from, until): (Day, Day)) -> Result<Vec<ListedResource>> {
+    tx.fetch_all(
+        sql!(
+            Resource,
+            "SELECT {r}, COALESCE(j.title, b.name, m.title, o.name), p.name, p.village_id, p.township_id, p.root_id,
+               COALESCE(j.state, 'planned') IN ('planned', 'building') AND COALESCE(o.state, '') <> 'dissolved'
+             FROM resource r JOIN place p ON p.county_id = r.county_id AND p.id = r.place_id
+               LEFT JOIN project j ON j.county_id = r.county_id AND j.id = r.project_id
+               LEFT JOIN practice_base b ON b.county_id = r.county_id AND b.id = r.base_id
+               LEFT JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
+               LEFT JOIN organisation o ON o.county_id = r.county_id AND o.id = r.organisation_id
+             WHERE r.county_id = $1 AND r.until_on >= $3 AND r.posted_on <= $4 AND ($2 IN (p.id, p.township_id, p.root_id) OR p.parent_id IS NULL)
+             ORDER BY r.until_on, r.id LIMIT 3000"
+        ),
+        args![area, from, until],
+    )
+}
+
+pub fn list_by_resident(tx: &mut Tx<'_>, who: ResidentId) -> Result<Vec<Resource>> {
+    tx.fetch_all(
+        sql!(Resource, "SELECT {} FROM resource WHERE county_id = $1 AND resident_id = $2 ORDER BY id LIMIT 200"),
+        args![who],
+    )
+}
+
+pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Resource>> {
+    tx.fetch_all(
+        sql!(Resource, "SELECT {} FROM resource WHERE county_id = $1 AND project_id = $2 ORDER BY id DESC LIMIT 50"),
+        args![project],
+    )
+}
+
+/// Lists the planned and running projects within a place, newest first.
+pub fn list_running_projects(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<(ProjectId, String, String)>> {
+    tx.fetch_all(
+        sql!(
+            "SELECT j.id, j.title, p.name FROM place p JOIN project j ON j.county_id = $1 AND j.place_id = p.id
+             WHERE p.county_id = $1 AND $2 IN (p.id, p.village_id, p.township_id, p.root_id) AND j.state IN ('planned', 'building') ORDER BY j.id DESC LIMIT 20"
+        ),
+        args![within],
+    )
+}

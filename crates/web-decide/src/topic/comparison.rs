@@ -1,0 +1,101 @@
+//! A matter's options beside its residents' proposals, with the notes of advising organisations.
+
+use app::evaluate::MatterWithPlace;
+use app::{Error, Result};
+use askama::Template;
+use axum::extract::Path;
+use axum::response::Response;
+use civic::decide::option::{AdviserNote, Feasibility, OPTION_TEXT_CHARS_MAX, TopicOption};
+use civic::decide::topic::{Topic, TopicState};
+use civic::id::{MatterId, OptionId};
+use civic::lifecycle::matter::DecisionStageState;
+use civic::people::standing::Action;
+use civic::token::StrEnum;
+use store::Tx;
+use store::decide::option;
+use web::parts::matrix_permissions::{ADVISER_ROLES, has_responsibility_role};
+use web::parts::matter::load_authorised_matter;
+use web::parts::proposal::build_proposal_items;
+use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
+
+#[derive(Template)]
+#[template(path = "decide/topic/comparison.html")]
+struct ComparisonPage {
+    v: PageLayout,
+    f: FormState,
+    number: String,
+    title: String,
+    options: Vec<TopicOption>,
+    proposals: Vec<ListItemLinkView>,
+    may_propose: bool,
+    /// The options on which the user's organisation can still write its note.
+    unadvised: Vec<(String, String)>,
+    verdicts: Vec<(String, String)>,
+}
+
+/// Lists the options that stand in the matter's last public topic, and says whether that topic is open.
+fn list_current_options(tx: &mut Tx<'_>, matter: MatterId) -> Result<(Vec<TopicOption>, bool)> {
+    let Some(last) = store::decide::topic::list_by_matter(tx, matter)?.into_iter().rfind(Topic::is_public) else {
+        return Ok((Vec::new(), false));
+    };
+    Ok((
+        option::list_by_topic(tx, last.id)?.into_iter().filter(TopicOption::is_active).collect(),
+        last.state == TopicState::Open,
+    ))
+}
+
+async fn build_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormState) -> Result<Page<ComparisonPage>> {
+    let id = about.matter.id;
+    let ((options, is_open), proposals) = ctx
+        .read_transaction(move |tx| {
+            Ok((list_current_options(tx, id)?, store::intake::proposal::list_by_matter(tx, id)?))
+        })
+        .await?;
+    let advises = is_open && has_responsibility_role(ctx, id.uuid(), ADVISER_ROLES).await?;
+    let unadvised = options
+        .iter()
+        .filter(|one| advises && !one.notes.iter().any(|note| ctx.is_acting_for_organisation(note.organisation)));
+    Ok(Page(ComparisonPage {
+        v: PageLayout::for_place(ctx, &about.line),
+        f,
+        number: about.number(),
+        title: about.title(),
+        unadvised: unadvised.map(|one| (one.id.to_string(), one.title.clone())).collect(),
+        options,
+        proposals: build_proposal_items(&proposals, ctx),
+        may_propose: about.matter.plan < DecisionStageState::Decided
+            && ctx.should_show_button(Action::SayWeToo, &[about.matter.place]),
+        verdicts: ctx.locale().enum_select_options(Feasibility::ALL),
+    }))
+}
+
+pub(super) async fn show_options(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
+    let (about, _) = load_authorised_matter(&ctx, &number).await?;
+    build_page(&ctx, &about, FormState::empty(&ctx.app)).await?.render_ok()
+}
+
+pub(super) async fn add_note(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
+    let ((about, post), w) = (load_authorised_matter(&ctx, &number).await?, ctx.locale());
+    let own = ctx.acting_organisation().ok_or(Error::Forbidden)?;
+    let (Some(verdict), Some(text)) =
+        (f.parse_enum("verdict", &w), f.parse_multiline_text("text", OPTION_TEXT_CHARS_MAX, &w))
+    else {
+        return build_page(&ctx, &about, f).await?.render_unprocessable();
+    };
+    let note = AdviserNote { organisation: own.id, name: own.name.clone(), verdict, text, written: ctx.today };
+    let (id, chosen, to) =
+        (about.matter.id, OptionId::parse(f.value("option")), format!("/m/{}/options", about.number()));
+    let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let (options, is_open) = list_current_options(uow.tx, id)?;
+        let one =
+            options.iter().find(|one| Some(one.id) == chosen).ok_or_else(|| Error::invalid("field-choose", None))?;
+        if !is_open || one.notes.iter().any(|other| other.organisation == note.organisation) {
+            return Err(Error::invalid("option-note-once", None));
+        }
+        option::insert_note(uow, one, &note)?;
+        uow.touch_matter_last_activity(id)?;
+        Ok(to.clone())
+    })
+    .await;
+    f.respond_or_redisplay_form(written, "option", &ctx, |f| build_page(&ctx, &about, f)).await
+}

@@ -1,0 +1,106 @@
+//! Shows a proposal, passes it up or declines it.
+
+use super::{PlacedProposal, load_proposal};
+use app::{Error, OrRefuse, Result};
+use askama::Template;
+use axum::extract::Path;
+use axum::response::Response;
+use civic::decide::conversation::StatementDeclineReason;
+use civic::id::IdeaId;
+use civic::intake::complaint::GovernmentLevel;
+use civic::intake::proposal::Proposal;
+use civic::people::standing::StaffRole;
+use civic::record::AuditVerb;
+use civic::token::StrEnum;
+use store::intake::proposal;
+use web::parts::place::load_authorised_entity;
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
+
+const TWIN_OPTIONS_MAX: u32 = 100;
+
+const fn level_of(post: Option<StaffRole>) -> GovernmentLevel {
+    match post {
+        Some(StaffRole::County) => GovernmentLevel::County,
+        Some(StaffRole::Township) => GovernmentLevel::Township,
+        _ => GovernmentLevel::Village,
+    }
+}
+
+#[derive(Template)]
+#[template(path = "intake/proposal/review.html")]
+struct ReviewPage {
+    v: PageLayout,
+    f: FormState,
+    id: IdeaId,
+    one: Proposal,
+    /// Why this user cannot review it now.
+    refusal: Option<String>,
+    choices: Vec<(String, String)>,
+    twins: Vec<(String, String)>,
+}
+
+async fn build_page(
+    ctx: &RequestContext,
+    loaded: &PlacedProposal,
+    level: GovernmentLevel,
+    f: FormState,
+) -> Result<Page<ReviewPage>> {
+    let ((idea, one), w) = (loaded.noun.clone(), ctx.locale());
+    let (mut choices, mut twins, at) =
+        (vec![("show".to_owned(), w.t("proposal-show"))], vec![(String::new(), w.t("referral-choose"))], one.place);
+    if level == GovernmentLevel::Village {
+        choices.push(("pass".to_owned(), w.t("proposal-pass")));
+    } else {
+        choices.extend(
+            StatementDeclineReason::ALL
+                .iter()
+                .map(|fault| (fault.as_str().to_owned(), w.t1("proposal-decline", "why", w.enum_label(*fault)))),
+        );
+        let shown = ctx.read_transaction(move |tx| Ok(proposal::list_shown(tx, at, None, TWIN_OPTIONS_MAX)?)).await?;
+        twins.extend(
+            shown
+                .into_iter()
+                .filter(|(_, other)| other.kind == one.kind)
+                .map(|(idea, other)| (idea.id.to_string(), other.title)),
+        );
+    }
+    let refusal = one.check_can_be_reviewed_by(level).err().map(|refusal| w.refusal_message(&refusal, &ctx.today));
+    Ok(Page(ReviewPage { v: loaded.page_layout(ctx), f, id: idea.id, one, refusal, choices, twins }))
+}
+
+pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
+    let (loaded, post) =
+        load_authorised_entity(&ctx, IdeaId::parse(&id).ok_or(Error::NotFound)?, load_proposal).await?;
+    build_page(&ctx, &loaded, level_of(post), FormState::empty(&ctx.app)).await?.render_ok()
+}
+
+pub(super) async fn review_proposal(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+    let id = IdeaId::parse(&id).ok_or(Error::NotFound)?;
+    let (loaded, post) = load_authorised_entity(&ctx, id, load_proposal).await?;
+    let (level, choice, twin) = (level_of(post), f.value("find").to_owned(), IdeaId::parse(f.value("twin")));
+    let fault = StatementDeclineReason::parse(&choice);
+    if fault.is_some() && level == GovernmentLevel::Village {
+        return Err(Error::Forbidden);
+    }
+    let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let (idea, one) = load_proposal(uow.tx, id)?.noun;
+        let after = match (choice.as_str(), fault) {
+            ("show", _) => one.show(level, uow.today),
+            ("pass", _) => one.pass_to_township(uow.today),
+            (_, Some(fault)) => {
+                let shown = proposal::list_shown(uow.tx, one.place, None, TWIN_OPTIONS_MAX)?;
+                one.decline(
+                    level,
+                    fault,
+                    twin.filter(|id| shown.iter().any(|(idea, other)| idea.id == *id && other.kind == one.kind)),
+                    uow.today,
+                )
+            }
+            _ => return Err(Error::invalid("field-choose", None)),
+        };
+        proposal::save(uow, &idea, after.refuse()?, AuditVerb::Sort)?;
+        Ok(if choice == "show" { format!("/ideas/{id}") } else { "/work".to_owned() })
+    })
+    .await;
+    f.respond_or_redisplay_form(written, "find", &ctx, |f| build_page(&ctx, &loaded, level, f)).await
+}

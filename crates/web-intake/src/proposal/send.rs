@@ -1,0 +1,133 @@
+//! The form for a proposal, a variant of one, or a petition.
+
+use app::intake::proposal::{load_support_threshold, send_proposal};
+use app::{Error, Result};
+use askama::Template;
+use axum::response::Response;
+use civic::id::{IdeaId, MatterId, PlaceId, ResidentId};
+use civic::intake::proposal::{PROPOSALS_PER_DAY_MAX, Proposal, ProposalKind};
+use civic::lifecycle::code::PublicNumber;
+use civic::people::place::{Place, find_village};
+use civic::people::standing::Visibility;
+use civic::token::StrEnum;
+use store::Tx;
+use store::lifecycle::matter;
+use store::people::place;
+use web::parts::need::compute_reply_deadline;
+use web::parts::place::EntityWithPlace;
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
+
+const DAY_MS: i64 = 24 * 3_600_000;
+
+/// What the form's link and the resident's home allow.
+struct ProposalTarget {
+    kind: ProposalKind,
+    matter: Option<MatterId>,
+    varies: Option<IdeaId>,
+    /// The title of that matter or proposal.
+    about: Option<String>,
+    /// The resident's home and its ancestors.
+    line: Vec<Place>,
+    places: Vec<Place>,
+}
+
+async fn load_target(ctx: &RequestContext, f: &FormState) -> Result<ProposalTarget> {
+    let home = ctx.principal().home;
+    ctx.authorise(&home, Visibility::Public)?;
+    let (varies, number) = (IdeaId::parse(f.value("varies")), PublicNumber::parse(f.value("about")).ok());
+    let kind = ProposalKind::parse(f.value("kind")).unwrap_or(ProposalKind::Option);
+    ctx.read_transaction(move |tx| {
+        let line = place::ancestors(tx, *home.first().ok_or(Error::Forbidden)?)?;
+        let village = find_village(&line).ok_or(Error::Forbidden)?.id;
+        let (kind, matter, about, only) = match (varies, &number) {
+            (Some(id), _) => {
+                super::load_shown_proposal(tx, id).map(|EntityWithPlace { noun: (idea, one), .. }| {
+                    (one.kind, idea.given_for, Some(one.title), Some(one.place))
+                })?
+            }
+            (None, Some(number)) => {
+                let one = matter::get_by_number(tx, number).and_then(|one| matter::get_following_merge(tx, one.id))?;
+                (ProposalKind::Option, Some(one.id), one.title, Some(one.place))
+            }
+            (None, None) => (kind, None, None, (kind == ProposalKind::Petition).then_some(village)),
+        };
+        let places: Vec<_> = line
+            .iter()
+            .filter(|one| (one.id == village || one.parent == Some(village)) && only.is_none_or(|id| id == one.id))
+            .cloned()
+            .collect();
+        if places.is_empty() {
+            return Err(Error::invalid("proposal-other-place", None));
+        }
+        Ok(ProposalTarget { kind, matter, varies, about, line, places })
+    })
+    .await
+}
+
+#[derive(Template)]
+#[template(path = "intake/proposal/new.html")]
+struct NewProposalPage {
+    v: PageLayout,
+    f: FormState,
+    heading: &'static str,
+    is_petition: bool,
+    about: Option<String>,
+    places: Vec<(String, String)>,
+}
+
+fn build_page(ctx: &RequestContext, target: &ProposalTarget, f: FormState) -> Page<NewProposalPage> {
+    let is_petition = target.kind == ProposalKind::Petition;
+    Page(NewProposalPage {
+        v: PageLayout::for_place(ctx, &target.line),
+        f,
+        heading: if is_petition { "petition-new" } else { "proposal-new" },
+        is_petition,
+        about: target.about.clone(),
+        places: target.places.iter().map(|one| (one.code.to_string(), one.name.clone())).collect(),
+    })
+}
+
+pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
+    let f = ["varies", "about", "kind"]
+        .iter()
+        .fold(FormState::empty(&ctx.app), |f, name| f.with_value(name, asked.value(name)));
+    build_page(&ctx, &load_target(&ctx, &f).await?, f).render_ok()
+}
+
+/// The name under which the committee reads the need. A text about staff goes without one.
+fn load_author_name(tx: &mut Tx<'_>, who: ResidentId, village: PlaceId, one: &Proposal) -> Result<String> {
+    let staff = store::people::standing::list_village_staff_names(tx, village, one.since)?;
+    if app::intake::need::find_named_post(&format!("{}\n{}", one.title, one.words), &staff).is_some() {
+        return Err(Error::invalid("proposal-names-staff", Some("named")));
+    }
+    Ok(tx.get(who)?.name)
+}
+
+pub(super) async fn submit_proposal(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+    let target = load_target(&ctx, &f).await?;
+    let Some(at) = target.places.iter().find(|one| f.has_value("at", &one.code.to_string())).map(|one| one.id) else {
+        f.add_error("at", ctx.locale().t("field-choose"));
+        return build_page(&ctx, &target, f).render_unprocessable();
+    };
+    let (rules, typed, ProposalTarget { kind, matter, varies, .. }) =
+        (ctx.app.rules(ctx.county.id).await?, f.clone(), &target);
+    let (kind, matter, varies, village) =
+        (*kind, *matter, *varies, find_village(&target.line).map_or(at, |one| one.id));
+    let due = compute_reply_deadline(&rules, &ctx.principal().home, ctx.today);
+    let named = Some(ctx.require_acting_resident_id()?).filter(|_| f.has_value("named", "1"));
+    // A counter for each account would identify the author, so it counts for the session.
+    let limited = ctx.hashed_rate_limit_key("proposal", ctx.session_token().unwrap_or_default());
+    let written = idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+        let one =
+            Proposal { varies, ..Proposal::new(at, kind, (typed.value("title"), typed.value("words")), uow.today)? };
+        load_support_threshold(uow.tx, &rules, &one, uow.today)?;
+        if !store::limit::try_consume_attempt(uow.tx, &limited, uow.now, DAY_MS, PROPOSALS_PER_DAY_MAX)? {
+            return Err(Error::invalid("proposal-enough-today", None));
+        }
+        let name = named.map(|who| load_author_name(uow.tx, who, village, &one)).transpose()?;
+        let (need, _) = send_proposal(uow, one, matter, named.zip(name.as_deref()), due.clone())?;
+        Ok(format!("/s/{}?sent=1", need.code.to_digit_string()))
+    })
+    .await;
+    f.respond_or_redisplay_form(written, "words", &ctx, async |f| Ok(build_page(&ctx, &target, f))).await
+}

@@ -1,0 +1,118 @@
+//! The committee makes a proposal an option, or puts a petition on an assembly's agenda.
+
+use super::{PlacedProposal, load_authorised_proposal, load_shown_proposal};
+use app::{Error, OrRefuse, Result};
+use askama::Template;
+use axum::extract::Path;
+use axum::response::Response;
+use civic::decide::option::{OptionForm, TopicOption};
+use civic::decide::topic::{Topic, TopicForm, TopicState, create_draft_topic};
+use civic::id::IdeaId;
+use civic::intake::idea::{IdeaLinks, IdeaRefusal};
+use civic::intake::proposal::{Proposal, ProposalKind};
+use civic::lifecycle::matter::{
+    Category, DecisionStageState, MATTER_TITLE_CHARS_MAX, Matter, MatterRefusal, create_public_matter,
+};
+use civic::record::AuditVerb;
+use civic::token::StrEnum;
+use store::UnitOfWork;
+use store::decide::{option, topic};
+use store::lifecycle::matter;
+use web::parts::need::allocate_public_number;
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
+
+/// Returns the matter that the proposal was made for, or else its need's. If neither can still be decided, it creates one,
+/// so that no way of sorting or closing leaves the proposal without a home.
+fn get_or_create_matter(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal) -> Result<Matter> {
+    let (idea, one) = &loaded.noun;
+    for id in idea.given_for.into_iter().chain([uow.get(idea.need)?.matter]) {
+        let own = matter::get_following_merge(uow.tx, id)?;
+        let last = topic::list_by_matter(uow.tx, own.id)?.pop();
+        let is_voted_on =
+            last.map(|last| store::revision::is_topic_locked(uow.tx, own.id, &last)).transpose()? == Some(true);
+        if own.is_public() && own.plan < DecisionStageState::Decided && !is_voted_on {
+            return Ok(own);
+        }
+    }
+    let number = allocate_public_number(uow.tx, &loaded.line, uow.today)?.ok_or(MatterRefusal::NotPublic).refuse()?;
+    let category = civic::synonyms::guess_category(&one.words).unwrap_or(Category::Other);
+    let title = civic::text::truncate(&one.title, MATTER_TITLE_CHARS_MAX - 1);
+    let made = create_public_matter(uow.new_id(), one.place, &title, &[category], number, uow.today)?;
+    uow.insert(&made, AuditVerb::Create)?;
+    Ok(made)
+}
+
+fn get_or_open_topic(uow: &mut UnitOfWork<'_, '_>, own: &Matter, loaded: &PlacedProposal) -> Result<Topic> {
+    if let Some(open) = topic::list_by_matter(uow.tx, own.id)?.into_iter().rfind(|one| one.state == TopicState::Open) {
+        return Ok(open);
+    }
+    let form = TopicForm {
+        title: own.title.as_deref().unwrap_or_default(),
+        background: &loaded.noun.1.words,
+        affected_households: "",
+        affected: &loaded.place_name(),
+    };
+    let (open, moved) =
+        create_draft_topic(uow.new_id(), own, None, &form, uow.today)?.publish(own, uow.today).refuse()?;
+    uow.insert(&open, AuditVerb::Create)?;
+    uow.update(&moved, AuditVerb::Change)?;
+    Ok(open)
+}
+
+#[derive(Template)]
+#[template(path = "intake/proposal/take-up.html")]
+struct TakeUpPage {
+    v: PageLayout,
+    f: FormState,
+    id: IdeaId,
+    one: Proposal,
+    heading: String,
+}
+
+fn build_page(ctx: &RequestContext, loaded: &PlacedProposal, f: FormState) -> Page<TakeUpPage> {
+    let (idea, one) = loaded.noun.clone();
+    let heading = ctx.locale().t(&format!("proposal-take-up-{}", one.kind.as_str()));
+    Page(TakeUpPage { v: loaded.page_layout(ctx), f, id: idea.id, one, heading })
+}
+
+pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
+    build_page(&ctx, &load_authorised_proposal(&ctx, &id).await?.0, FormState::empty(&ctx.app)).render_ok()
+}
+
+pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+    let (loaded, post) = load_authorised_proposal(&ctx, &id).await?;
+    let (id, typed) = (loaded.noun.0.id, f.clone());
+    let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let loaded = load_shown_proposal(uow.tx, id)?;
+        let (mut idea, one) = loaded.noun.clone();
+        if store::intake::proposal::is_taken_up(uow.tx, &idea)? {
+            return Err(IdeaRefusal::Already).refuse();
+        }
+        let own = get_or_create_matter(uow, &loaded)?;
+        if one.kind == ProposalKind::Option {
+            let open = get_or_open_topic(uow, &own, &loaded)?;
+            let [cost, benefits, pays, upkeep, feasibility] =
+                ["cost", "benefits", "pays", "upkeep", "feasibility"].map(|name| typed.value(name));
+            let form = OptionForm { title: &one.title, cost, benefits, pays, upkeep, feasibility };
+            let added = civic::decide::option::add_option(
+                uow.new_id(),
+                &open,
+                &option::list_by_topic(uow.tx, open.id)?,
+                &form,
+                uow.today,
+            )?;
+            idea.option = Some(added.id);
+            uow.insert(&TopicOption { is_proposed: true, ..added }, AuditVerb::Create)?;
+        }
+        uow.update(&IdeaLinks { given_for: Some(own.id), ..idea }, AuditVerb::Change)?;
+        uow.touch_matter_last_activity(own.id)?;
+        let number = own.number.ok_or(Error::NotFound)?;
+        Ok(if one.kind == ProposalKind::Option {
+            format!("/m/{number}/options")
+        } else {
+            format!("/meetings/new?matter={number}")
+        })
+    })
+    .await;
+    f.respond_or_redisplay_form(written, "cost", &ctx, async |f| Ok(build_page(&ctx, &loaded, f))).await
+}

@@ -1,0 +1,69 @@
+//! Offers and wants (牵线搭桥, `docs/states/resource.md`).
+
+mod board;
+mod introduce;
+mod own;
+mod post;
+
+use app::{Error, Locale, Result};
+use axum::response::Response;
+use civic::build::resource::ResourceSide;
+use civic::id::ResidentId;
+use civic::people::place::Place;
+use civic::people::standing::{Action, StaffRole, Visibility};
+use store::UnitOfWork;
+use store::build::resource::ListedResource;
+use store::people::place;
+use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write};
+
+pub(super) use board::list_project_wants;
+
+pub fn routes() -> Vec<Route> {
+    vec![
+        Route::get("/offers", Action::ReadPublic, MenuEntry::Offers, board::show_board),
+        Route::get("/offers/new", Action::Contribute, MenuEntry::Offers, post::show_offer_form),
+        Route::post("/offers/new", Action::Contribute, post::post_offer),
+        Route::get("/offers/own", Action::Contribute, MenuEntry::Offers, own::list_own_offers),
+        Route::post("/offers/own", Action::Contribute, own::answer_or_withdraw),
+        Route::get("/offers/want", Action::PlanProject, MenuEntry::Offers, post::show_want_form),
+        Route::post("/offers/want", Action::PlanProject, post::post_want),
+        Route::get("/offers/{id}", Action::ReadPublic, MenuEntry::Offers, introduce::show_resource),
+        Route::post("/offers/{id}", Action::PlanProject, introduce::act_on_want),
+    ]
+}
+
+/// The township of a place with these ancestors, or the county for the county.
+fn find_area(line: &[Place]) -> Result<&Place> {
+    line.iter().rev().nth(1).or(line.last()).ok_or(Error::NotFound)
+}
+
+/// Says who offers or what wants. A resident has no name here, and no place below the township.
+fn describe_party(listed: &ListedResource, w: &Locale) -> String {
+    match (&listed.title, listed.one.side) {
+        (Some(title), ResourceSide::Offer) => title.clone(),
+        (Some(title), ResourceSide::Want) => w.join_list(&[&listed.place_name, title]),
+        (None, _) => w.t1("offer-by-resident", "place", &listed.place_name),
+    }
+}
+
+/// The user's place with its ancestors, and the resident if it is no organisation that offers.
+async fn load_offerer(ctx: &RequestContext) -> Result<(Vec<Place>, Option<ResidentId>)> {
+    ctx.authorise(&[], Visibility::Public)?;
+    let (home, resident) = match ctx.acting_organisation() {
+        Some(own) => (own.place, None),
+        None => (*ctx.principal().home.first().ok_or(Error::Forbidden)?, Some(ctx.require_acting_resident_id()?)),
+    };
+    Ok((ctx.read_transaction(move |tx| Ok(place::ancestors(tx, home)?)).await?, resident))
+}
+
+/// Writes in an organisation's name. A resident's entry has no account, because it would outlive the offer.
+async fn write_as_offerer(
+    ctx: &RequestContext,
+    f: &FormState,
+    write: impl Fn(&mut UnitOfWork<'_, '_>) -> Result<String> + Send + 'static,
+) -> Result<Response> {
+    match ctx.acting_organisation() {
+        Some(_) => idempotent_write(ctx, Some(StaffRole::Organisation), f, write).await,
+        None => idempotent_write(&ctx.to_anonymous(), None, f, write).await,
+    }
+}

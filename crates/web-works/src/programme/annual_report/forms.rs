@@ -1,0 +1,106 @@
+//! Drafts and publishes a report.
+
+use super::{ReportSubject, list_own_subjects, load_report};
+use app::{Error, OrRefuse, Result};
+use askama::Template;
+use axum::extract::Path;
+use axum::response::Response;
+use civic::people::standing::{StaffRole, Visibility};
+use civic::programme::annual_report::{AnnualReport, first_day_of_month, parse_period_end};
+use civic::record::AuditVerb;
+use civic::share::case::CaseStudyState;
+use civic::time::Day;
+use store::programme::annual_report;
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
+
+#[derive(Template)]
+#[template(path = "programme/annual_report/form.html")]
+struct ReportFormPage {
+    v: PageLayout,
+    f: FormState,
+    subjects: Vec<(String, String)>,
+    months: Vec<(String, String)>,
+}
+
+fn format_month(day: Day) -> String {
+    format!("{}-{:02}", day.year(), day.month())
+}
+
+fn build_page(ctx: &RequestContext, subjects: &[ReportSubject], f: FormState) -> Page<ReportFormPage> {
+    let w = ctx.locale();
+    let months = (1..=36).rev().map(|n| first_day_of_month(ctx.today).plus_years(-3).plus_months(n)).map(|day| {
+        (format_month(day), w.t2("annual-months", "year", day.year().to_string(), "month", i64::from(day.month())))
+    });
+    Page(ReportFormPage {
+        v: PageLayout::new(ctx),
+        f,
+        subjects: subjects.iter().map(|one| (one.form_value(), one.name.clone())).collect(),
+        months: months.collect(),
+    })
+}
+
+fn authorise_author(ctx: &RequestContext, subject: Option<&ReportSubject>) -> Result<Option<StaffRole>> {
+    ctx.authorise_with_owning_organisation(
+        subject.and(ctx.acting_organisation()).map(|own| own.id),
+        subject.map(|one| one.key.0).as_slice(),
+        Visibility::Public,
+    )
+}
+
+/// Begins with the texts of the edition that the link names, or else of this year's last one, so that saving loses none.
+pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
+    let subjects = list_own_subjects(&ctx).await?;
+    authorise_author(&ctx, subjects.first())?;
+    let (key, year) = match asked.value("from") {
+        "" => (subjects.last().ok_or(Error::Forbidden)?.key, ctx.today.year()),
+        id => load_report(&ctx, id)
+            .await
+            .and_then(|(loaded, own)| Ok((own.ok_or(Error::Forbidden)?.key, loaded.noun.until.year())))?,
+    };
+    let mut f = FormState::empty(&ctx.app);
+    if let Some(one) = ctx.read_transaction(move |tx| Ok(annual_report::list_editions(tx, key, year)?.pop())).await? {
+        let reason = one.reason.clone().filter(|_| !one.is_public()).unwrap_or_default();
+        f = f
+            .with_value("subject", one.subject_id().to_string())
+            .with_value("month", format_month(one.until))
+            .with_value("reason", reason)
+            .with_value("opening", one.opening)
+            .with_value("problems", one.problems)
+            .with_value("next_steps", one.next_steps);
+    }
+    build_page(&ctx, &subjects, f).render_ok()
+}
+
+pub(super) async fn save_draft(ctx: RequestContext, f: FormState) -> Result<Response> {
+    let subjects = list_own_subjects(&ctx).await?;
+    let chosen = subjects.iter().find(|one| f.has_value("subject", &one.form_value()));
+    let (post, key, typed) =
+        (authorise_author(&ctx, chosen.or(subjects.first()))?, chosen.map(|one| one.key), f.clone());
+    let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let (key, until) = (
+            key.ok_or_else(|| Error::invalid("field-choose", None))?,
+            parse_period_end(typed.value("month"), uow.today).refuse()?,
+        );
+        let last = annual_report::list_editions(uow.tx, key, until.year())?.pop();
+        let draft = AnnualReport::continue_or_begin(last.as_ref(), uow.new_id(), key, until)
+            .with_texts(["opening", "problems", "next_steps", "reason"].map(|name| typed.value(name)))?;
+        Ok(format!("/annual-reports/{}", annual_report::count_and_save(uow, draft, AuditVerb::Change)?.id))
+    })
+    .await;
+    f.respond_or_redisplay_form(written, "subject", &ctx, async |f| Ok(build_page(&ctx, &subjects, f))).await
+}
+
+pub(super) async fn publish_report(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+    let (loaded, own) = load_report(&ctx, &id).await?;
+    let (id, post) = (loaded.noun.id, authorise_author(&ctx, own.as_ref().filter(|own| own.may_publish))?);
+    idempotent_write(&ctx, post, &f, move |uow| {
+        let public = uow.get(id)?.publish().refuse()?;
+        let earlier = annual_report::list_editions(uow.tx, (public.place, public.organisation), public.until.year())?;
+        annual_report::count_and_save(uow, public, AuditVerb::Post)?;
+        for one in earlier.into_iter().filter(|one| one.state == CaseStudyState::Published) {
+            uow.update(&AnnualReport { state: CaseStudyState::Corrected, ..one }, AuditVerb::Correct)?;
+        }
+        Ok(format!("/annual-reports/{id}"))
+    })
+    .await
+}

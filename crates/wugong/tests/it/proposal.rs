@@ -1,0 +1,164 @@
+//! Residents' proposals and petitions, which a village cannot bury.
+
+use crate::page::{Form, Page, Visitor};
+use crate::resolution::committee;
+use crate::survey::{households, ids, settle};
+use crate::town::{Town, on_both};
+use civic::people::standing::StaffRole;
+
+pub fn proposal_form(who: &Visitor, query: &str, title: &str) -> Form {
+    let form = who.get(&format!("/ideas/new{query}")).ok().form("/ideas/new");
+    form.clone().set("at", form.values("at").last().unwrap()).set("title", title).set("words", "每年收了多少，贴出来。")
+}
+
+fn review_form(who: &Visitor) -> Form {
+    who.get("/work?kind=proposal_review").ok().click("村民的提议").ok().form_ending("/review")
+}
+
+/// Sends a proposal and lets the supervision committee show it. Returns its slip and its page.
+pub fn shown(town: &Town, form: &Form) -> (String, String) {
+    let slip = form.send().is(303).location().to_owned();
+    (
+        slip,
+        review_form(&town.staff(StaffRole::Supervision, town.village))
+            .set("find", "show")
+            .send()
+            .is(303)
+            .location()
+            .to_owned(),
+    )
+}
+
+pub fn pass_night(town: &Town) {
+    town.at(&format!("{} 1:00", town.today().plus_days(1)));
+    wugong::work::Worker::new(town.app.clone()).run_end_of_day_transitions().unwrap();
+}
+
+pub fn support(who: &Visitor, page: &str) {
+    who.get(page).ok().form_ending("/support").send().is(303);
+}
+
+#[test]
+fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
+    on_both(|town| {
+        let (people, staff, anybody) = (households(town, 10), committee(town), town.visitor());
+        settle(town, 45);
+        let (slip, page) = shown(town, &proposal_form(&people[0], "", "公开水塘承包款"));
+        let need = format!("/needs/{}", ids(town, "SELECT need_id FROM idea WHERE county_id = $1")[0]);
+        staff
+            .get(&need)
+            .ok()
+            .hides("柳春1")
+            .form_ending("/sort")
+            .set("sorting", "mediation")
+            .forge("referred_to", "调解委员会")
+            .send()
+            .is(422)
+            .says("不能按私事办");
+        people[..4].iter().for_each(|who| support(who, &page));
+        pass_night(town);
+        people[4..9].iter().for_each(|who| support(who, &page));
+        crate::resolution::sweep(town);
+        anybody.get(&page).ok().says("还不到5户").says("够10户");
+        let stranger =
+            town.resident(town.villager(town.village_2, town.household(town.village_2, "外村1号"), "石大山"));
+        stranger.post(&format!("{page}/support"), &[("csrf", &stranger.csrf())]).is(403);
+        pass_night(town);
+        anybody.get(&page).ok().says("至少5户").hides("户数够了");
+        support(&people[9], &page);
+        pass_night(town);
+        people[9].get(&page).form_ending("/support").press("back", "1").is(303);
+        pass_night(town);
+        anybody.get(&page).ok().says("至少5户").says("4月30日前把它列为方案");
+        staff
+            .get(&format!("/meetings/new?matter={}", town.public_matter(town.village, "修桥")))
+            .ok()
+            .says("还没有列为方案");
+        let form =
+            staff.get("/work?kind=proposal_take_up").click("公开水塘承包款").form_ending("/option").set("cost", "0");
+        let options = ["benefits", "pays", "upkeep", "feasibility"]
+            .iter()
+            .fold(form, |form, name| form.set(name, "村集体"))
+            .send()
+            .is(303)
+            .follow()
+            .says("标题是村民的提议")
+            .hides("户支持");
+        staff.get(&options.path.replace("options", "prepare")).form_ending("/withdraw").send().says("要由会议来定");
+        anybody.get(&slip).ok().says("照原话公开");
+        let (_, variant) =
+            shown(town, &proposal_form(&people[1], &page.replace("/ideas/", "?varies="), "每季度公开一次"));
+        anybody.get(&variant).says("还不到5户").click("公开水塘承包款").says("每季度公开一次");
+        town.at("2026-10-09 9:00");
+        pass_night(town);
+        assert!(ids(town, "SELECT id FROM idea_support WHERE county_id = $1").is_empty());
+        pass_night(town);
+        anybody.get(&page).ok().says("至少5户");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn only_the_township_declines_and_the_author_appeals_once() {
+    on_both(|town| {
+        let (author, anybody) = (households(town, 1).remove(0), town.visitor());
+        town.villager(town.hamlet, town.household(town.hamlet, "北巷1号"), "喻红霞");
+        let form = || proposal_form(&author, "", "公开水塘承包款");
+        form().set("words", &"长".repeat(301)).send().is(422);
+        form().set("words", "有事打13912345678").send().is(422);
+        form().set("words", "村主任不公开").tick("named", "1").send().is(422).says("去掉这个勾");
+        let slip = form().set("words", "喻红霞包的塘").send().is(303).location().to_owned();
+        let (supervision, township) =
+            (town.staff(StaffRole::Supervision, town.village), town.staff(StaffRole::Township, town.township));
+        let review = review_form(&supervision);
+        review.clone().forge("find", "person").send().is(403);
+        review.clone().set("find", "show").send().is(422);
+        anybody.get(review.action.trim_end_matches("/review")).is(404);
+        town.at("2026-04-17 9:00");
+        assert!(!township.get("/work").html().contains(&review.action));
+        town.at("2026-04-18 9:00");
+        anybody.get("/ideas?at=429990101201").says("1条等着公开").hides("承包款");
+        let decline = township.get("/work").click("村民的提议").form_ending("/review");
+        decline.clone().set("find", "twice").send().is(422).says("就不算重复");
+        decline.set("find", "person").send().is(303);
+        anybody.get(&slip).says("点了人名").form_ending("/appeal").send().is(303);
+        township.get(&review.action).says("要由上一级来定");
+        review_form(&town.staff(StaffRole::County, town.root)).set("find", "person").send().is(303);
+        anybody.get(&slip).says("没让公开").hides("再看一次");
+        assert_eq!([(); 3].map(|()| form().send().status.as_u16()), [303, 303, 422]);
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_checked_petition_obliges_the_committee_which_sees_only_the_number() {
+    on_both(|town| {
+        let (people, staff, township) =
+            (households(town, 3), committee(town), town.staff(StaffRole::Township, town.township));
+        settle(town, 15);
+        let (_, page) = shown(town, &proposal_form(&people[0], "?kind=petition", "水塘重新发包"));
+        let list = format!("{page}/signatures");
+        support(&people[0], &page);
+        pass_night(town);
+        township.get(&list).is(303);
+        people[1..].iter().for_each(|who| support(who, &page));
+        pass_night(town);
+        staff.get(&list).is(403);
+        let check = township.get(&list).ok().says("柳春2").form(&list);
+        check.clone().tick("struck", check.boxes()[0].1).send().is(303);
+        assert!(ids(town, "SELECT id FROM idea_support WHERE county_id = $1").is_empty());
+        staff.get(&page).says("18名成年村民里，2人联名").says("去掉了1个").hides("柳春");
+        let call = staff
+            .get("/work?kind=petition_convene")
+            .click("水塘重新发包")
+            .form_ending("/option")
+            .send()
+            .is(303)
+            .follow();
+        let form = crate::meeting::call_form(&staff, call.path.rsplit('=').next().unwrap(), "2026-04-14", "2026-04-28");
+        assert_eq!(form.value("petition_asked"), Some("2"));
+        form.send().is(303);
+        town.visitor().get(&page).says("村民会议已经召集").hides("应在");
+        assert_eq!(town.verify().problems, []);
+    });
+}

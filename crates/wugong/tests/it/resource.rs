@@ -1,0 +1,107 @@
+//! Offers, wants and introductions.
+
+use crate::page::{Form, Page, Visitor};
+use crate::resolution::committee;
+use crate::town::{Town, on_both};
+use civic::people::standing::StaffRole;
+
+fn terms(form: Form, trade: &str, units: &str) -> Form {
+    form.set("trade", trade).set("units", units).set("until", "2026-07-31")
+}
+
+pub fn offer(who: &Visitor, trade: &str, units: &str) -> Form {
+    let form = terms(who.get("/offers/new").ok().form("/offers/new"), trade, units);
+    form.clone().set("first", form.values("first")[1])
+}
+
+/// A want for the newest thing of this kind.
+pub fn want(who: &Visitor, kind: &str, trade: &str, units: &str) -> String {
+    let form = terms(who.get("/offers/want").ok().form("/offers/want"), trade, units);
+    form.clone()
+        .set("target", form.values("target").iter().find(|value| value.starts_with(kind)).unwrap())
+        .send()
+        .is(303)
+        .location()
+        .to_owned()
+}
+
+pub fn introduce(who: &Visitor, want: &str, units: &str) -> Page {
+    who.get(want)
+        .ok()
+        .forms()
+        .into_iter()
+        .find(|form| form.asks().contains(&"units"))
+        .unwrap()
+        .set("units", units)
+        .send()
+}
+
+fn answer(who: &Visitor, word: &str) -> Page {
+    who.get("/offers/own").ok().form("/offers/own").press("answer", word)
+}
+
+#[test]
+fn scarce_days_are_shared_and_a_refusal_moves_them() {
+    on_both(|town| {
+        let ((staff, _, project), (_, chamber)) =
+            (crate::project::building(town), crate::organisations_act::chamber(town));
+        town.wait_minutes(1);
+        town.public_matter(town.hamlet, "清塘");
+        offer(&chamber, "excavator", "0").send().is(422).says("1到");
+        offer(&chamber, "excavator", "4").set("until", "2026-01-01").send().is(422).says("今天到");
+        offer(&chamber, "excavator", "4").send().is(303);
+        let lines =
+            terms(staff.get(&project).click("登记缺什么").hides("混凝土").form("/offers/want"), "excavator", "1");
+        lines.clone().set("target", lines.values("target")[2]).send().is(422).says("不是这一类");
+        let (road, pond) = (want(&staff, "project", "excavator", "6"), want(&staff, "matter", "excavator", "2"));
+        town.visitor().get(&project).click("挖掘机6天").says("官桥镇商会出3天").says("还差3天：再多，就要从“清塘”");
+        staff.get(&pond).says("商会出1天");
+        staff.get(&want(&staff, "project", "masonry", "3")).says("没有人能");
+        introduce(&staff, &pond, "1").is(303);
+        chamber.get("/work/organisation").says("想请您帮忙");
+        answer(&chamber, "no").is(303);
+        staff.get(&pond).hides("商会");
+        staff.get(&road).says("商会出4天");
+        introduce(&staff, &road, "5").is(422);
+        introduce(&chamber, &road, "4").is(303);
+        introduce(&staff, &want(&staff, "matter", "excavator", "1"), "1").is(303);
+        answer(&chamber, "yes").is(303);
+        answer(&chamber, "yes").says("剩下的不够了");
+        staff.get(&format!("{project}/book")).says("挖掘机");
+        town.staff(StaffRole::Committee, town.village_2).get(&road).says("已说定4天").hides("从清单上撤下");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_residents_name_appears_only_after_the_yes_and_goes_with_the_offer() {
+    on_both(|town| {
+        let (staff, ..) = crate::project::building(town);
+        let electrician = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "北巷1号"), "喻红霞"));
+        offer(&electrician, "wiring", "4").send().is(303);
+        staff.get("/offers").says("官桥镇的一位村民").hides("喻红霞");
+        let (silent, lamps, road) = (
+            want(&staff, "matter", "wiring", "1"),
+            want(&staff, "matter", "wiring", "1"),
+            want(&staff, "project", "wiring", "2"),
+        );
+        introduce(&staff, &silent, "1").is(303);
+        town.at("2026-05-14 9:00");
+        staff.get(&silent).says("没有人能");
+        for (want, units) in [(&lamps, "1"), (&road, "2")] {
+            introduce(&staff, want, units).is(303).follow().hides("喻红霞");
+            electrician.get("/mine").says("想请您帮忙");
+            answer(&electrician, "yes").is(303).follow().says("约日子");
+        }
+        assert_eq!(
+            crate::survey::ids(town, "SELECT id FROM contribution WHERE county_id = $1 AND quarters = 4").len(),
+            2
+        );
+        staff.get(&lamps).says("喻红霞").form(&lamps).press("step", "delivered").is(303);
+        town.visitor().get(&lamps).says("已经到位").hides("喻红霞");
+        town.at("2026-07-31 9:00");
+        crate::proposal::pass_night(town);
+        committee(town).get(&lamps).says("已经到位").hides("喻红霞");
+        assert_eq!(town.verify().problems, []);
+    });
+}
