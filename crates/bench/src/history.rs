@@ -59,9 +59,13 @@ pub enum Engine {
 
 /// Fails if the other options are incompatible with `--history`.
 pub(super) fn check_history_options(bench: &Bench) -> Result<()> {
-    let fits = bench.only.iter().all(|part| matches!(part, Part::Pages | Part::Writes | Part::Backup));
-    ensure!(bench.past.history.is_none() || fits, "with --history, --only takes `pages`, `writes` or `backup`");
+    let fits = bench.only.iter().all(|part| matches!(part, Part::Pages | Part::Writes | Part::Backup | Part::Report));
+    ensure!(
+        bench.past.history.is_none() || fits,
+        "with --history, --only takes `pages`, `report`, `writes` or `backup`"
+    );
     ensure!(bench.past.history.is_some() || !bench.only.contains(&Part::Backup), "--only backup needs --history");
+    ensure!(bench.past.history.is_some() || !bench.only.contains(&Part::Report), "--only report needs --history");
     let wanted = bench.past.history_engine == Some(Engine::Postgres) || bench.past.history_postgres.is_some();
     ensure!(!wanted || !bench.postgres.is_empty(), "a history on PostgreSQL needs the two databases of --postgres");
     Ok(())
@@ -71,9 +75,7 @@ pub(super) fn check_history_options(bench: &Bench) -> Result<()> {
 struct HistoryBenchmark {
     matters: u32,
     times: LoadDurationAndRounds,
-    reads: bool,
-    writes: bool,
-    backup: bool,
+    parts: Vec<Part>,
     /// The county's folder. `scratch` is a folder that the bench deletes afterwards.
     place: PathBuf,
     scratch: PathBuf,
@@ -108,9 +110,11 @@ pub(super) fn run_history_benchmark(
                 continue;
             }
         };
-        let (reads, writes, backup) = (asked(Part::Pages), asked(Part::Writes), asked(Part::Backup));
-        let copied = (writes || backup) && engine == Engine::Sqlite && past.history_folder.is_some();
-        let run = HistoryBenchmark { matters, times, reads, writes, backup, place, scratch, database, small, copied };
+        let parts =
+            [Part::Pages, Part::Report, Part::Writes, Part::Backup].into_iter().filter(|part| asked(*part)).collect();
+        let copied =
+            (asked(Part::Writes) || asked(Part::Backup)) && engine == Engine::Sqlite && past.history_folder.is_some();
+        let run = HistoryBenchmark { matters, times, parts, place, scratch, database, small, copied };
         let done = run.run_all_measurements(table);
         table.end_section(&format!("the history on {name}"), done);
         let _ = std::fs::remove_dir_all(&run.scratch);
@@ -128,6 +132,10 @@ impl HistoryBenchmark {
         }
         let database = if self.copied { self.copy_database()? } else { self.database.clone() };
 
+        if self.parts.contains(&Part::Report) {
+            let done = self.measure_annual_report(table, &database);
+            table.end_section("the year's report", done);
+        }
         let began = instant_now();
         let server = start_server_for_existing_county(&self.place, &database)?;
         county::check_page_ok(&server, "/")?;
@@ -138,7 +146,7 @@ impl HistoryBenchmark {
         ));
 
         let pages = BenchPages::discover(server.address)?;
-        if self.reads {
+        if self.parts.contains(&Part::Pages) {
             let done = self.measure_reads(table, &server, &database, &pages, more);
             table.end_section("the pages over the history", done);
         }
@@ -169,6 +177,20 @@ impl HistoryBenchmark {
             }
         }
         Ok(copy)
+    }
+
+    /// Both servers start afresh, so that neither reuses memory from generating its county.
+    fn measure_annual_report(&self, table: &mut BenchReport, database: &str) -> Result<()> {
+        let folder = self.scratch.join("small");
+        start_demo_server(&[], &super::SMALL_DEMO_ARGS, &folder, &self.small)?.stop()?;
+        let (large, small) = (
+            start_server_for_existing_county(&self.place, database)?,
+            start_server_for_existing_county(&folder, &self.small)?,
+        );
+        wait_until_idle(&large)?;
+        wait_until_idle(&small)?;
+        super::annual_report::compare_with_small_county(table, (&large, database), (&small, &self.small))?;
+        large.stop().and(small.stop())
     }
 
     fn measure_reads(
@@ -203,7 +225,7 @@ impl HistoryBenchmark {
         database: &str,
         village: &str,
     ) -> Result<()> {
-        if self.writes {
+        if self.parts.contains(&Part::Writes) {
             write::compare_with_small_county(
                 table,
                 &server,
@@ -213,12 +235,12 @@ impl HistoryBenchmark {
             )?;
             report_memory(table, &server, "memory after the writes")?;
         }
-        if self.backup {
+        if self.parts.contains(&Part::Backup) {
             let done = county::measure_backup(table, &server, village, (&self.place, &self.scratch), database);
             table.end_section("the backup of the history", done);
             report_memory(table, &server, "memory after the backup")?;
         }
-        if !self.writes {
+        if !self.parts.contains(&Part::Writes) {
             return Ok(());
         }
         write::compare_with_sql_in_same_database(table, server, village, database, self.times)?;

@@ -129,11 +129,10 @@ pub fn build_compressed_get_request(path: &str, host: &str) -> Vec<u8> {
     format!("GET {path} HTTP/1.1\r\nhost: {host}\r\naccept-encoding: gzip, deflate, br\r\n\r\n").into_bytes()
 }
 
-/// Adds a session cookie to a request that has no body.
+/// Adds a session cookie after the request line.
 pub fn add_session_cookie(mut request: Vec<u8>, session: Option<&str>) -> Vec<u8> {
-    if let Some(token) = session {
-        request.truncate(request.len().saturating_sub(2));
-        request.extend(format!("cookie: {}={token}\r\n\r\n", web::SESSION_COOKIE).bytes());
+    if let Some((token, end)) = session.zip(request.iter().position(|byte| *byte == b'\n')) {
+        request.splice(end..end, format!("\ncookie: {}={token}\r", web::SESSION_COOKIE).bytes());
     }
     request
 }

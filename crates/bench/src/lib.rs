@@ -3,6 +3,7 @@
 //! to a baseline of the same run, since absolute times depend mostly on the machine. The crate may depend on
 //! `installation`, `web`, `app` and the crates below them, but not on `wugong`.
 
+mod annual_report;
 mod book;
 pub mod child;
 mod county;
@@ -92,6 +93,8 @@ pub enum Part {
     Province,
     /// With --history only: a backup while people write
     Backup,
+    /// With --history only: the year's report
+    Report,
 }
 
 /// How long each load runs, and how many times it alternates with its baseline.

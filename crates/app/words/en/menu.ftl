@@ -103,3 +103,5 @@ search-in-records = In the public records
 menu-entry-offers = Offers and wants
 menu-section-offers = Offers
 menu-entry-annual_reports = Annual reports
+menu-hint-offers = What is lacking, and who can help
+menu-hint-annual_reports = What a year brought, and what is left

@@ -121,6 +121,6 @@ duty-proposal_review = { $who }应{ $by }看村民的提议能不能公开
 duty-proposal_take_up = { $who }应{ $by }把村民的提议列为方案
 duty-petition_check = { $who }应{ $by }核对要求开会的联名
 duty-petition_convene = { $who }应{ $by }按村民的联名召集村民会议
-duty-statement_confirm = { $who }应{ $by }复核村委会不想放的说法
+duty-statement_confirm = { $who }应{ $by }复核村委会不想公开的说法
 duty-finding_answer = { $who }应{ $by }答复还有的分歧和议事小组的意见
 duty-offer_answer = 有地方想请您帮忙，请{ $by }说一声行不行

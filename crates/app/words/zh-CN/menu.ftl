@@ -103,3 +103,5 @@ search-in-records = 在公开的记录里
 menu-entry-offers = 牵线搭桥
 menu-section-offers = 牵线
 menu-entry-annual_reports = 年度总结
+menu-hint-offers = 缺什么，谁能帮
+menu-hint-annual_reports = 一年办了什么，还差什么

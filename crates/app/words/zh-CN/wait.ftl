@@ -82,6 +82,6 @@ work-kind-proposal_review = 看村民的提议能不能公开
 work-kind-proposal_take_up = 把村民的提议列为方案
 work-kind-petition_check = 核对联名
 work-kind-petition_convene = 村民联名要求开村民会议
-work-kind-statement_confirm = 复核村委会不想放的说法
+work-kind-statement_confirm = 复核村委会不想公开的说法
 work-kind-finding_answer = 答复分歧和议事小组的意见
 work-kind-offer_answer = 有地方想请您帮忙

@@ -286,7 +286,6 @@ impl Resource {
 
     /// Ends it, and forgets the person and every question without a yes.
     pub fn end_and_erase(&self, today: Day) -> Self {
-        // Every field is listed, so that a new one does not compile until it is erased or kept.
         let Self {
             id,
             side,

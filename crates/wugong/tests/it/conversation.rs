@@ -72,7 +72,7 @@ fn people_say_what_they_think_and_only_sums_stay() {
         town.visitor().get(&one).ok().hides("点了人名");
         let second =
             town.staff(civic::people::standing::StaffRole::Supervision, town.village).get(&format!("{one}/refusals"));
-        second.says("村委会不想放").form_ending("/refusals").set("find", "person").send().is(303);
+        second.says("村委会不想公开").form_ending("/refusals").set("find", "person").send().is(303);
         town.visitor().get(&one).ok().says("从后山绕一条沟").hides("柳老三").says("点了人名，或者骂人：1句");
         add("再加一句").send().is(303);
         add("又加一句").send().is(422).says("每人最多加3句");

@@ -521,3 +521,43 @@ fn a_title_in_a_fault_report_bars_the_committee_from_dismissing_it() {
         mend.set("answer", "修好了").send().is(303);
     });
 }
+
+#[test]
+fn neither_a_new_card_nor_an_association_reaches_a_residents_support_or_offer() {
+    on_both(|town| {
+        let (target, staff, (_, chamber)) =
+            (Target::new(town), committee(town), crate::organisations_act::chamber(town));
+        let (_, proposal) =
+            crate::proposal::shown(town, &crate::proposal::proposal_form(&target.own, "", "公开水塘承包款"));
+        crate::proposal::support(&target.own, &proposal);
+        crate::resource::offer(&target.own, "wiring", "2").send().is(303);
+        let want = crate::resource::want(&staff, "matter", "wiring", "1");
+        crate::resource::introduce(&chamber, &want, "1").is(303);
+        let question = target.own.get("/offers/own").ok().form("/offers/own");
+        town.wait_minutes(5);
+        for other in [sign_in_by_card(town, &town.card(target.id)), chamber] {
+            for path in [&proposal, "/offers/own", "/mine", "/mine/data"] {
+                let page = other.get(path).hides("电工").hides("想请您");
+                assert!(!page.html().contains("name=\"back\" value=\"1\""), "{path}");
+            }
+            let post = |path: &str, fields: &[(&str, &str)]| {
+                other.post(
+                    path,
+                    &[&[("form", town.id::<()>().to_string().as_str()), ("csrf", &other.csrf())], fields].concat(),
+                )
+            };
+            post(&format!("{proposal}/support"), &[("back", "1")]);
+            post(
+                "/offers/own",
+                &[
+                    ("offer", question.value("offer").unwrap()),
+                    ("want", question.value("want").unwrap()),
+                    ("answer", "yes"),
+                ],
+            );
+        }
+        assert_eq!(crate::survey::ids(town, "SELECT id FROM idea_support WHERE county_id = $1").len(), 1);
+        staff.get(&want).ok().hides(NAME);
+        question.press("answer", "no").is(303);
+    });
+}

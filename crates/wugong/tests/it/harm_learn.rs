@@ -115,6 +115,9 @@ impl World<'_> {
         self.send(&who.get(&crate::promise::late(self.town)).ok().form_ending("/remind"));
         self.send(&self.form(who, "/m/{number}/we-too", "/we-too"));
         self.send(&self.form(who, "/talks/call", "/talks/call").set("venue", "晒谷场"));
+        self.send(&self.form(who, "/ideas/{id}", "/support"));
+        self.send(&crate::proposal::proposal_form(who, "", "塘埂上种柳树"));
+        self.send(&crate::resource::offer(who, "wiring", "2"));
         let doors = crate::room::doors(&crate::resolution::committee(self.town), &self.scene.room);
         let door = doors.into_iter().find(|door| door.content().contains(&person.home.to_string()));
         door.unwrap().set("resident", &person.id.to_string()).send().is(303);
@@ -149,6 +152,8 @@ impl World<'_> {
             ("/complaints/{id}", "SELECT id FROM need WHERE county_id = $1"),
             ("/referrals/{id}", "SELECT id FROM need WHERE county_id = $1"),
             ("/referrals/{id}", "SELECT id FROM inspection WHERE county_id = $1"),
+            ("/ideas/{id}", "SELECT id FROM idea WHERE county_id = $1"),
+            ("/offers/{id}", "SELECT id FROM resource WHERE county_id = $1"),
             ("/objections/{id}", "SELECT id FROM objection WHERE county_id = $1"),
             ("/questions/{id}", "SELECT id FROM question WHERE county_id = $1"),
             ("/faults/{id}", "SELECT id FROM inspection WHERE county_id = $1"),
@@ -197,6 +202,7 @@ impl World<'_> {
             ("auditor", town.staff(StaffRole::Auditor, town.root)),
             ("holder", town.signed_in(town.term_account(holder))),
             ("another organisation", town.office("供电所", town.village).1),
+            ("association", crate::organisations_act::chamber(town).1),
             ("holder after its term", town.expired(holder)),
         ];
         let (_, township) = roles.iter().find(|(role, _)| *role == "township").unwrap();

@@ -42,6 +42,18 @@ fn a_base_works_once_it_served_somebody_and_people_met_over_it() {
         // Its organisation leads to it.
         town.visitor().get(&page).ok().click("竹溪村知联会分会").ok().click("柳塆实践创新基地").ok();
         town.staff(StaffRole::Committee, town.village_2).get(&format!("{page}/keep")).is(403);
+        let host = town.signed_in(town.term_account(
+            crate::survey::ids(town, "SELECT host_id FROM practice_base WHERE county_id = $1")[0].into(),
+        ));
+        host.get(&format!("{page}/keep"))
+            .ok()
+            .form_ending("/change")
+            .set("services", "改到周四")
+            .send()
+            .is(303)
+            .follow()
+            .says("改到周四");
+        crate::organisations_act::chamber(town).1.get(&format!("{page}/keep")).is(403);
         let end = committee.get(&format!("{page}/keep")).ok().form_ending("/move").set("state", "ended");
         end.send().is(303).follow().ok().says("不办了");
         assert!(town.verify().problems.is_empty());

@@ -2,7 +2,7 @@
 
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::committee;
-use crate::town::{Town, on_both};
+use crate::town::on_both;
 use civic::people::standing::StaffRole;
 
 fn terms(form: Form, trade: &str, units: &str) -> Form {

@@ -215,3 +215,41 @@ fn a_room_is_booked_once_by_many_at_once_and_its_calendar_names_nobody() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn another_village_copies_a_roster_and_a_plan_from_a_case_as_a_draft() {
+    on_both(|town| {
+        let (who, number, facility) = crate::manage::road(town);
+        crate::manage::roster(town, &who, &facility, "2");
+        planned(&who, &facility);
+        crate::survey::opened(town, &who, &number, "share", &["acceptance", "account"]);
+        assert!(who.get(&format!("/m/{number}/case")).form_ending("/case").value("process").unwrap().contains('1'));
+        let (case, other) = (
+            crate::survey::published(&who, &number),
+            town.staff(civic::people::standing::StaffRole::Committee, town.village_2),
+        );
+        crate::manage::told(other.get("/p/429990101202/facility").ok().form_ending("/facility"))
+            .set("without", "早就有了")
+            .send()
+            .is(303);
+        let choice = other
+            .get(&other.get(&case).links("").into_iter().find(|href| href.ends_with("/copy")).unwrap())
+            .form_ending("/copy");
+        for (model, (end, name, copied)) in choice
+            .values("model")
+            .into_iter()
+            .zip([("/roster", "title", "西巷扫路"), ("/inspection-plan", "what", "盖板松不松")])
+        {
+            let page = choice
+                .clone()
+                .set("model", model)
+                .set("facility", choice.values("facility").last().unwrap())
+                .send()
+                .is(303)
+                .follow();
+            assert_eq!(page.form_ending(end).value(name), Some(copied));
+        }
+        assert_eq!(choice.values("model").len(), 2);
+        assert_eq!(crate::survey::ids(town, "SELECT id FROM roster WHERE county_id = $1").len(), 1);
+    });
+}

@@ -119,6 +119,9 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
         ("posting", 0) => ask(&Default::default(), |one: &mut PublicNotice| one.state = token(state)),
         ("practice_base", 0) => ask(&(), |one: &mut PracticeBase| one.state = token(state)),
         ("programme", 0) => ask(&(), |one: &mut Programme| one.state = token(state)),
+        ("proposal", 0) => ask(&Default::default(), |one: &mut civic::intake::idea::IdeaLinks| {
+            one.proposal.iter_mut().for_each(|own| own.state = token(state));
+        }),
         ("project", 0) => ask(&false, |one: &mut Project| one.state = token(state)),
         ("appraisal", 0) => ask(&parent, |one: &mut Appraisal| one.state = token(state)),
         ("tender", 0) => ask(&parent, |one: &mut Tender| one.state = token(state)),

@@ -75,3 +75,5 @@ refusal-proposal-no-appeal = Only a township's refusal can be appealed, and only
 refusal-proposal-closed = It takes no more support.
 refusal-proposal-public = This is a resident's public proposal. It cannot be sorted as private.
 refusal-proposal-backed = Enough households back this option. Only a meeting can set it aside.
+proposal-door = Propose in public, or demand an assembly
+proposal-door-hint = Your own words, for neighbours to support
