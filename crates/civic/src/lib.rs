@@ -16,14 +16,11 @@ pub mod cash;
 pub mod decide;
 pub mod effect;
 pub mod evaluate;
-pub mod hex;
-pub mod id;
 pub mod intake;
 pub mod lifecycle;
 pub mod manage;
 pub mod map;
 pub mod moderation;
-pub mod money;
 pub mod overview;
 pub mod people;
 pub mod persons;
@@ -42,8 +39,8 @@ pub mod stage;
 #[cfg(test)]
 mod states;
 pub mod synonyms;
-pub mod text;
-pub mod time;
 pub mod token;
 pub mod transcript;
 pub mod wait;
+
+pub use primitives::{hex, id, money, text, time};

@@ -131,9 +131,10 @@ pub fn list_total_costs(text: &str) -> Vec<Fen> {
     list_sums(text, true)
 }
 
-/// Lists the amounts that can be the sum of the motion `text`: its total costs, or without any, all that are no rate.
+/// Lists the amounts that can be the sum of the motion `text`: all that are no rate, and not below its lowest total cost.
 pub fn list_possible_sums(text: &str) -> Vec<Fen> {
-    Some(list_total_costs(text)).filter(|totals| !totals.is_empty()).unwrap_or_else(|| list_sums(text, false))
+    let lowest = list_total_costs(text).into_iter().min();
+    list_sums(text, false).into_iter().filter(|sum| Some(*sum) >= lowest).collect()
 }
 
 fn list_sums(text: &str, needs_cue: bool) -> Vec<Fen> {

@@ -1,6 +1,7 @@
 //! Reads spreadsheets, pasted texts and dossiers into the input of domain functions, or into errors that name their cell
-//! or line. Pure, like `civic`.
+//! or line. It also drafts the vouchers that go back to the township's accountants. Pure, like `civic`.
 
+pub mod audit_bundle;
 pub mod chat_list;
 pub mod cues;
 pub mod days_off;

@@ -85,7 +85,7 @@ pub use layout::{local_path_or_root, render_pending_form};
 pub use menu::{Menu, MenuEntry, MenuSection};
 pub use pdf_response::{pdf_response, render_pdf, render_pdf_or_docx, run_typesetter, wants_pdf, wants_pdf_or_docx};
 pub use photo::{StoredPhoto, save_photos, serve_file as photo_file};
-pub use photo::{check_upload_limit, save_documents, save_photo_bytes, serve_private_photo};
+pub use photo::{check_upload_limit, save_documents, save_photo_bytes, save_photos_or_documents, serve_private_photo};
 pub use preview::serve_photo;
 pub use request_context::{DisplayMode, RequestContext, Theme, derive_csrf_token};
 pub use retired_routes::{RETIRABLE_CREATION_ROUTES, matches_route};

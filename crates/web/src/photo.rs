@@ -74,7 +74,7 @@ pub async fn save_photos(
     name: &str,
     counts: (usize, usize),
 ) -> Result<Vec<StoredPhoto>> {
-    save_uploads(ctx, f, name, counts, false).await
+    save_uploads(ctx, f, name, counts, AcceptedFiles::Photos).await
 }
 
 /// Like `save_photos`, for electronic invoices in PDF or OFD. They are stored byte for byte, because they carry a
@@ -85,7 +85,23 @@ pub async fn save_documents(
     name: &str,
     most: usize,
 ) -> Result<Vec<StoredPhoto>> {
-    save_uploads(ctx, f, name, (0, most), true).await
+    save_uploads(ctx, f, name, (0, most), AcceptedFiles::Documents).await
+}
+
+pub async fn save_photos_or_documents(
+    ctx: &RequestContext,
+    f: &mut FormState,
+    name: &str,
+    most: usize,
+) -> Result<Vec<StoredPhoto>> {
+    save_uploads(ctx, f, name, (0, most), AcceptedFiles::Both).await
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum AcceptedFiles {
+    Photos,
+    Documents,
+    Both,
 }
 
 /// Detects whether the bytes are a complete PDF (ISO 32000-1, 7.5.2 and 7.5.5) or an OFD document (a ZIP with
@@ -118,7 +134,7 @@ async fn save_uploads(
     f: &mut FormState,
     name: &str,
     (least, most): (usize, usize),
-    documents: bool,
+    accepted: AcceptedFiles,
 ) -> Result<Vec<StoredPhoto>> {
     let (w, kept) = (ctx.locale(), format!("{name}_kept"));
     let (uploads, receipts) = (f.take_uploads(name), f.remove_field(&kept));
@@ -130,19 +146,22 @@ async fn save_uploads(
         f.add_error(name, w.t1("scan-too-many", "max", most));
     } else if uploads.is_empty() {
         for given in &receipts {
-            let kept = find_photo_by_signed_digest(ctx, given)
-                .await
-                .filter(|one| one.media_type.starts_with("image/") != documents);
+            let kept = find_photo_by_signed_digest(ctx, given).await.filter(|one| {
+                accepted == AcceptedFiles::Both
+                    || one.media_type.starts_with("image/") == (accepted == AcceptedFiles::Photos)
+            });
             taken.push(kept.ok_or("picture-lost"));
         }
     } else {
         check_upload_limit(ctx, "photo", UPLOADS_PER_WINDOW_MAX).await?;
         for upload in &uploads {
             let bytes = upload.bytes.clone();
-            taken.push(if documents {
-                save_document_bytes(ctx, bytes).await?
-            } else {
-                save_photo_bytes(ctx, bytes).await?
+            taken.push(match accepted {
+                AcceptedFiles::Photos => save_photo_bytes(ctx, bytes).await?,
+                AcceptedFiles::Both if detect_document_type(&bytes).is_none() => {
+                    save_photo_bytes(ctx, bytes).await?.map_err(|_| "upload-neither-pdf-nor-photo")
+                }
+                _ => save_document_bytes(ctx, bytes).await?,
             });
         }
     }

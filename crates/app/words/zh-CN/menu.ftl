@@ -105,3 +105,4 @@ menu-section-offers = 牵线
 menu-entry-annual_reports = 年度总结
 menu-hint-offers = 缺什么，谁能帮
 menu-hint-annual_reports = 一年办了什么，还差什么
+upload-neither-pdf-nor-photo = 打不开这个文件。只收PDF、OFD和普通大小的照片；Word请先另存为PDF。

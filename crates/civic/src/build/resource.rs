@@ -1,5 +1,5 @@
 //! An offer or a want of work, skills, machines, rooms or materials (牵线搭桥). It has no free text and no money.
-//! States and limits: `docs/states/resource.md`.
+//! States and limits: `docs/reference/offers.md`.
 
 use crate::build::contribution::{GivenOrLent, InKindGiftKind};
 use crate::build::project::{BudgetResourceKind, Project};

@@ -280,6 +280,29 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_diagram_shows_every_step() {
+        let (today, township) = (Day::parse("2026-04-12").unwrap(), GovernmentLevel::Township);
+        let new = Proposal::new(uuid::Uuid::nil().into(), ProposalKind::Option, ("修路", "先修西巷"), today).unwrap();
+        let (at, all) = (|state| Proposal { state, ..new.clone() }, <StatementState as crate::token::StrEnum>::ALL);
+        let steps = crate::states::collect_transitions(
+            all,
+            &[
+                &|state| at(state).show(township, today).map(|one| one.state),
+                &|state| at(state).pass_to_township(today).map(|one| one.state),
+                &|state| at(state).decline(township, StatementDeclineReason::Person, None, today).map(|one| one.state),
+                &|state| Proposal { desk: township, ..at(state) }.appeal(today).map(|one| one.state),
+            ],
+        );
+        crate::states::assert_matches_diagram(
+            include_str!("../../../../docs/states/proposal.md"),
+            0,
+            all,
+            &[new.state],
+            steps,
+        );
+    }
+
+    #[test]
     fn a_tenth_of_the_households_backs_a_proposal_for_good() {
         assert_eq!([0, 50, 51, 200, 204].map(count_households_needed), [5, 5, 10, 20, 25]);
         let today = Day::parse("2026-04-12").unwrap();

@@ -428,6 +428,20 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
+    fn invisible_characters_never_spoil_a_number_or_a_code() {
+        use crate::text::{parse_count, parse_phone};
+        for mark in ['\u{202d}', '\u{202c}', '\u{202a}', '\u{200e}', '\u{200b}', '\u{feff}', '\u{2068}', '\u{a0}'] {
+            let marked = |text: &str| format!("{mark} {text}{mark}");
+            assert_eq!(parse_phone(&marked("+86 139\u{a0}0000\u{2011}1234")).as_deref(), Some("13900001234"));
+            assert_eq!(parse_count(&marked("7"), 9), Some(7));
+            assert!(PlaceCode::parse(&marked("429990101201")).is_some());
+            assert!(PlaceAbbreviation::parse(&marked("ZX")).is_some());
+            assert!(crate::time::Day::parse(&marked("2026-04-12")).is_some());
+            assert_eq!(crate::people::account::parse_staff_user_name(&marked("wang")).unwrap(), "wang");
+        }
+    }
+
+    #[test]
     fn a_code_says_how_deep_the_place_lies() {
         for (code, level, parent) in [
             ("421221000000", PlaceLevel::County, None),

@@ -1,5 +1,5 @@
 //! The year's report of a place or an organisation. The office types three texts, and every figure comes from the records.
-//! It has no deadline and compares only with its own past (AF7, AF8). See `docs/states/annual-report.md`.
+//! It has no deadline and compares only with its own past (AF7, AF8). See `docs/reference/annual-report.md`.
 
 use crate::id::{AnnualReportId, MatterId, OrganisationId, PlaceId};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};

@@ -127,7 +127,7 @@ impl Revisable for point::DiscussionPoint {
     fn texts(&mut self) -> Vec<(RevisableField, Option<&mut String>)> {
         vec![
             // The committee answers a panel's advice, and must not reword it.
-(multiline_field("text", point::POINT_TEXT_CHARS_MAX), self.advice.is_none().then_some(&mut self.text)),
+            (multiline_field("text", point::POINT_TEXT_CHARS_MAX), self.advice.is_none().then_some(&mut self.text)),
             (multiline_field("reason", point::POINT_TEXT_CHARS_MAX), self.reason.as_mut()),
         ]
     }

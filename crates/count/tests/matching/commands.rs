@@ -34,7 +34,9 @@ fn run(words: &[&str]) -> Ended {
         "turns.csv" => Ok(TURNS.as_bytes().to_vec()),
         "plain.txt" => Ok(b"2 2 3\n1 1\n1 2\n1 1\n0 0 1 5\n1 0 1 0\n1 1 1 7\n".to_vec()),
         "tied.txt" => Ok(b"2 3 6\n1 1\n1 1 1\n1 1 1\n0 0 1 1\n0 1 1 0\n0 2 1 1\n1 0 1 1\n1 1 1 2\n1 2 1 2\n".to_vec()),
-"scarce.csv" => Ok("kind,name,what,units\noffer,chamber,excavator,4\nneed,road,excavator,6\nneed,pond,excavator,2\n".into()),
+        "scarce.csv" => {
+            Ok("kind,name,what,units\noffer,chamber,excavator,4\nneed,road,excavator,6\nneed,pond,excavator,2\n".into())
+        }
         "wrong.txt" => Ok(b"1 1 1\n1\n1\n1\n0 5 1 1\n".to_vec()),
         "wrong.csv" => Ok("kind,name,what,units\noffer,ann,cook,many\n".into()),
         "wrong.json" => Ok(b"{\"P\": 1,\n \"D\": }".to_vec()),
@@ -135,9 +137,9 @@ fn a_released_result_recounts_although_another_reason_is_equally_good() {
 
 #[test]
 fn no_need_is_its_own_source_and_an_older_result_that_said_so_recounts() {
-let road = &json(&["match", "scarce.csv"])["reasons"][3];
-assert_eq!([&road["need"], &road["from"]], ["road", "pond"]);
-assert_eq!(run(&["recount", include_str!("own-source.json"), "--inputs", "in"]).code, 0);
+    let road = &json(&["match", "scarce.csv"])["reasons"][3];
+    assert_eq!([&road["need"], &road["from"]], ["road", "pond"]);
+    assert_eq!(run(&["recount", include_str!("own-source.json"), "--inputs", "in"]).code, 0);
 }
 
 #[test]

@@ -6,3 +6,4 @@ pub mod final_account;
 pub mod gift_plan;
 pub mod gifts;
 pub mod journal;
+pub mod vouchers;

@@ -98,8 +98,8 @@ pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Resour
 pub fn list_running_projects(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<(ProjectId, String, String)>> {
     tx.fetch_all(
         sql!(
-            "SELECT j.id, j.title, p.name FROM place p JOIN project j ON j.county_id = $1 AND j.place_id = p.id
-             WHERE p.county_id = $1 AND $2 IN (p.id, p.village_id, p.township_id, p.root_id) AND j.state IN ('planned', 'building') ORDER BY j.id DESC LIMIT 20"
+            "SELECT j.id, j.title, p.name FROM place p CROSS JOIN project j WHERE j.county_id = $1 AND j.place_id = p.id
+               AND p.county_id = $1 AND $2 IN (p.id, p.village_id, p.township_id, p.root_id) AND j.state IN ('planned', 'building') ORDER BY j.id DESC LIMIT 20"
         ),
         args![within],
     )

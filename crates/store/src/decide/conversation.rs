@@ -233,12 +233,24 @@ pub fn mark_difference(
     difference: DifferenceId,
     stays_open: Option<&str>,
 ) -> Result<()> {
-    tx.execute_one(sql!("UPDATE statement SET difference_id = $4, stays_open = $5 WHERE county_id = $1 AND conversation_id = $2 AND position = $3"), args![id, position, difference, stays_open])
+    tx.execute_one(
+        sql!(
+            "UPDATE statement SET difference_id = $4, stays_open = $5 WHERE county_id = $1 AND conversation_id = $2
+               AND position = $3"
+        ),
+        args![id, position, difference, stays_open],
+    )
 }
 
 /// Counts how often each statement was answered, among at most 500 people.
 pub fn count_answers_by_position(tx: &mut Tx<'_>, id: ConversationId) -> Result<BTreeMap<i64, usize>> {
-    let rows: Vec<AnswerRow> = tx.fetch_all(sql!("SELECT said FROM conversation_answer WHERE county_id = $1 AND conversation_id = $2 ORDER BY resident_id LIMIT 500"), args![id])?;
+    let rows: Vec<AnswerRow> = tx.fetch_all(
+        sql!(
+            "SELECT said FROM conversation_answer WHERE county_id = $1 AND conversation_id = $2
+               ORDER BY resident_id LIMIT 500"
+        ),
+        args![id],
+    )?;
     let mut counts = BTreeMap::new();
     for (position, _) in rows.into_iter().flat_map(|AnswerRow(said)| said) {
         *counts.entry(position).or_default() += 1;

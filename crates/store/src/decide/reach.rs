@@ -29,7 +29,8 @@ pub fn count_households_by_hamlet(tx: &mut Tx<'_>, about: &Matter, today: Day) -
              SELECT p.id, COUNT(DISTINCT m.household_id),
                COUNT(DISTINCT CASE WHEN m.household_id IN (SELECT id FROM came) OR m.resident_id IN (SELECT id FROM came) THEN m.household_id END)
              FROM place p CROSS JOIN household h CROSS JOIN membership m
-             WHERE p.county_id = $1 AND (p.id = $3 OR p.parent_id = $3) AND p.id <> p.village_id AND h.county_id = $1 AND h.place_id = p.id
+             WHERE p.county_id = $1 AND p.village_id = (SELECT village_id FROM place WHERE county_id = $1 AND id = $3)
+               AND $3 IN (p.id, p.parent_id) AND p.id <> p.village_id AND h.county_id = $1 AND h.place_id = p.id
                AND m.county_id = $1 AND m.household_id = h.id AND m.from_day <= $4 AND (m.until_day IS NULL OR m.until_day >= $4)
              GROUP BY p.id, p.code ORDER BY p.code LIMIT 500"
         ),
@@ -38,7 +39,14 @@ pub fn count_households_by_hamlet(tx: &mut Tx<'_>, about: &Matter, today: Day) -
 }
 
 pub fn insert_mark(tx: &mut Tx<'_>, matter: MatterId, place: PlaceId, today: Day) -> Result<()> {
-    tx.execute(sql!("INSERT INTO matter_reach (county_id, matter_id, place_id, since) VALUES ($1, $2, $3, $4) ON CONFLICT (county_id, matter_id, place_id) DO NOTHING"), args![matter, place, today]).map(drop)
+    tx.execute(
+        sql!(
+            "INSERT INTO matter_reach (county_id, matter_id, place_id, since) VALUES ($1, $2, $3, $4)
+               ON CONFLICT (county_id, matter_id, place_id) DO NOTHING"
+        ),
+        args![matter, place, today],
+    )
+    .map(drop)
 }
 
 /// Lists the places that were marked by `day`.

@@ -82,7 +82,8 @@ pub fn list_shown(tx: &mut Tx<'_>, place: PlaceId, before: Option<IdeaId>, rows_
 pub fn count_unshown(tx: &mut Tx<'_>, place: PlaceId, today: Day) -> Result<(i64, i64)> {
     tx.fetch_one(
         sql!(
-            "SELECT COUNT(CASE WHEN i.state = 'waiting' AND (i.since < $3 OR i.desk <> 'village') THEN 1 END), COUNT(CASE WHEN i.state = 'declined' THEN i.fault END)
+            "SELECT COUNT(CASE WHEN i.state = 'waiting' AND (i.since < $3 OR i.desk <> 'village') THEN 1 END),
+               COUNT(CASE WHEN i.state = 'declined' THEN i.fault END)
              FROM place p JOIN idea i ON i.county_id = $1 AND i.place_id = p.id WHERE p.county_id = $1 AND $2 IN (p.id, p.village_id, p.township_id, p.root_id)"
         ),
         args![place, today],
@@ -103,7 +104,15 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<ProposalRows>
 }
 
 pub fn list_variants(tx: &mut Tx<'_>, place: PlaceId, of: IdeaId) -> Result<ProposalRows> {
-    tx.fetch_all(sql!(IdeaLinks, "SELECT {} FROM idea WHERE county_id = $1 AND place_id = $2 AND varies_id = $3 AND state = 'shown' ORDER BY since, id LIMIT 50"), args![place, of]).map(pair_with_proposals)
+    tx.fetch_all(
+        sql!(
+            IdeaLinks,
+            "SELECT {} FROM idea WHERE county_id = $1 AND place_id = $2 AND varies_id = $3 AND state = 'shown'
+               ORDER BY since, id LIMIT 50"
+        ),
+        args![place, of],
+    )
+    .map(pair_with_proposals)
 }
 
 /// Lists the backed proposals of a hamlet, or of a village with its hamlets.
@@ -168,7 +177,13 @@ pub fn delete_all_support(tx: &mut Tx<'_>, idea: IdeaId) -> Result<()> {
 
 /// Counts the households and the persons that gave their support before `day`.
 pub fn count_support(tx: &mut Tx<'_>, idea: IdeaId, day: Day) -> Result<(i64, i64)> {
-    tx.fetch_one(sql!("SELECT COUNT(DISTINCT household_id), COUNT(*) FROM idea_support WHERE county_id = $1 AND idea_id = $2 AND said_on < $3"), args![idea, day])
+    tx.fetch_one(
+        sql!(
+            "SELECT COUNT(DISTINCT household_id), COUNT(*) FROM idea_support WHERE county_id = $1 AND idea_id = $2
+               AND said_on < $3"
+        ),
+        args![idea, day],
+    )
 }
 
 /// Lists who signed a petition, with name and household. It gives nothing for other proposals, whose support nobody may list.

@@ -129,7 +129,14 @@ fn list_data_kind_rows(
             ),
             own,
         ),
-PersonalDataKind::Offer => query_summaries_with_state::<Trade>(tx, sql!("SELECT id, posted_on, CAST(NULL AS TEXT), trade FROM resource WHERE county_id = $1 AND resident_id = $2 ORDER BY 2 DESC, 1 LIMIT $3"), own),
+        PersonalDataKind::Offer => query_summaries_with_state::<Trade>(
+            tx,
+            sql!(
+                "SELECT id, posted_on, CAST(NULL AS TEXT), CAST(NULL AS TEXT), trade FROM resource
+                 WHERE county_id = $1 AND resident_id = $2 ORDER BY 2 DESC, 1 LIMIT $3"
+            ),
+            own,
+        ),
         PersonalDataKind::WeToo => tx.fetch_all(
             sql!(
                 "SELECT w.id, w.said_on, t.title, CAST(NULL AS TEXT) FROM we_too w JOIN matter t ON t.county_id = $1 AND t.id = w.matter_id

@@ -8,6 +8,6 @@ pub mod involvement;
 #[expect(clippy::module_inception, reason = "a noun has one name in every room, and its stage is called like it")]
 pub mod programme;
 pub mod question;
-mod report_figures;
+pub mod report_figures;
 pub mod stage_households;
 pub mod work_plan;

@@ -3,6 +3,7 @@
 //! `r` is the record and `p` its place. `$2` is the place or organisation, and `$3` to `$4` the period.
 
 use civic::programme::annual_report::ReportFigure;
+use civic::token::StrEnum;
 
 pub(super) struct FigureStatements {
     pub count: &'static str,
@@ -63,7 +64,8 @@ macro_rules! figure {
             ),
             list: concat!(
                 "SELECT r.id, ", $shows, ", p.name, COALESCE(", $condition, ", FALSE)", $from, " WHERE r.county_id = $1 AND r.id IN (SELECT record_id
-                 FROM annual_report_row WHERE county_id = $1 AND report_id = $5 AND figure = $6 AND record_id > $7 ORDER BY record_id LIMIT $8) ORDER BY r.id LIMIT $8"
+                 FROM annual_report_row WHERE county_id = $1 AND report_id = $5 AND figure = $6 AND record_id > $7
+               ORDER BY record_id LIMIT $8) ORDER BY r.id LIMIT $8"
             ),
         }
     };
@@ -91,14 +93,17 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
             shows "r.created_on, r.title, r.id" number "r.number", if "r.number IS NOT NULL AND r.merged_into IS NULL AND r.created_on BETWEEN $3 AND $4",
             own in_matter!("r.id")),
         F::Talks => figure!(from "meeting r", at "r.place_id",
-            shows "r.held_on, COALESCE(r.title, r.form_name, r.venue), r.id", if "r.form IS NOT NULL AND r.state = 'closed' AND r.held_on BETWEEN $3 AND $4",
+            shows "r.held_on, COALESCE(r.title, (SELECT MIN(m.title) FROM meeting_matter l JOIN matter m ON m.county_id = $1 AND m.id = l.matter_id
+               WHERE l.county_id = $1 AND l.meeting_id = r.id), r.form_name, r.venue), r.id",
+            if "r.form IS NOT NULL AND r.state = 'closed' AND r.held_on BETWEEN $3 AND $4",
             own own!("r.organisation_id")),
         F::Proposals => figure!(from "idea r", at "r.place_id",
             shows "r.since, r.title, r.id", if "r.state = 'shown' AND r.since BETWEEN $3 AND $4",
             own in_matter!("r.matter_id")),
         F::AdvisedOptions => {
             figure!(from "topic_option r JOIN matter m ON m.county_id = $1 AND m.id = r.matter_id", at "m.place_id",
-            shows "r.created_on, r.title, r.id" number "m.number", if "r.id IN (SELECT option_id FROM option_note WHERE county_id = $1 AND written_on BETWEEN $3 AND $4)",
+            shows "r.created_on, r.title, r.id" number "m.number",
+            if "r.id IN (SELECT option_id FROM option_note WHERE county_id = $1 AND written_on BETWEEN $3 AND $4)",
             own in_matter!("m.id"))
         }
         F::PanelAdvice => {
@@ -154,7 +159,8 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
             own in_task!())
         }
         F::SplitConversations => figure!(from "conversation r", at "r.place_id",
-            shows "r.closed_on, r.title, r.id", if "r.closed_on BETWEEN $3 AND $4 AND EXISTS (SELECT 1 FROM statement s WHERE s.county_id = $1 AND s.conversation_id = r.id
+            shows "r.closed_on, r.title, r.id", if "r.closed_on BETWEEN $3 AND $4 AND EXISTS (SELECT 1 FROM statement s WHERE s.county_id = $1
+               AND s.conversation_id = r.id
                AND (s.difference_id IS NOT NULL OR (s.agree + s.disagree >= 10 AND 3 * s.agree >= s.disagree AND 3 * s.disagree >= s.agree)))",
             own in_matter!("r.matter_id")),
         F::PanelDifferences => {
@@ -177,4 +183,9 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
             return None;
         }
     })
+}
+
+/// For the tests that check every statement.
+pub fn list_figure_statements() -> Vec<[&'static str; 3]> {
+    ReportFigure::ALL.iter().copied().filter_map(find_statements).map(|one| [one.count, one.freeze, one.list]).collect()
 }

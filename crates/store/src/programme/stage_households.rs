@@ -25,10 +25,12 @@ pub fn count_village(tx: &mut Tx<'_>, village: PlaceId, today: Day, period: (Tim
     let counts: Vec<(String, i64)> = tx.fetch_all(
         sql!(
             "WITH people AS (SELECT DISTINCT m.household_id AS home, m.resident_id AS who FROM household h CROSS JOIN membership m
-                 WHERE h.county_id = $1 AND h.village_id = $2 AND m.county_id = $1 AND m.household_id = h.id AND m.from_day <= $4 AND COALESCE(m.until_day, '9999') >= $4),
+                 WHERE h.county_id = $1 AND h.village_id = $2 AND m.county_id = $1 AND m.household_id = h.id AND m.from_day <= $4
+               AND COALESCE(m.until_day, '9999') >= $4),
                came AS (SELECT a.unit_id AS id FROM meeting g CROSS JOIN attendance a WHERE g.county_id = $1 AND g.village_id = $2
                  AND g.held_on BETWEEN $3 AND $4 AND a.county_id = $1 AND a.meeting_id = g.id AND a.state <> 'mistaken' AND a.unit_id IS NOT NULL),
-               gave AS (SELECT COALESCE(c.household_id, c.resident_id, c.id) AS id FROM matter t CROSS JOIN contribution c WHERE t.county_id = $1 AND t.village_id = $2
+               gave AS (SELECT COALESCE(c.household_id, c.resident_id, c.id) AS id FROM matter t CROSS JOIN contribution c WHERE t.county_id = $1
+               AND t.village_id = $2 AND t.number IS NOT NULL
                  AND c.county_id = $1 AND c.matter_id = t.id AND c.state = 'confirmed' AND c.given_on BETWEEN $3 AND $4),
                turns AS (SELECT p.home, r.project_id FROM people p CROSS JOIN sign_up u CROSS JOIN roster_slot s CROSS JOIN roster r
                  WHERE u.county_id = $1 AND u.resident_id = p.who AND s.county_id = $1 AND s.id = u.slot_id AND s.from_on BETWEEN $3 AND $4
@@ -41,7 +43,8 @@ pub fn count_village(tx: &mut Tx<'_>, village: PlaceId, today: Day, period: (Tim
                OR EXISTS (SELECT 1 FROM booking b WHERE b.county_id = $1 AND b.resident_id = p.who AND b.from_at >= $5 AND b.from_at < $6)
              UNION ALL SELECT 'evaluate_households', COALESCE(MAX(v.answered), 0) FROM survey v WHERE v.county_id = $1 AND v.frame = 'household'
                AND v.closed_on BETWEEN $3 AND $4 AND v.place_id IN (SELECT id FROM place WHERE county_id = $1 AND village_id = $2)
-             UNION ALL SELECT 'share_households', COALESCE(MAX(b.households), 0) FROM matter t CROSS JOIN benefit b WHERE t.county_id = $1 AND t.village_id = $2
+             UNION ALL SELECT 'share_households', COALESCE(MAX(b.households), 0) FROM matter t CROSS JOIN benefit b WHERE t.county_id = $1
+               AND t.village_id = $2 AND t.number IS NOT NULL
                AND b.county_id = $1 AND b.matter_id = t.id AND b.published_on BETWEEN $3 AND $4
                AND NOT EXISTS (SELECT 1 FROM benefit n WHERE n.county_id = $1 AND n.matter_id = t.id AND n.edition > b.edition)
              LIMIT 5"

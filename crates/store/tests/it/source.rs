@@ -168,8 +168,8 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let checked = literal.file == "entity/text.rs";
         // The list of public columns does the same, with `store::moderation::statements`.
         let checked = checked || literal.file == "moderation/tables.rs";
-        // So do the lists of waits, with `store::wait::statements`.
-        let checked = checked || literal.file == "wait/text.rs";
+        // So do the lists of waits and the figures of the year's report.
+        let checked = checked || literal.file == "wait/text.rs" || literal.file == "programme/report_figures.rs";
         // The driver asks its own server what it is and in which line it stands, outside of any unit of work.
         let driver = literal.file == "db/postgres.rs"
             && [".query_one(", "client.execute(", "client.prepare("].iter().any(|call| literal.before.ends_with(call));

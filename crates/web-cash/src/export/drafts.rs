@@ -5,14 +5,14 @@ use app::export::IntoCell;
 use app::{OrRefuse, Result, cells};
 use civic::cash::Month;
 use civic::cash::day_price::WorkdayPrice;
-use civic::cash::drafts::{
-    BalanceBroughtForward, DraftVoucherLine, DraftVouchers, DraftVouchersBuilder, LedgerAccount, ProjectAccountingData,
-    SubAccount, VoucherOrigin,
-};
 use civic::cash::levy::Levy;
 use civic::cash::period::Period;
 use civic::id::ProjectId;
 use civic::money::Fen;
+use importers::ledger::vouchers::{
+    BalanceBroughtForward, DraftVoucherLine, DraftVouchers, DraftVouchersBuilder, LedgerAccount, ProjectAccountingData,
+    SubAccount, VoucherOrigin,
+};
 use paper::sheet::{CellContent, SheetCell, SheetGrid, SumFormula};
 use std::collections::BTreeMap;
 use store::Tx;

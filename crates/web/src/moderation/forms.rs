@@ -234,7 +234,11 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec { routes: "/m/{number}/poll", pages: "decide/poll/new", public: "title options decided_by", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec { routes: "/m/{number}/panel", pages: "decide/panel/new", public: "title task draw_by", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec { routes: "/m/{number}/conversation", pages: "decide/conversation/new", public: "title statements", ..EMPTY_MODERATION_SPEC },
-    FormModerationSpec { routes: "/conversations/{id}/look /conversations/{id}/refusals", stored: ExtraModeratedTextSource::Statement, ..EMPTY_MODERATION_SPEC },
+    FormModerationSpec {
+        routes: "/conversations/{id}/look /conversations/{id}/refusals",
+        stored: ExtraModeratedTextSource::Statement,
+        ..EMPTY_MODERATION_SPEC
+    },
     FormModerationSpec { routes: "/m/{number}/stages/{stage}/waive", pages: "stage/gate", public: "reason", signed: "name", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec {
         routes: "/m/{number}/project /projects/{id}/edit /projects/{id}/change /projects/{id}/stop",

@@ -4,14 +4,12 @@ use super::dossier::{ZipReader, list_part_names, read_zip_entry_text_truncated, 
 use super::{AuditLogExportReport, PROBLEMS_SHOWN_MAX, verify_export_and_visit_entries};
 use anyhow::{Context, Result, bail};
 use app::Locale;
-use civic::cash::audit_bundle::{
-    AuditBundleListKind, BUNDLE_FORMAT, BUNDLE_FORMAT_PREFIX, BundleDiscrepancy, BundleSeal, check_bundle_seal,
-    check_rows_against_proofs,
-};
+use civic::cash::audit_bundle::{AuditBundleListKind, BUNDLE_FORMAT, BUNDLE_FORMAT_PREFIX};
 use civic::cash::sample::RandomSampleSpec;
 use civic::record::dossier::{ABOUT_FILE, CHECKSUMS_FILE, SEAL_FILE};
 use civic::record::{EntityKind, SealHash};
 use civic::token::StrEnum;
+use importers::audit_bundle::{BundleDiscrepancy, BundleSeal, check_bundle_seal, check_rows_against_proofs};
 use importers::dossier::DossierProblem as PartFault;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};

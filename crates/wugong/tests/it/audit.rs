@@ -5,9 +5,10 @@ use crate::dossier::{packed, parts};
 use crate::page::Visitor;
 use crate::program::Place;
 use crate::town::{Town, on_both};
-use civic::cash::audit_bundle::{AuditBundleListKind, BundleDiscrepancy};
+use civic::cash::audit_bundle::AuditBundleListKind;
 use civic::cash::purse::FundPurpose;
 use civic::people::standing::StaffRole;
+use importers::audit_bundle::BundleDiscrepancy;
 use std::path::{Path, PathBuf};
 use wugong::verify::audit_bundle::{self, BundleReport};
 

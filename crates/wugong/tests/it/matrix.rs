@@ -2172,7 +2172,7 @@ fn lists_of_routes_name_only_routes_that_exist() {
 
 fn make_county_half(town: &Town, number: &str, organisation: &str, county: &Visitor) -> Vec<(&'static str, String)> {
     let staff = town.staff(StaffRole::Committee, town.village);
-    let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "塘边1号"), "闵秋生"));
+    let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "桥头41号"), "闵秋生"));
     let (slip, proposal) = crate::proposal::shown(town, &crate::proposal::proposal_form(&author, "", "公开水塘承包款"));
     let form = staff
         .get(&format!("{organisation}/activity"))

@@ -183,6 +183,19 @@ const ALONE: &[(&str, &[&str])] = &[
             "/open311/v2/tokens/{file}",
         ],
     ),
+    (
+        "puts side by side what a matter's record holds",
+        &["/m/{number}/findings", "/m/{number}/options", "/m/{number}/reach", "/ideas/{id}"],
+    ),
+    (
+        "a document, which downloads as a file and links its records",
+        &["/annual-reports", "/annual-reports/{id}", "/annual-reports/{id}/{figure}"],
+    ),
+    ("a board for neighbours; what is delivered stands in the project's ledger", &["/offers", "/offers/{id}"]),
+    (
+        "a part of an organisation or a programme, which has its answer",
+        &["/activities/{id}/details", "/programmes/{id}/matters"],
+    ),
     ("links to other pages", &["/p/{code}/public", "/surveys", "/levies"]),
     ("the manual", &["/help", "/help/{task}", "/help/pictures/{name}", "/p/{code}/leaflet"]),
     ("says how programs read", &["/open"]),

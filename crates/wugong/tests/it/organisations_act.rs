@@ -105,7 +105,7 @@ fn an_associations_talk_promises_only_for_itself_and_a_given_promise_can_be_hand
             .follow()
             .says("官桥镇商会约的")
             .says("井台会")
-            .hides(crate::office::CLERK);
+            .says("官桥镇商会记");
         let own = chamber.get("/work/organisation").ok().click("借一台抽水机").ok().hides("退回");
         staff.get(&own.path).is(403);
         town.visitor().get(&format!("/organisations/{id}")).ok().says("井台会").says("借一台抽水机");
@@ -169,7 +169,7 @@ fn a_lead_prepares_the_matter_until_its_line_ends_and_an_adviser_writes_one_note
         second.set("option", &option).send().is(422).says("只写一次");
         for (day, status) in [("2026-06-30 23:00", 200), ("2026-07-01 0:10", 403)] {
             town.at(day);
-            lead.get(&format!("{page}/prepare")).is(status);
+            town.signed_in(town.term_account(lead_id)).get(&format!("{page}/prepare")).is(status);
         }
         assert_eq!(town.verify().problems, []);
     });

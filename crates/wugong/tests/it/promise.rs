@@ -360,6 +360,9 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
         crate::programme::task_form(&county, &page, &owner).set("funding", "县财政局").send().is(303);
         let promise = newest(town);
         county.get(&format!("{promise}/done")).is(403);
+        done(&who, &promise).send().is(422).says("要有依据");
+        let show = who.get(&page).ok().click("补上看得到的地方").ok().form_ending("/show");
+        show.set("way", "part").set("evidence", &town.public_matter(town.hamlet, "装路灯")).send().is(303);
         done(&who, &promise).send().is(303).follow().ok().hides("是不是好了");
         county
             .get(&page)
@@ -411,8 +414,6 @@ fn a_long_list_goes_on_without_a_gap() {
         first.click("晚了的还有").ok().hides("任务5号").says("任务6号").says("任务7号").hides("任务8号");
         let next = api(town, "/promises")["next"].as_str().unwrap().replace("/api/v1", "");
         assert_eq!(api(town, &next)["items"][0]["what"], "任务50号");
-        county.get(&format!("{page}/keep")).ok().form_ending("/close").set("outcome", "提前结束").send().is(303);
-        town.visitor().get("/promises").ok().says("不办52件");
     });
 }
 

@@ -1,6 +1,6 @@
 //! Residents' proposals and petitions, which a village cannot bury.
 
-use crate::page::{Form, Page, Visitor};
+use crate::page::{Form, Visitor};
 use crate::resolution::committee;
 use crate::survey::{households, ids, settle};
 use crate::town::{Town, on_both};
@@ -88,7 +88,8 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
         anybody.get(&slip).ok().says("照原话公开");
         let (_, variant) =
             shown(town, &proposal_form(&people[1], &page.replace("/ideas/", "?varies="), "每季度公开一次"));
-        anybody.get(&variant).says("还不到5户").click("公开水塘承包款").says("每季度公开一次");
+        anybody.get(&variant).says("还不到5户").says("公开水塘承包款");
+        anybody.get(&page).says("每季度公开一次");
         town.at("2026-10-09 9:00");
         pass_night(town);
         assert!(ids(town, "SELECT id FROM idea_support WHERE county_id = $1").is_empty());
@@ -155,7 +156,14 @@ fn a_checked_petition_obliges_the_committee_which_sees_only_the_number() {
             .send()
             .is(303)
             .follow();
-        let form = crate::meeting::call_form(&staff, call.path.rsplit('=').next().unwrap(), "2026-04-14", "2026-04-28");
+        let form = call
+            .form("/meetings/new")
+            .set("mode", "villagers_assembly.person")
+            .set("convener", "villagers_committee")
+            .set("notice_on", "2026-04-14")
+            .set("held_on", "2026-04-28")
+            .set("minute", "19:30")
+            .set("venue", "村部");
         assert_eq!(form.value("petition_asked"), Some("2"));
         form.send().is(303);
         town.visitor().get(&page).says("村民会议已经召集").hides("应在");

@@ -67,7 +67,7 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         introduce(&staff, &want(&staff, "matter", "excavator", "1"), "1").is(303);
         answer(&chamber, "yes").is(303);
         answer(&chamber, "yes").says("剩下的不够了");
-        staff.get(&format!("{project}/book")).says("挖掘机");
+        staff.get(&format!("{project}/book")).click("记账和核对").says("挖掘机");
         town.staff(StaffRole::Committee, town.village_2).get(&road).says("已说定4天").hides("从清单上撤下");
         assert_eq!(town.verify().problems, []);
     });

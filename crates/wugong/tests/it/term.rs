@@ -69,7 +69,7 @@ fn a_term_is_prolonged_reminded_of_and_closed_with_its_sessions() {
         let term = given(&staff, &station, "2026-05-01");
         let (clerk, list) = opened(town, &term);
         list.says("账号快到期");
-        staff.get(work).ok().click(REMINDER).ok().says("开一个账号");
+        staff.get(work).ok().click(REMINDER).ok().says("用到哪天");
         clerk.post("/mine/erase", &[("csrf", &clerk.csrf())]).is(409);
 
         let longer = given(&staff, &station, "2026-09-01");
@@ -155,7 +155,9 @@ fn an_organisation_keeps_its_contact_activities_and_tasks_in_its_own_name() {
 
         let (county, programme) = crate::programme::programme(town);
         crate::programme::task_form(&county, &programme, &page).send().is(303);
-        clerk.get("/work").follow().ok().click("每个乡镇办出一个样子").ok().form_ending("/show");
+        let show = clerk.get("/work").follow().ok().click("每个乡镇办出一个样子").ok().form_ending("/show");
+        let activity = town.visitor().get(&page).links("帮着量水沟").remove(0);
+        show.set("way", "part").set("evidence", &activity).send().is(303);
         let promise = crate::promise::newest(town);
         town.office("供电所", town.township).1.get(&format!("{promise}/done")).is(403);
         crate::promise::done(&clerk, &promise).set("note", "三个村都办了").send().is(303);
@@ -164,7 +166,7 @@ fn an_organisation_keeps_its_contact_activities_and_tasks_in_its_own_name() {
 
         let sql = "SELECT noun, facts FROM entry WHERE county_id = $1 AND post = 'organisation'";
         let entries = town.read(move |tx| tx.fetch_all::<(String, String)>(sql, &[]));
-        assert_eq!(entries.len(), 4, "contact, activity, promise and task: {entries:?}");
+        assert_eq!(entries.len(), 5, "contact, activity, evidence, promise and task: {entries:?}");
         assert!(entries.iter().all(|(_, facts)| facts.contains(&format!("\"in_name_of\":\"{id}\""))));
     });
 }

@@ -44,8 +44,14 @@ const ALLOWED: &[(&str, &str, &str)] = &[
 
 const LAYERS: &[Layer] = &[
     Layer {
+        name: "primitives",
+        below: &["table"],
+        crates: Some(&["jiff", "serde", "sha2", "unicode-normalization", "uuid"]),
+        never: &[("f64", "money is whole fen"), ("f32", "money is whole fen")],
+    },
+    Layer {
         name: "civic",
-        below: &["count", "table"],
+        below: &["count", "primitives", "table"],
         crates: Some(&[
             "hmac",
             "jiff",
@@ -66,7 +72,7 @@ const LAYERS: &[Layer] = &[
     Layer {
         name: "importers",
         below: &["civic", "table"],
-        crates: Some(&["regex", "serde_json", "sha2", "uuid"]),
+        crates: Some(&["regex", "serde", "serde_json", "sha2", "toml", "uuid"]),
         never: &[("f64", "money is whole fen"), ("f32", "money is whole fen")],
     },
     Layer {

@@ -21,6 +21,7 @@ const COMPUTED: &[(&str, &str, &str)] = &[
     ("decide/kit/join", "one.field.as_str()", "said-1"),
     ("decide/resolution/batch", "one.who_field.as_str()", "who_acts1"),
     ("intake/need/batch", "row.title_field.as_str()", "title-1"),
+    ("decide/panel/advice", "text.as_str()", "point_0"),
     ("decide/talk/new", "row[0].as_str()", "point_0"),
     ("decide/talk/new", "row[1].as_str()", "taken_by_0"),
 ];
@@ -86,6 +87,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
     ("the program writes it: a token, a day, a code, a list of ids",
      "*on *day *until *from *since *state *kind *rule *post *code *digest *ids *mode *channel *channels *number *cover *frame
       *stage *pack activity.open_to acceptance.level acceptance.verdict attendance claim.scheme claim.there settlement.scheme settlement.there contribution.sort
+      option_note.verdict idea.desk idea.fault point.advice resource.side resource.trade resource.introductions annual_report.figures *figure
       contribution.tenure convocation.convener convocation.petition_by entry entry_salt attic_entry file honour.consent inspection.finding
       matter.categories matter.plan matter.build matter.manage matter.evaluate matter.share matter_count meeting.body meeting.form
       motion.item motion.outcome motion_count.base_of motion_count.measure motion_count.outcome need.via need.who need.affected

@@ -7,13 +7,13 @@ use crate::{App, Error, Locale, Result};
 use askama::Template;
 use civic::cash::audit_bundle::{
     AuditBundle, AuditBundleListKind, AuditBundleRefusal, BALANCES_FILE, BUNDLE_FORMAT, SCANNED_DOCUMENTS_FOLDER,
-    format_row_proof,
 };
 use civic::cash::period::Period;
 use civic::hex::encode_hex;
 use civic::id::{AuditBundleId, PlaceId};
 use civic::people::standing::StaffRole;
 use civic::record::dossier::{ABOUT_FILE, CHECKSUMS_FILE, INDEX_FILE, SEAL_FILE};
+use importers::audit_bundle::format_row_proof;
 use paper::archive::StreamingZipArchive;
 use paper::sheet::SheetCell;
 use serde_json::json;

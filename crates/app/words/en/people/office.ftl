@@ -68,6 +68,7 @@ matrix-history = Earlier roles
 matrix-saved = The roles are saved.
 matrix-add = Add a role
 matrix-effect-matter = A leading organisation can report on this matter's promises with its own account.
+matrix-effect-programme = The lead sets tasks and drafts the year's report with its own account. Those that do are its member offices.
 matrix-effect-project = Organisations that lead, do or check can write in the works diary. Acceptance stays with the staff.
 matrix-effect-facility = A reported fault goes to the body that does the upkeep. Without one, it goes to the leading organisation.
 matrix-role = Role

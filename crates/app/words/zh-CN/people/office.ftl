@@ -68,6 +68,7 @@ matrix-history = 以前的分工
 matrix-saved = 分工改好了。
 matrix-add = 加一项分工
 matrix-effect-matter = 牵头的单位可以用自己的账号，报告这件事的承诺办得怎么样。
+matrix-effect-programme = 牵头的单位可以用自己的账号定任务、起草年度总结。承办的是成员单位。
 matrix-effect-project = 牵头、承办、检查的单位可以用自己的账号写施工日志。验收还是照原来的办法。
 matrix-effect-facility = 有人报修，直接交给承办的单位；没有承办的，交给牵头的单位。
 matrix-role = 分工

@@ -2,12 +2,6 @@
 //! archive. Creating one writes an audit log entry with the digest of the archive's file list.
 //! `docs/formats/audit-bundle.md` specifies the archive.
 
-mod check;
-
-pub use check::{
-    BundleDiscrepancy, BundleSeal, PartFileCheckResult, check_bundle_seal, check_rows_against_proofs, format_row_proof,
-};
-
 use crate::id::{AuditBundleId, MatterId, PlaceId};
 use crate::people::standing::StaffRole;
 use crate::record::{AuditFieldWriter, Auditable, EntityKind, SealHash};

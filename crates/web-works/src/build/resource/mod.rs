@@ -1,4 +1,4 @@
-//! Offers and wants (牵线搭桥, `docs/states/resource.md`).
+//! Offers and wants (牵线搭桥, `docs/reference/offers.md`).
 
 mod board;
 mod introduce;

@@ -1,4 +1,4 @@
-//! The year's report as page, PDF and Word file (`docs/states/annual-report.md`).
+//! The year's report as page, PDF and Word file (`docs/reference/annual-report.md`).
 
 mod document;
 mod forms;

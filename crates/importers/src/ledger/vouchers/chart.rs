@@ -1,11 +1,11 @@
-//! The editions of the official chart of accounts, from `rules/chart.toml`. An account code is always looked up in a
+//! The editions of the official chart of accounts, from `chart.toml`. An account code is always looked up in a
 //! specific edition.
 
-use super::movement::CashCategory;
-use super::purse::FundKind;
-use super::till::CashOrBankKind;
-use crate::str_enum;
-use crate::token::StrEnum;
+use civic::cash::movement::CashCategory;
+use civic::cash::purse::FundKind;
+use civic::cash::till::CashOrBankKind;
+use civic::str_enum;
+use civic::token::StrEnum;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -75,7 +75,7 @@ struct ChartOfAccounts {
 }
 
 static CHART_OF_ACCOUNTS: LazyLock<ChartOfAccounts> =
-    LazyLock::new(|| toml::from_str(include_str!("../../rules/chart.toml")).unwrap_or_default());
+    LazyLock::new(|| toml::from_str(include_str!("chart.toml")).unwrap_or_default());
 
 impl ChartOfAccountsEdition {
     /// The edition in force in a year; `None` before the first.

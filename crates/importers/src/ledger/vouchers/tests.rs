@@ -1,10 +1,10 @@
 use super::*;
-use crate::cash::Month;
-use crate::cash::balance::Balances;
-use crate::cash::movement::MovementCause;
-use crate::id::Id;
-use crate::time::Timestamp;
-use crate::token::StrEnum;
+use civic::cash::Month;
+use civic::cash::balance::Balances;
+use civic::cash::movement::MovementCause;
+use civic::id::Id;
+use civic::time::Timestamp;
+use civic::token::StrEnum;
 use proptest::prelude::*;
 use uuid::Uuid;
 

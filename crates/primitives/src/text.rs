@@ -66,7 +66,7 @@ fn is_harmless_bidi_mark(c: char) -> bool {
 }
 
 /// Whether a character is invisible on its own: whitespace, joiners, fillers, variation selectors.
-pub(crate) fn is_invisible(c: char) -> bool {
+pub fn is_invisible(c: char) -> bool {
     c.is_whitespace()
         || is_harmless_bidi_mark(c)
         || matches!(
@@ -222,20 +222,6 @@ mod tests {
         assert_eq!(parse_count("-1", 100), None);
         assert_eq!(parse_phone("１３９ 0000-1234"), Some("13900001234".to_owned()));
         assert_eq!(parse_phone("12345"), None);
-    }
-
-    #[test]
-    fn invisible_characters_never_spoil_a_number_or_a_code() {
-        use crate::people::place::{PlaceAbbreviation, PlaceCode};
-        for mark in ['\u{202d}', '\u{202c}', '\u{202a}', '\u{200e}', '\u{200b}', '\u{feff}', '\u{2068}', '\u{a0}'] {
-            let marked = |text: &str| format!("{mark} {text}{mark}");
-            assert_eq!(parse_phone(&marked("+86 139\u{a0}0000\u{2011}1234")).as_deref(), Some("13900001234"));
-            assert_eq!(parse_count(&marked("7"), 9), Some(7));
-            assert!(PlaceCode::parse(&marked("429990101201")).is_some());
-            assert!(PlaceAbbreviation::parse(&marked("ZX")).is_some());
-            assert!(crate::time::Day::parse(&marked("2026-04-12")).is_some());
-            assert_eq!(crate::people::account::parse_staff_user_name(&marked("wang")).unwrap(), "wang");
-        }
     }
 
     #[test]

@@ -1,17 +1,21 @@
 //! Draft accounting vouchers for the township's agency, derived from the movements and the official chart of accounts.
 //! They are never stored, and the agency's accountant decides on each one.
 
-use super::chart::{AccountingEvent, BANK_OR_CASH_CODE_PLACEHOLDER, ChartOfAccountsEdition};
-use super::day_price::WorkdayPrice;
-use super::movement::{AccountFundPair, CashCategory, CategoryGroup, Movement, MovementCauseKind, MovementDirection};
-use super::period::Period;
-use super::purse::{FundKind, FundPurpose};
-use super::till::CashOrBankKind;
-use crate::build::workday::Workdays;
-use crate::id::{ProjectId, PurseId, TillId};
-use crate::money::Fen;
-use crate::refusals;
-use crate::time::Day;
+pub mod chart;
+
+use chart::{AccountingEvent, BANK_OR_CASH_CODE_PLACEHOLDER, ChartOfAccountsEdition};
+use civic::build::workday::Workdays;
+use civic::cash::day_price::WorkdayPrice;
+use civic::cash::movement::{
+    AccountFundPair, CashCategory, CategoryGroup, Movement, MovementCauseKind, MovementDirection,
+};
+use civic::cash::period::Period;
+use civic::cash::purse::{FundKind, FundPurpose};
+use civic::cash::till::CashOrBankKind;
+use civic::id::{ProjectId, PurseId, TillId};
+use civic::money::Fen;
+use civic::refusals;
+use civic::time::Day;
 use std::collections::BTreeMap;
 
 /// The maximum number of voucher lines in one export.

@@ -1,9 +1,9 @@
 //! Verifies the files of an audit bundle, one part at a time.
 
-use super::{AuditBundleListKind, BUNDLE_FORMAT};
-use crate::hex::encode_hex;
-use crate::record::{EntityKind, ExportedEntry, SealHash};
-use crate::token::StrEnum;
+use civic::cash::audit_bundle::{AuditBundleListKind, BUNDLE_FORMAT};
+use civic::hex::encode_hex;
+use civic::record::{EntityKind, ExportedEntry, SealHash};
+use civic::token::StrEnum;
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
@@ -183,7 +183,7 @@ fn list_differing_fields(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::record::{SealScheme, compute_seal};
+    use civic::record::{SealScheme, compute_seal};
 
     fn row(n: u32, yuan: u32) -> String {
         format!("{n},id-{n},2026-04-12,{yuan},\"沙,石\"")

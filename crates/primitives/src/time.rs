@@ -45,7 +45,7 @@ impl Timestamp {
         self.floor_to_multiple(DAY_MS)
     }
     /// Days since 1970-01-01 in China.
-    pub(crate) const fn days_since_epoch_in_china(self) -> i64 {
+    pub const fn days_since_epoch_in_china(self) -> i64 {
         self.0.saturating_add(CHINA_OFFSET_MS).div_euclid(DAY_MS)
     }
     pub const fn plus_seconds(self, seconds: i64) -> Self {
