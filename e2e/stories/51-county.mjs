@@ -94,7 +94,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await committee.goto(`${matter}/panel`);
     await fill(committee, { title: "说事小组", task: "看看哪个方案合适", seats: "3", until: await day(1), draw_on: await day(3), draw_by: "在村部当众摇号" });
     await committee.locator("main summary").click();
-    await pick(committee.locator("main details"), "青渡县党外知识分子联谊会");
+    await pick(committee.locator("main details"), "青渡县知联会");
     await button(committee, "panel-make-go").click();
     panel = path(committee);
     await resident.goto(panel);

@@ -21,7 +21,7 @@ fn list_values_after<'h>(html: &'h str, name: &str) -> impl Iterator<Item = &'h 
     rest.split("value=\"").skip(1).filter_map(|rest| rest.split('"').next()).filter(|value| !value.is_empty())
 }
 
-/// Drafts, publishes and downloads the report on the last whole year.
+/// Counts and downloads the report on the last whole year. It stays a draft, so a kept county can be measured again.
 fn write_report(address: SocketAddr, session: Option<&str>) -> Result<()> {
     let host = address.to_string();
     let get = |path: &str| fetch_body(address, add_session_cookie(build_get_request(path, &host), session));
@@ -31,7 +31,7 @@ fn write_report(address: SocketAddr, session: Option<&str>) -> Result<()> {
             .map(|name| (name, list_values_after(&html, name).next().unwrap_or_default()))
             .to_vec();
         let december = list_values_after(&html, "month").skip(1).find(|month| month.ends_with("-12"));
-        fields.extend([("month", december.unwrap_or_default()), ("reason", "重新统计")]);
+        fields.push(("month", december.unwrap_or_default()));
         let request = add_session_cookie(build_form_post_request(path, &host, "192.0.2.1", &fields), session);
         block_on_runtime(async move {
             let mut connection = Connection::open(address).await?;
@@ -39,7 +39,7 @@ fn write_report(address: SocketAddr, session: Option<&str>) -> Result<()> {
             answer.header("location").map(str::to_owned).with_context(|| format!("the form answers {}", answer.status))
         })
     };
-    let report = send_form(&send_form(FORM_PATH)?)?;
+    let report = send_form(FORM_PATH)?;
     ["", "?as=docx", "?as=pdf"].iter().try_for_each(|format| get(&format!("{report}{format}")).map(drop))
 }
 

@@ -17,6 +17,7 @@ use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::ReplyDeadline;
 use civic::intake::proposal::{Proposal, ProposalKind};
 use civic::lifecycle::matter::Matter;
+use civic::manage::convention;
 use civic::people::activity::{
     Activity, ActivityAudience, ActivityDetails, ActivityForm, ActivityKind, ActivityTurnout, create_activity,
 };
@@ -27,11 +28,13 @@ use civic::people::responsibility::{
     ResponsibilityRole, ResponsibilitySubject, ResponsibilitySubjectKind, assign_role,
 };
 use civic::programme::annual_report::AnnualReport;
+use civic::programme::annual_report::first_day_of_year;
 use civic::programme::programme::{Programme, ProgrammeState};
 use civic::record::{Actor, AuditVerb};
 use civic::rules::Rules;
 use store::intake::proposal;
 use store::people::{organisation, place};
+use store::programme::stage_households;
 use store::{Db, UnitOfWork};
 
 /// What each branch did before the county began to use the program, with the days before that.
@@ -52,7 +55,9 @@ fn assign(
 }
 
 fn enter_earlier_activities(uow: &mut UnitOfWork<'_, '_>, register: &[Organisation]) -> Result<()> {
-    let branches = register.iter().filter(|one| one.branch && one.state != OrganisationState::Preparing);
+    let branches = register.iter().filter(|one| {
+        (one.branch || one.kind == OrganisationKind::Chamber) && one.state != OrganisationState::Preparing
+    });
     for (branch, n) in branches.zip(0_u8..) {
         for (ago, kind, purpose) in EARLIER_ACTIVITIES {
             let came = Some(ActivityTurnout { organisations: 2, people: u32::from(n) + 9 });
@@ -181,6 +186,41 @@ fn introduce_resources(uow: &mut UnitOfWork<'_, '_>, topic: &Topic, zh: &Locale)
     post_resource(uow, (ResourceSide::Offer, chamber.place), (Trade::Excavator, 4), of_chamber).map(drop)
 }
 
+/// Gives other villages something to copy from each case.
+fn adopt_conventions_for_cases(uow: &mut UnitOfWork<'_, '_>, county: PlaceId) -> Result<()> {
+    for listed in store::manage::facility::list_by_place(uow.tx, county, None, None, None, 100)? {
+        let Some(matter) = listed.facility.matter else { continue };
+        if store::share::case::list_by_matter(uow.tx, matter)?.is_empty()
+            || !store::manage::convention::list_by_matter(uow.tx, matter)?.is_empty()
+        {
+            continue;
+        }
+        let form = convention::UpkeepAgreementForm {
+            parties: "用得着的各户",
+            area: &listed.facility.sheet.name,
+            what: "各扫门前一段，坏了当天报",
+            how_often: "每周一次",
+            money: "小修由村集体出",
+            trouble: "先由理事会调解",
+            from: Some(uow.today),
+            until: None,
+            village_rules: false,
+            filing: "",
+            meeting: None,
+            agreed_by: "用得着的各户",
+        };
+        let draft = convention::create_draft_agreement(
+            &listed.facility,
+            convention::parse_upkeep_agreement_terms(&form, None)?,
+            None,
+            (uow.new_id(), uow.now),
+        )
+        .refuse()?;
+        uow.insert(&draft.put_in_force(None, &[], uow.today)?, AuditVerb::Activate)?;
+    }
+    Ok(())
+}
+
 fn publish_report(uow: &mut UnitOfWork<'_, '_>, county: PlaceId) -> Result<()> {
     let texts = [
         "今年，两个联谊会的分会陆续下到塆组，帮乡亲把房前屋后的事议起来、办起来。",
@@ -247,6 +287,11 @@ pub(super) fn generate_county_year(
 
         (uow.now, uow.today) = moment(0);
         count_proposal_support(&mut uow, &rules, proposed)?;
+        adopt_conventions_for_cases(&mut uow, programme.place)?;
+        let year = (when.timestamp_capped_at_now(first_day_of_year(uow.today), 0, 0), uow.now);
+        for (village,) in stage_households::list_uncounted_villages(uow.tx, uow.today)? {
+            stage_households::count_village(uow.tx, village, uow.today, year)?;
+        }
         publish_report(&mut uow, programme.place)?;
         Ok::<_, Error>(uow.finish(1)?)
     });

@@ -312,8 +312,8 @@ fn generate_work_programme(book: &mut WriteQueue, world: &CountyModel) -> Result
         book.queue_insert(&joined, AuditVerb::Create, actor, at);
         brands.push(joined);
     }
-    for (number, one) in WORK_PLAN_TASKS.iter().enumerate() {
-        generate_work_plan_task(book, world, &programme, one, number, actor)?;
+    for one in WORK_PLAN_TASKS {
+        generate_work_plan_task(book, world, &programme, one, actor)?;
     }
     Ok(())
 }
@@ -333,7 +333,6 @@ fn generate_work_plan_task(
     world: &CountyModel,
     programme: &programme::Programme,
     one: &WorkPlanTaskSpec,
-    number: usize,
     actor: Actor,
 ) -> Result<()> {
     let owner = get_organisation_by_name(world, one.owner)?;
@@ -366,25 +365,24 @@ fn generate_work_plan_task(
             return Ok(());
         }
     };
-    let meetings = book.meetings().filter(|one| {
-        one.state == MeetingState::Closed
-            && one.held_on.is_some_and(|on| on < day)
-            && one.created_at < world.when.timestamp_capped_at_now(day, 0, 0)
-    });
-    let mut links: Vec<EvidenceLink> =
-        meetings.take(if one.meets { many } else { 0 }).map(|meeting| EvidenceLink::Meeting(meeting.id)).collect();
-    if links.is_empty() {
-        // Link matters that had an outcome by that day, different ones for each task.
-        let fits = |matter: &&Matter| {
-            matter.is_public()
-                && matter.merged_into.is_none()
-                && matter.created < day
-                && !matches!(matter.plan, DecisionStageState::Raised | DecisionStageState::Sorted)
-        };
-        links.extend(
-            book.matters().filter(fits).skip(number * 3).take(many).map(|matter| EvidenceLink::Matter(matter.id)),
-        );
-    }
+    let mut links = Vec::new();
+    book.run_with_isolated_rng_and_state(|book| {
+        for ago in (1..).take(many) {
+            let (held, came) =
+                (day.plus_days(-3 * ago), Some(activity::ActivityTurnout { organisations: 2, people: 12 }));
+            let form = ActivityForm {
+                kind: ActivityKind::Service,
+                held,
+                place: owner.place,
+                purpose: one.goal.to_owned(),
+                open_to: ActivityAudience::Invited,
+                matter: None,
+                came,
+            };
+            links.push(EvidenceLink::Activity(enter_activity(book, world, owner, &form, held, actor)?.id));
+        }
+        Ok(())
+    })?;
     task = task.record_evidence(&links, done, day).allowed("a task that shows")?;
     book.queue_update(&mut task, AuditVerb::Change, actor, world.when.timestamp_capped_at_now(day, 14, 0));
     Ok(())

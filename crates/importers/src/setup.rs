@@ -104,8 +104,22 @@ impl<'p> PlaceIndex<'p> {
         self.0.get(&shorten_place_name(name)).cloned().unwrap_or_default()
     }
 
+    /// Offices write 南塘 for 南塘乡, which often has a 南塘村 too.
+    fn list_townships(&self, name: &str) -> Vec<&'p Place> {
+        let named = ["", "乡", "镇", "街道"].iter().flat_map(|end| self.list_named(&format!("{name}{end}")));
+        named.filter(|one| one.kind.level() != PlaceLevel::Village).collect()
+    }
+
+    pub(crate) fn find_township(&self, cell: Cell<'_>, scope: &Place) -> Result<&'p Place, RowError> {
+        match self.list_townships(cell.text).as_slice() {
+            [one] if is_within(one.code, scope) => Ok(one),
+            [] | [_] => Err(RowError::at_cell(cell, "row-error-place-outside")),
+            _ => Err(RowError::at_cell(cell, "row-error-place-ambiguous")),
+        }
+    }
+
     pub(crate) fn find_place(&self, cell: Cell<'_>, township: &str, scope: &Place) -> Result<&'p Place, RowError> {
-        let (mut found, townships) = (self.list_named(cell.text), self.list_named(township));
+        let (mut found, townships) = (self.list_named(cell.text), self.list_townships(township));
         found.retain(|place| {
             is_within(place.code, scope)
                 && (township.is_empty() || townships.iter().any(|one| is_within(place.code, one)))

@@ -82,6 +82,13 @@ fn parse_day_cell(cell: Cell<'_>) -> Result<Day, RowError> {
     crate::roll::age::parse_day(cell.text).ok_or_else(|| RowError::at_cell(cell, "row-error-whole-day"))
 }
 
+/// Reads a day, or a month with its year as that month's last day: 2027年3月底前.
+fn parse_deadline(text: &str) -> Option<Day> {
+    let text = text.trim_end_matches(['底', '末', '之', '以', '前']);
+    let month = text.ends_with('月').then(|| crate::roll::age::parse_day(&format!("{text}1日"))).flatten();
+    month.map(|first| first.plus_months(1).plus_days(-1)).or_else(|| crate::roll::age::parse_day(text))
+}
+
 /// A parent must stand in `register` or in an earlier row. `labels` gives the words of a kind.
 pub fn parse_organisations(
     table: &Table,
@@ -97,8 +104,11 @@ pub fn parse_organisations(
         let name = Some(parse_text_cell(first, NAME_CHARS_MAX)?)
             .filter(|name| !name.is_empty())
             .ok_or_else(|| RowError::at_cell(first, "row-error-name-missing"))?;
-        let place =
-            filled(2).or(filled(3)).map_or(Ok(scope), |cell| index.find_place(cell, table.text(row, 3), scope))?;
+        let place = match (filled(2), filled(3)) {
+            (Some(cell), _) => index.find_place(cell, table.text(row, 3), scope)?,
+            (None, Some(cell)) => index.find_township(cell, scope)?,
+            (None, None) => scope,
+        };
         if let Some(other) = seen.insert((place.id, text::plain(&name)), row.number) {
             return Err(RowError::at_cell(first, "row-error-name-repeated").with_other_row(other));
         }
@@ -154,7 +164,7 @@ pub fn parse_tasks(table: &Table, register: &[Organisation]) -> Result<Vec<TaskR
             goal: first.text.replace('\n', " "),
             owner: find(1, table.text(row, 1))?.clone(),
             helpers: helpers.map(|name| find(2, name).map(|one| one.id)).collect::<Result<_, _>>()?,
-            due: parse_day_cell(cell(3))?,
+            due: parse_deadline(cell(3).text).ok_or_else(|| RowError::at_cell(cell(3), "row-error-whole-day"))?,
             document: table.text(row, 4).to_owned(),
             funding: table.text(row, 5).to_owned(),
             remark: mask_long_numbers(table.text(row, 6)),

@@ -32,7 +32,7 @@ CREATE TABLE idea_support (
     household_id UUID NOT NULL,
     id UUID NOT NULL,
     said_on TEXT NOT NULL,
-    PRIMARY KEY (county_id, idea_id, resident_id),
+    PRIMARY KEY (county_id, idea_id, resident_id, id),
     FOREIGN KEY (county_id, idea_id) REFERENCES idea (county_id, id),
     FOREIGN KEY (county_id, resident_id) REFERENCES resident (county_id, id),
     FOREIGN KEY (county_id, household_id) REFERENCES household (county_id, id)

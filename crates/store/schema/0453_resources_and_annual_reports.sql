@@ -9,7 +9,7 @@ CREATE TABLE resource (
     place_ids TEXT NOT NULL,
     organisation_id UUID,
     resident_id UUID,
-    by_helper BOOLEAN NOT NULL,
+    helper_digest TEXT,
     matter_id UUID,
     project_id UUID,
     line BIGINT,
@@ -31,6 +31,18 @@ CREATE TABLE resource (
 CREATE INDEX resource_until ON resource (county_id, until_on);
 CREATE INDEX resource_resident ON resource (county_id, resident_id);
 CREATE INDEX resource_project ON resource (county_id, project_id);
+
+-- A pledge that an agreement made. Withdrawing it gives the units back to both sides.
+CREATE TABLE resource_pledge (
+    county_id UUID NOT NULL REFERENCES county (id),
+    contribution_id UUID NOT NULL,
+    offer_id UUID NOT NULL,
+    want_id UUID NOT NULL,
+    units BIGINT NOT NULL,
+    PRIMARY KEY (county_id, contribution_id),
+    FOREIGN KEY (county_id, offer_id) REFERENCES resource (county_id, id),
+    FOREIGN KEY (county_id, want_id) REFERENCES resource (county_id, id)
+);
 
 CREATE TABLE annual_report (
     county_id UUID NOT NULL REFERENCES county (id),

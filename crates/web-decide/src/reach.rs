@@ -1,6 +1,7 @@
 //! The page that says which hamlets were not heard on a matter, and offers the next step for each.
 
 use app::Result;
+use app::decide::reach::describe_petitions_and_advice;
 use app::decide::reach::{describe_missing_proposals, describe_unheard_hamlets, list_hamlet_reach};
 use askama::Template;
 use axum::extract::Path;
@@ -55,7 +56,7 @@ async fn show_reach(ctx: RequestContext, Path(number): Path<String>) -> Result<R
     .render_ok()
 }
 
-/// Names the backed proposals that were missing at a place on `day`, and the hamlets that were not heard on `matters`.
+/// What a meeting on `day` should know: petitions, advice, missing proposals and unheard hamlets.
 pub(crate) async fn load_meeting_reminders(
     ctx: &RequestContext,
     at: PlaceId,
@@ -65,8 +66,12 @@ pub(crate) async fn load_meeting_reminders(
     let (matters, w, today) = (matters.to_vec(), ctx.locale(), ctx.today);
     let day = day.unwrap_or(today).min(today);
     ctx.read_transaction(move |tx| {
-        Ok([describe_missing_proposals(tx, at, day, &w)?, describe_unheard_hamlets(tx, &matters, (day, today), &w)?]
-            .concat())
+        Ok([
+            describe_petitions_and_advice(tx, &matters, day, &w)?,
+            describe_missing_proposals(tx, at, day, &w)?,
+            describe_unheard_hamlets(tx, &matters, (day, today), &w)?,
+        ]
+        .concat())
     })
     .await
 }

@@ -120,9 +120,9 @@ pub fn load_place_pending_tasks(
     let resident = ctx.signed.as_deref().and_then(|signed| signed.resident.as_ref());
     let mut waits =
         store::wait::list_for_home_page(tx, place, resident.filter(|one| one.own).map(|one| one.id), ctx.today)?;
-    // The request to judge a promise has the id of the resident's need, and would reveal it.
+    // These requests have the id of the resident's need or offer, and would reveal it.
     crate::parts::sign_in_age::retain_rows_of_sign_in(tx, ctx, &mut waits, |one| {
-        (one.kind == PendingTaskKind::PromiseJudge).then_some(one.id)
+        matches!(one.kind, PendingTaskKind::PromiseJudge | PendingTaskKind::OfferAnswer).then_some(one.id)
     })?;
     let private = |one: &ListedPendingTask| one.took_part && one.kind != PendingTaskKind::RosterTurn;
     if waits.iter().any(private) {

@@ -53,7 +53,8 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         K::PetitionCheck => format!("/ideas/{of}"),
         K::PetitionConvene => format!("/ideas/{of}"),
         K::FindingAnswer => format!("/m/{}/findings", wait.number.as_ref()?),
-        K::OfferAnswer => format!("/offers/own"),
+        K::OfferAnswer => "/offers/own".to_owned(),
+        K::OfferAgreed => format!("/offers/{of}"),
         _ => format!("/m/{}", wait.number.as_ref()?),
     })
 }
@@ -129,7 +130,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::PetitionCheck => format!("/ideas/{of}/signatures"),
         K::PetitionConvene => format!("/ideas/{of}/option"),
         K::StatementConfirm => format!("/conversations/{of}/refusals"),
-        K::OfferAnswer => format!("/offers/own"),
+        K::OfferAnswer => "/offers/own".to_owned(),
         _ => return None,
     })
 }
@@ -252,6 +253,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::AccountObject
         | K::AnnouncementRead
         | K::Sweep
-        | K::ActivityAttend => "wait-go-see",
+        | K::ActivityAttend
+        | K::OfferAgreed => "wait-go-see",
     }
 }

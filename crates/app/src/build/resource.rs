@@ -5,7 +5,7 @@ use civic::build::contribution::{
     ContributionChannel, ContributionEntryMetadata, ContributionForm, ContributionKind, Giver,
 };
 use civic::build::project::Project;
-use civic::build::resource::{Introduction, Resource, ResourceSide, Trade};
+use civic::build::resource::{Introduction, IntroductionState, Resource, ResourceSide, Trade};
 use civic::id::ResourceId;
 use civic::record::AuditVerb;
 use civic::time::Day;
@@ -126,7 +126,7 @@ fn insert_pledges(
         line: want.clone().attach_to_project(project, want.line).ok().and(want.line),
         conditions: "",
     };
-    let channel = if offer.by_helper { ContributionChannel::Helper } else { ContributionChannel::Web };
+    let channel = if offer.helper_digest.is_some() { ContributionChannel::Helper } else { ContributionChannel::Web };
     // One person's work is received day by day.
     for _ in 0..if thing.is_some() { 1 } else { units } {
         let with = ContributionEntryMetadata {
@@ -140,6 +140,12 @@ fn insert_pledges(
             &civic::build::contribution::create_pledge(project, giver.clone(), &form, &with)?,
             AuditVerb::Create,
         )?;
+        store::build::resource::link_pledge(
+            uow.tx,
+            with.id,
+            (offer.id, want.id),
+            if thing.is_some() { units } else { 1 },
+        )?;
     }
     Ok(())
 }
@@ -152,7 +158,7 @@ pub fn answer_introduction(
     agrees: bool,
     zh: &Locale,
 ) -> Result<()> {
-    let (offer, units) = uow.get(offer)?.answer(want, agrees, uow.today).refuse()?;
+    let (offer, units) = uow.get(offer)?.answer(&uow.get(want)?, agrees, uow.today).refuse()?;
     uow.update(&offer, AuditVerb::Answer)?;
     if agrees {
         let want = uow.get(want)?.add_agreed_units(units, uow.today).refuse()?;
@@ -162,6 +168,17 @@ pub fn answer_introduction(
         }
     }
     Ok(())
+}
+
+/// Also takes back what was agreed and not delivered. A pledge to a project is withdrawn on its own.
+pub fn withdraw_offer(uow: &mut UnitOfWork<'_, '_>, offer: &Resource) -> Result<()> {
+    for agreed in offer.introductions.iter().filter(|one| one.state == IntroductionState::Agreed) {
+        if uow.get(agreed.want)?.project.is_none() {
+            store::build::resource::release_units(uow, (offer.id, agreed.want), agreed.units)?;
+        }
+    }
+    let ended = uow.get(offer.id)?.end_and_erase(uow.today);
+    Ok(uow.save_erased_entity(&ended).map(drop)?)
 }
 
 pub fn erase_expired_offerers(app: &App, county: &County) -> Result<usize> {

@@ -93,3 +93,21 @@ pub fn describe_unheard_hamlets(
     }
     Ok(lines)
 }
+
+/// Quotes the petitions and the panels' advice that the matters had on `day`.
+pub fn describe_petitions_and_advice(tx: &mut Tx<'_>, matters: &[Matter], day: Day, w: &Locale) -> Result<Vec<String>> {
+    let mut lines = Vec::new();
+    for about in matters {
+        let proposals = store::intake::proposal::list_by_matter(tx, about.id)?;
+        let petitions = proposals.iter().filter(|(_, one)| one.checked.is_some_and(|(checked, _)| checked <= day));
+        lines.extend(petitions.map(|(_, one)| w.t2("petition-reminder", "n", one.support, "title", &one.title)));
+        for one in store::decide::point::list_advice(tx, about.id)? {
+            if tx.get(one.meeting)?.held_on <= Some(day) {
+                lines.extend(
+                    one.advice.map(|kind| w.t2("panel-advice-reminder", "kind", w.enum_label(kind), "text", &one.text)),
+                );
+            }
+        }
+    }
+    Ok(lines)
+}

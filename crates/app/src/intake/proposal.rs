@@ -1,5 +1,6 @@
 //! Sends a proposal, and counts its support.
 
+use crate::Error;
 use crate::{OrRefuse, Result};
 use civic::decide::conversation::StatementState;
 use civic::decide::convocation::MeetingNoticeRefusal;
@@ -8,6 +9,7 @@ use civic::id::{IdeaId, MatterId, ResidentId};
 use civic::intake::idea::IdeaLinks;
 use civic::intake::need::{NameDisclosure, Need, NeedEntryPoint, NewNeedInput, ReplyDeadline};
 use civic::intake::proposal::{Proposal, ProposalKind, ProposalRefusal, count_households_needed};
+use civic::lifecycle::matter::{MATTER_TITLE_CHARS_MAX, Matter};
 use civic::people::place::PlaceKind;
 use civic::record::AuditVerb;
 use civic::rules::{DecisionBody, MeetingPetitioner, Rules};
@@ -36,17 +38,28 @@ pub fn send_proposal(
     Ok((raised, idea))
 }
 
-/// Refuses to make the need of a proposal private, unless the proposal was declined.
-pub fn check_proposal_stays_public(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
-    let is_hidden = need.door == NeedEntryPoint::Idea && need.is_private();
-    if is_hidden
-        && store::intake::idea::find_by_need(tx, need.id)?
-            .and_then(|one| one.proposal)
-            .is_some_and(|one| one.state != StatementState::Declined)
-    {
+/// Refuses a triage that hides a proposal, rewords it or moves it away from its supporters, unless the proposal was declined.
+pub fn check_triage_keeps_proposal(tx: &mut Tx<'_>, need: &Need, matter: &Matter) -> Result<()> {
+    let idea = (need.door == NeedEntryPoint::Idea)
+        .then(|| store::intake::idea::find_by_need(tx, need.id))
+        .transpose()?
+        .flatten();
+    let Some(one) = idea.and_then(|idea| idea.proposal).filter(|one| one.state != StatementState::Declined) else {
+        return Ok(());
+    };
+    if need.is_private() {
         return Err(ProposalRefusal::Public).refuse();
     }
-    Ok(())
+    let is_own_text = |text: &String| [&one.words, &one.title, &format_matter_title(&one)].contains(&text);
+    if matter.place == one.place && matter.title.iter().chain(&need.public_text).all(is_own_text) {
+        Ok(())
+    } else {
+        Err(Error::invalid("proposal-keep-words", Some("title")))
+    }
+}
+
+pub fn format_matter_title(one: &Proposal) -> String {
+    one.title.chars().take(MATTER_TITLE_CHARS_MAX).collect()
 }
 
 /// Returns how many must support a proposal, and how many could: households, or adults for a petition.

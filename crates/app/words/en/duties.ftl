@@ -124,3 +124,4 @@ duty-petition_convene = { $who } must call the assembly that villagers demanded{
 duty-statement_confirm = { $who } must check the statements that the committee refused{ $by }
 duty-finding_answer = { $who } must answer the open differences and the panel's advice{ $by }
 duty-offer_answer = Somebody asks for what you offered. Please answer{ $by }
+duty-offer_agreed = Somebody agreed to help

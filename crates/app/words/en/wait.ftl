@@ -85,3 +85,4 @@ work-kind-petition_convene = Villagers demand an assembly
 work-kind-statement_confirm = Check a refused statement
 work-kind-finding_answer = Answer differences and the panel's advice
 work-kind-offer_answer = Somebody asks for what you offered
+work-kind-offer_agreed = Somebody agreed to help

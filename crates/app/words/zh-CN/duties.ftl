@@ -124,3 +124,4 @@ duty-petition_convene = { $who }应{ $by }按村民的联名召集村民会议
 duty-statement_confirm = { $who }应{ $by }复核村委会不想公开的说法
 duty-finding_answer = { $who }应{ $by }答复还有的分歧和议事小组的意见
 duty-offer_answer = 有地方想请您帮忙，请{ $by }说一声行不行
+duty-offer_agreed = 有人答应帮忙了

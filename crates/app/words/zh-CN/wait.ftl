@@ -85,3 +85,4 @@ work-kind-petition_convene = 村民联名要求开村民会议
 work-kind-statement_confirm = 复核村委会不想公开的说法
 work-kind-finding_answer = 答复分歧和议事小组的意见
 work-kind-offer_answer = 有地方想请您帮忙
+work-kind-offer_agreed = 有人答应帮忙了

@@ -126,8 +126,8 @@ pub struct Resource {
     /// The offerer, or the host of the base that wants.
     pub organisation: Option<OrganisationId>,
     pub resident: Option<ResidentId>,
-    /// Whether a helper entered the offer, so that a helper may bring its questions.
-    pub by_helper: bool,
+    /// A keyed digest of the helper who entered the offer. No other helper sees that it is this resident's.
+    pub helper_digest: Option<String>,
     pub matter: Option<MatterId>,
     pub project: Option<ProjectId>,
     /// The project's budget line, counted from 1.
@@ -185,7 +185,7 @@ impl Resource {
             places: Vec::new(),
             organisation: None,
             resident: None,
-            by_helper: false,
+            helper_digest: None,
             matter: None,
             project: None,
             line: None,
@@ -254,15 +254,16 @@ impl Resource {
         Ok(after)
     }
 
-    /// Returns the offer with the offerer's answer, and the units that were asked for.
-    pub fn answer(&self, want: ResourceId, agrees: bool, today: Day) -> Result<(Self, i64), ResourceRefusal> {
+    /// Returns the offer with the offerer's answer, and the units: those asked for, or as many as both sides have left.
+    pub fn answer(&self, want: &Self, agrees: bool, today: Day) -> Result<(Self, i64), ResourceRefusal> {
         let mut after = self.clone();
         let asked = after
             .introductions
             .iter_mut()
-            .find(|one| one.want == want && one.awaits_answer(today))
+            .find(|one| one.want == want.id && one.awaits_answer(today))
             .ok_or(ResourceRefusal::NotAsked)?;
         asked.state = if agrees { IntroductionState::Agreed } else { IntroductionState::Declined };
+        asked.units = self.count_units_possible(asked, want, today).max(1);
         let units = asked.units;
         Ok((if agrees { after.add_agreed_units(units, today)? } else { after }, units))
     }
@@ -272,6 +273,27 @@ impl Resource {
             return Err(ResourceRefusal::Gone);
         }
         Ok(Self { agreed: self.agreed + units, agreed_on: self.agreed_on.or(Some(today)), ..self.clone() })
+    }
+
+    pub fn count_units_possible(&self, asked: &Introduction, want: &Self, today: Day) -> i64 {
+        asked.units.min(self.count_units_left(today)).min(want.count_units_left(today))
+    }
+
+    /// Takes back units of an agreement for `want`, on either side.
+    pub fn release_units(mut self, want: ResourceId, units: i64) -> Self {
+        self.agreed -= units;
+        self.agreed_on = self.agreed_on.filter(|_| self.agreed > 0);
+        let mut rest = units;
+        for one in
+            self.introductions.iter_mut().rev().filter(|one| one.want == want && one.state == IntroductionState::Agreed)
+        {
+            let taken = rest.min(one.units);
+            (one.units, rest) = (one.units - taken, rest - taken);
+            if one.units == 0 {
+                one.state = IntroductionState::Declined;
+            }
+        }
+        self
     }
 
     pub fn confirm_delivery(&self, want: &Self) -> Result<Self, ResourceRefusal> {
@@ -305,7 +327,7 @@ impl Resource {
         } = *self;
         Self {
             resident: None,
-            by_helper: false,
+            helper_digest: None,
             places: Vec::new(),
             until: self.until.min(today.plus_days(-1)),
             introductions: self.introductions.iter().copied().filter(Introduction::is_agreed).collect(),
@@ -341,6 +363,20 @@ impl HasPersonalData for Resource {
 impl Waits for Resource {
     type Known = ();
     fn waits(&self, (): &()) -> Vec<PendingTask> {
+        if self.side == ResourceSide::Want {
+            let owner = self.organisation.map_or(PendingTaskAddressee::Office, PendingTaskAddressee::Organisation);
+            let notice = |day: Day| {
+                PendingTask::new_participation_opportunity(
+                    PendingTaskKind::OfferAgreed,
+                    owner,
+                    self.place,
+                    day.plus_days(ANSWER_DAYS),
+                )
+                .with_matter(self.matter)
+                .with_visibility(PendingTaskVisibility::Committee)
+            };
+            return Vec::from_iter(self.agreed_on.map(notice));
+        }
         let Some(whom) = self
             .resident
             .map(PendingTaskAddressee::Person)
@@ -375,7 +411,7 @@ impl Auditable for Resource {
         sheet.write_optional_id("organisation", self.organisation);
         sheet.write_optional_text_digest(
             "resident",
-            self.resident.map(|id| format!("{id} {}", self.by_helper)).as_deref(),
+            self.resident.map(|id| format!("{id} {}", self.helper_digest.as_deref().unwrap_or_default())).as_deref(),
         );
         sheet.write_optional_id("matter", self.matter);
         sheet.write_optional_id("project", self.project);

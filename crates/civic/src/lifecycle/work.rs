@@ -247,6 +247,8 @@ str_enum! {
         FindingAnswer = "finding_answer",
         /// An offerer is asked to give to a want.
         OfferAnswer = "offer_answer",
+        /// Tells a want's owner that somebody said yes.
+        OfferAgreed = "offer_agreed",
         /// The background worker must count, close or clean up an entity on its due day.
         Sweep = "sweep",
     }
@@ -329,6 +331,7 @@ impl PendingTaskKind {
             Self::Pledge => Action::Contribute,
             Self::RosterTurn => Action::SignUp,
             Self::Sweep => Action::Operate,
+            Self::OfferAgreed => Action::ReadPublic,
             Self::OfferAnswer => Action::OwnThings,
             Self::FindingAnswer => Action::KeepConversation,
             Self::StatementConfirm => Action::ClearText,

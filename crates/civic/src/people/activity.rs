@@ -210,8 +210,9 @@ impl Activity {
 }
 
 impl Waits for Activity {
-    type Known = PendingTaskParent;
-    fn waits(&self, organisation: &PendingTaskParent) -> Vec<PendingTask> {
+    /// The host, and the places whose committees are invited. A committee works from its posts' list.
+    type Known = (PendingTaskParent, Vec<PlaceId>);
+    fn waits(&self, (organisation, committees): &Self::Known) -> Vec<PendingTask> {
         if self.state != ActivityState::Planned || !organisation.open {
             return Vec::new();
         }
@@ -231,16 +232,17 @@ impl Waits for Activity {
                 .with_first_shown_day(self.held.plus_days(1))
                 .with_pending_since_day(self.held),
         );
-        let invitations = self.details.invited.iter().map(|guest| {
-            PendingTask::new_participation_opportunity(
-                PendingTaskKind::ActivityAttend,
-                PendingTaskAddressee::Organisation(*guest),
-                self.place,
-                self.held,
-            )
-            .with_visibility(PendingTaskVisibility::Addressee)
-            .with_detail(&self.details.venue)
-        });
+        let guests =
+            self.details.invited.iter().map(|guest| {
+                (PendingTaskAddressee::Organisation(*guest), self.place, PendingTaskVisibility::Addressee)
+            });
+        let invitations = guests
+            .chain(committees.iter().map(|at| (PendingTaskAddressee::Office, *at, PendingTaskVisibility::Committee)))
+            .map(|(whom, at, readers)| {
+                PendingTask::new_participation_opportunity(PendingTaskKind::ActivityAttend, whom, at, self.held)
+                    .with_visibility(readers)
+                    .with_detail(&self.details.venue)
+            });
         waits
             .into_iter()
             .map(|wait| wait.with_page(self.organisation))

@@ -114,8 +114,6 @@ pub struct WorkPlanTaskSpec {
     pub funding: &'static str,
     /// Whether the task ends up open, done or dropped.
     pub then: WorkPlanTaskOutcome,
-    /// Whether the task's evidence links point to meetings instead of matters.
-    pub meets: bool,
 }
 
 /// The work plan.
@@ -128,7 +126,6 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         document: "工作方案第二条",
         funding: "",
         then: WorkPlanTaskOutcome::Done(48, 3),
-        meets: true,
     },
     WorkPlanTaskSpec {
         goal: "两个联谊会在每个乡镇都有分会",
@@ -138,7 +135,6 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         document: "工作方案第三条",
         funding: "",
         then: WorkPlanTaskOutcome::Part(1),
-        meets: false,
     },
     WorkPlanTaskSpec {
         goal: "官桥镇办出三件房前屋后的小事",
@@ -148,7 +144,6 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         document: "工作方案第四条",
         funding: "",
         then: WorkPlanTaskOutcome::Done(8, 3),
-        meets: false,
     },
     WorkPlanTaskSpec {
         goal: "竹溪村把修路的账贴到每个塆",
@@ -158,7 +153,6 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         document: "工作方案第五条",
         funding: "县财政局",
         then: WorkPlanTaskOutcome::Part(1),
-        meets: false,
     },
     WorkPlanTaskSpec {
         goal: "每个分会帮一个村把一件事办到有答复",
@@ -168,7 +162,6 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         document: "工作方案第六条",
         funding: "",
         then: WorkPlanTaskOutcome::Part(2),
-        meets: false,
     },
     WorkPlanTaskSpec {
         goal: "全县的公示都能在手机上看，也都贴在墙上",
@@ -178,7 +171,6 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         document: "工作方案第七条",
         funding: "",
         then: WorkPlanTaskOutcome::Open,
-        meets: false,
     },
     WorkPlanTaskSpec {
         goal: "评一次“最美塆子”",
@@ -188,7 +180,6 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         document: "工作方案第八条",
         funding: "",
         then: WorkPlanTaskOutcome::Dropped(15, "村里人说评来评去伤和气，不评了"),
-        meets: false,
     },
     WorkPlanTaskSpec {
         goal: "把没办成的事也写成案例，讲清楚为什么",
@@ -198,6 +189,5 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         document: "工作方案第九条",
         funding: "",
         then: WorkPlanTaskOutcome::Open,
-        meets: false,
     },
 ];

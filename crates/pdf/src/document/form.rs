@@ -115,7 +115,7 @@ impl DocumentLayoutBuilder<'_> {
         blocks
     }
 
-    fn lay_out_closing_lines(&mut self, sheet: &PrintableDocument) -> Option<LayoutBlock> {
+    pub fn lay_out_closing_lines(&mut self, sheet: &PrintableDocument) -> Option<LayoutBlock> {
         let small = TextStyle::new(self.body.size - 1.5);
         let mut foot = LayoutBlock { space_above: 1.6 * self.body.size, ..LayoutBlock::default() };
         for line in &sheet.foot {
@@ -157,7 +157,7 @@ impl DocumentLayoutBuilder<'_> {
     }
 
     /// Lays out the watermark, which is drawn over the text and is light enough to read through.
-    fn lay_out_watermark(&self, sheet: &PrintableDocument, [width, height]: [f32; 2]) -> Option<PageItem> {
+    pub fn lay_out_watermark(&self, sheet: &PrintableDocument, [width, height]: [f32; 2]) -> Option<PageItem> {
         let style = TextStyle { opacity: 0.22, ..TextStyle::new(if sheet.a6 { 15.0 } else { 30.0 }) };
         let block = LayoutBlock::from_lines(
             self.typesetter.typeset_lines(&sheet.mark, style.with_alignment(Align::Centre), width),

@@ -6,6 +6,7 @@
 
 mod docx;
 mod form;
+mod official;
 mod parts;
 mod table;
 
@@ -49,6 +50,13 @@ pub struct PrintableDocument {
     pub a6: bool,
     /// The grey watermark on every page, which says that the document is not genuine. Empty for a real document.
     pub mark: String,
+}
+
+impl PrintableDocument {
+    /// The index after the [`DocumentPart::Closing`], which only an official document has.
+    fn find_first_annex(&self) -> Option<usize> {
+        self.parts.iter().position(|part| matches!(part, DocumentPart::Closing { .. })).map(|at| at + 1)
+    }
 }
 
 /// The width and alignment of a table column.
@@ -191,7 +199,10 @@ fn check_size(sheet: &PrintableDocument) -> Result<(), PdfError> {
 
 fn lay_out_document(sheet: &PrintableDocument, fonts: &Fonts) -> Result<PagedDocument, PdfError> {
     check_size(sheet)?;
-    form::lay_out_sheet(sheet, fonts)
+    match sheet.find_first_annex() {
+        Some(first_annex) => official::lay_out_official_document(sheet, first_annex, fonts),
+        None => form::lay_out_sheet(sheet, fonts),
+    }
 }
 
 /// Renders the document as a PDF file. The same sheet and fonts give the same bytes.

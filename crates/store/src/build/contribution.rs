@@ -88,6 +88,9 @@ impl Entity for Contribution {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
     fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, verb: civic::record::AuditVerb) -> Result<()> {
+        if self.state == ContributionState::Withdrawn {
+            super::resource::release_pledge(uow, self.id)?;
+        }
         // A change or erasure by the giver affects only their name, so the cash book must never block it.
         if matches!(verb, civic::record::AuditVerb::Change | civic::record::AuditVerb::Erase) {
             return Ok(());

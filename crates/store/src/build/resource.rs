@@ -1,10 +1,13 @@
 //! Offers and wants.
 
+use crate::UnitOfWork;
 use crate::entity::{Entity, entity_table};
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::build::resource::{Resource, decode_introductions, encode_introductions};
+use civic::id::ContributionId;
 use civic::id::{PlaceId, ProjectId, ResidentId, ResourceId};
 use civic::programme::evidence::{join_ids_with_commas, parse_comma_separated_ids};
+use civic::record::AuditVerb;
 use civic::time::Day;
 
 entity_table! {
@@ -19,7 +22,7 @@ entity_table! {
         } => parse_comma_separated_ids(&place_ids).ok_or_else(|| row.corrupt_error())?,
         organisation: fixed "organisation_id",
         resident: mutable "resident_id",
-        by_helper: mutable,
+        helper_digest: mutable,
         matter: fixed "matter_id",
         project: fixed "project_id",
         line: fixed,
@@ -103,4 +106,39 @@ pub fn list_running_projects(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<(Pr
         ),
         args![within],
     )
+}
+
+pub fn link_pledge(
+    tx: &mut Tx<'_>,
+    pledge: ContributionId,
+    (offer, want): (ResourceId, ResourceId),
+    units: i64,
+) -> Result<()> {
+    tx.execute(
+        sql!(
+            "INSERT INTO resource_pledge (county_id, contribution_id, offer_id, want_id, units)
+               VALUES ($1, $2, $3, $4, $5)"
+        ),
+        args![pledge, offer, want, units],
+    )
+    .map(drop)
+}
+
+pub fn release_units(uow: &mut UnitOfWork<'_, '_>, (offer, want): (ResourceId, ResourceId), units: i64) -> Result<()> {
+    for id in [offer, want] {
+        let after = uow.get(id)?.release_units(want, units);
+        uow.update(&after, AuditVerb::Change)?;
+    }
+    Ok(())
+}
+
+/// Puts the units of a withdrawn pledge back on the lists, if an agreement made it.
+pub(super) fn release_pledge(uow: &mut UnitOfWork<'_, '_>, pledge: ContributionId) -> Result<()> {
+    let found = uow.tx.fetch_optional(
+        sql!("SELECT offer_id, want_id, units FROM resource_pledge WHERE county_id = $1 AND contribution_id = $2"),
+        args![pledge],
+    )?;
+    let Some((offer, want, units)) = found else { return Ok(()) };
+    uow.tx.execute(sql!("DELETE FROM resource_pledge WHERE county_id = $1 AND contribution_id = $2"), args![pledge])?;
+    release_units(uow, (offer, want), units)
 }

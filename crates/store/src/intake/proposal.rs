@@ -12,6 +12,9 @@ use civic::rules::DecisionBody;
 use civic::time::Day;
 use uuid::Uuid;
 
+/// An assembly that is called for a later day leaves the duty open.
+const PETITION_ASSEMBLY_DAYS_MAX: i32 = 30;
+
 /// Whether the proposal stands as an option, or the petition's assembly is called.
 pub fn is_taken_up(tx: &mut Tx<'_>, one: &IdeaLinks) -> Result<bool> {
     Ok(match (one.proposal.as_ref().map(|it| (it.kind, it.meeting)), one.option) {
@@ -50,8 +53,9 @@ pub(crate) fn sync_petitions_with_meeting(uow: &mut UnitOfWork<'_, '_>, meeting:
         let is_on_agenda = matter.is_some_and(|own| meeting.matters.contains(&own.id))
             || idea.given_for.is_some_and(|id| meeting.matters.contains(&id));
         let is_own = one.meeting == Some(meeting.id);
-        let answers =
-            is_on_agenda && (meeting.is_convened_or_open() || (is_own && meeting.state == MeetingState::Closed));
+        let is_soon = meeting.held_on <= Some(uow.today.plus_days(PETITION_ASSEMBLY_DAYS_MAX));
+        let answers = is_on_agenda
+            && ((meeting.is_convened_or_open() && is_soon) || (is_own && meeting.state == MeetingState::Closed));
         if (is_own && !answers) || (answers && one.meeting.is_none()) {
             save(uow, &idea, Proposal { meeting: answers.then_some(meeting.id), ..one }, AuditVerb::Convene)?;
         }
@@ -148,19 +152,28 @@ pub fn insert_support(
 ) -> Result<()> {
     tx.execute(
         sql!(
-            "INSERT INTO idea_support (county_id, idea_id, resident_id, household_id, id, said_on) VALUES ($1, $2, $3, $4, $5, $6)
-             ON CONFLICT (county_id, idea_id, resident_id) DO NOTHING"
+            "INSERT INTO idea_support (county_id, idea_id, resident_id, household_id, id, said_on) VALUES ($1, $2, $3, $4, $5, $6)"
         ),
         args![idea, who, home, id, today],
     ).map(drop)
 }
 
-pub fn find_support_id(tx: &mut Tx<'_>, idea: IdeaId, who: ResidentId) -> Result<Option<Uuid>> {
-    let row: Option<(Uuid,)> = tx.fetch_optional(
-        sql!("SELECT id FROM idea_support WHERE county_id = $1 AND idea_id = $2 AND resident_id = $3"),
-        args![idea, who],
-    )?;
-    Ok(row.map(|(id,)| id))
+pub const SUPPORT_ROWS_MAX: u16 = 50;
+
+/// Each sign-in has its own row. With a shared one, a new card could tell from its button whether the resident had signed.
+pub fn list_support_ids(tx: &mut Tx<'_>, idea: IdeaId, who: ResidentId) -> Result<Vec<(Uuid,)>> {
+    tx.fetch_all(
+        sql!(
+            "SELECT id FROM idea_support WHERE county_id = $1 AND idea_id = $2
+               AND resident_id = $3 LIMIT $4"
+        ),
+        args![idea, who, i64::from(SUPPORT_ROWS_MAX)],
+    )
+}
+
+pub fn delete_support_row(tx: &mut Tx<'_>, idea: IdeaId, id: Uuid) -> Result<()> {
+    tx.execute(sql!("DELETE FROM idea_support WHERE county_id = $1 AND idea_id = $2 AND id = $3"), args![idea, id])
+        .map(drop)
 }
 
 pub fn delete_support(tx: &mut Tx<'_>, idea: IdeaId, who: ResidentId) -> Result<()> {
@@ -179,7 +192,7 @@ pub fn delete_all_support(tx: &mut Tx<'_>, idea: IdeaId) -> Result<()> {
 pub fn count_support(tx: &mut Tx<'_>, idea: IdeaId, day: Day) -> Result<(i64, i64)> {
     tx.fetch_one(
         sql!(
-            "SELECT COUNT(DISTINCT household_id), COUNT(*) FROM idea_support WHERE county_id = $1 AND idea_id = $2
+            "SELECT COUNT(DISTINCT household_id), COUNT(DISTINCT resident_id) FROM idea_support WHERE county_id = $1 AND idea_id = $2
                AND said_on < $3"
         ),
         args![idea, day],
@@ -190,7 +203,7 @@ pub fn count_support(tx: &mut Tx<'_>, idea: IdeaId, day: Day) -> Result<(i64, i6
 pub fn list_signers(tx: &mut Tx<'_>, idea: IdeaId) -> Result<Vec<(ResidentId, Option<String>, String)>> {
     tx.fetch_all(
         sql!(
-            "SELECT r.id, r.name, h.label FROM idea_support s JOIN idea i ON i.county_id = $1 AND i.id = s.idea_id
+            "SELECT DISTINCT r.id, r.name, h.label FROM idea_support s JOIN idea i ON i.county_id = $1 AND i.id = s.idea_id
                JOIN resident r ON r.county_id = $1 AND r.id = s.resident_id JOIN household h ON h.county_id = $1 AND h.id = s.household_id
              WHERE s.county_id = $1 AND s.idea_id = $2 AND i.kind = 'petition' ORDER BY h.label, r.id LIMIT 20000"
         ),

@@ -24,7 +24,9 @@ fn list_task_organisations(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<Organisat
 pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink>> {
     let rows: Vec<(String, Uuid)> = tx.fetch_all(
         sql!(
-            "WITH own AS (SELECT organisation_id FROM task_organisation WHERE county_id = $1 AND task_id = $2)
+            "WITH own AS (SELECT organisation_id FROM task_organisation WHERE county_id = $1 AND task_id = $2
+               UNION SELECT o.id FROM task_organisation l CROSS JOIN organisation o
+                 WHERE l.county_id = $1 AND l.task_id = $2 AND o.county_id = $1 AND o.parent_id = l.organisation_id)
              SELECT 'activity', id FROM activity WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own) AND state = 'held'
              UNION SELECT 'base', base_id FROM practice_base_organisation WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own)
              UNION SELECT 'case', id FROM matter_case WHERE county_id = $1 AND state = 'published' AND matter_id IN (

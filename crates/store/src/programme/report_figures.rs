@@ -76,7 +76,7 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
     use ReportFigure as F;
     Some(match figure {
         F::Organisations => figure!(from "organisation r", at "r.place_id",
-            shows "r.since, r.name, r.id", if "r.state IN ('established', 'running') AND r.since <= $4",
+            shows "r.since, r.name, r.id", if "r.kind <> 'office' AND r.state IN ('established', 'running') AND r.since <= $4",
             own own!("r.id")),
         F::Bases => figure!(from "practice_base r", at "r.place_id",
             shows "r.since, r.name, r.id", if "r.state = 'running' AND r.since <= $4",
@@ -86,7 +86,7 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
             own own!("r.organisation_id")),
         F::TasksDone => {
             figure!(from "task r JOIN programme g ON g.county_id = $1 AND g.id = r.programme_id", at "g.place_id",
-            shows "r.due_on, r.goal, g.id", if "r.state = 'done' AND r.ended_on BETWEEN $3 AND $4",
+            shows "r.ended_on, r.goal, g.id", if "r.state = 'done' AND r.ended_on BETWEEN $3 AND $4",
             own in_task!())
         }
         F::Matters => figure!(from "matter r", at "r.place_id",
@@ -155,7 +155,7 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
             own own!("r.organisation_id")),
         F::DroppedTasks => {
             figure!(from "task r JOIN programme g ON g.county_id = $1 AND g.id = r.programme_id", at "g.place_id",
-            shows "r.due_on, r.goal, g.id", if "r.state = 'dropped' AND r.ended_on BETWEEN $3 AND $4",
+            shows "r.ended_on, r.goal, g.id", if "r.state = 'dropped' AND r.ended_on BETWEEN $3 AND $4",
             own in_task!())
         }
         F::SplitConversations => figure!(from "conversation r", at "r.place_id",
@@ -186,6 +186,7 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
 }
 
 /// For the tests that check every statement.
+#[doc(hidden)]
 pub fn list_figure_statements() -> Vec<[&'static str; 3]> {
     ReportFigure::ALL.iter().copied().filter_map(find_statements).map(|one| [one.count, one.freeze, one.list]).collect()
 }

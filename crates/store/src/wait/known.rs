@@ -24,6 +24,7 @@ use civic::manage::roster::RosterShift;
 use civic::moderation::clearance::{FindingClearance, UnsubmittedHeldTextInfo};
 use civic::moderation::removal::TakedownRequest;
 use civic::people::activity::Activity;
+use civic::people::organisation::OrganisationKind;
 use civic::people::place::Place;
 use civic::programme::question::{Question, QuestionSubject};
 use civic::programme::work_plan::Task;
@@ -287,6 +288,19 @@ impl LoadWaitContext<Activity> for PendingTaskParent {
             ),
             args![one.organisation],
         )
+    }
+}
+
+impl LoadWaitContext<Activity> for Vec<civic::id::PlaceId> {
+    fn load(tx: &mut Tx<'_>, one: &Activity) -> Result<Self> {
+        let guests = one.details.invited.iter().map(|id| tx.get(*id)).collect::<Result<Vec<_>>>()?;
+        Ok(guests
+            .iter()
+            .filter(|guest| {
+                matches!(guest.kind, OrganisationKind::VillagersCommittee | OrganisationKind::ResidentsCommittee)
+            })
+            .map(|guest| guest.place)
+            .collect())
     }
 }
 

@@ -90,6 +90,10 @@ fn parse_answer(AnswerPage { f, ways, is_advice, .. }: &mut AnswerPage, w: &Loca
             let (who, due) = (f.parse_single_line_text("taken_by", OFFICER_NAME_CHARS_MAX, w), f.parse_day("due", w));
             Some(FindingAnswer::Promise(what?, who?, due?))
         }
+        Some("reason") if f.value("reason").chars().filter(|c| c.is_alphanumeric()).count() < 2 => {
+            f.add_error("reason", w.t("finding-reason-needed"));
+            None
+        }
         Some("reason") => f.parse_single_line_text("reason", PROMISE_NOTE_CHARS_MAX, w).map(FindingAnswer::Reason),
         Some(motion) => MotionId::parse(motion).map(FindingAnswer::Resolution),
         None => {

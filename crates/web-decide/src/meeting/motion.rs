@@ -39,13 +39,26 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
     let chosen = OptionId::parse(fields.value("option"));
     let option = ctx.read_transaction(move |tx| Ok(chosen.map(|id| tx.get(id)).transpose()?)).await?;
     let option = option.filter(|option| loaded.meeting.matters.contains(&option.matter));
-    if let Some(option) = option.as_ref().filter(|_| fields.value("text").trim().is_empty()) {
+    let proposals = match option.as_ref().filter(|option| option.is_proposed).map(|option| option.matter) {
+        Some(id) => ctx.read_transaction(move |tx| Ok(store::intake::proposal::list_by_matter(tx, id)?)).await?,
+        None => Vec::new(),
+    };
+    let proposal = proposals.into_iter().find(|(idea, _)| idea.option == chosen).map(|(_, one)| one);
+    if let Some(option) = &option {
         let zh = ctx.app.locale(app::Lang::Zh);
         let cost = zh.format_money(&option.cost).replace(',', "");
-        fields = fields.with_replaced_value(
-            "text",
-            zh.t3("motion-from-option", "title", &option.title, "cost", cost, "pays", &option.pays),
+        let title = proposal.as_ref().map_or_else(
+            || option.title.clone(),
+            |one| zh.t2("proposal-motion", "title", &one.title, "words", one.words.replace('\n', " ")),
         );
+        let own_words = zh.t3("motion-from-option", "title", title, "cost", cost, "pays", &option.pays);
+        if fields.value("text").trim().is_empty() {
+            fields = fields.with_replaced_value("text", own_words);
+        } else if proposal.is_some() && fields.value("text") != own_words {
+            // Other words would pass as the proposal's success.
+            fields.add_error("text", w.t("proposal-vote-own-words"));
+            return render_motions_page(&ctx, loaded, RejectedMotionForm::Motion(fields)).await;
+        }
     }
     let own = MatterId::parse(fields.value("matter")).or(only).or(option.map(|option| option.matter));
     if own.is_none() {

@@ -126,7 +126,12 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         _ => None,
     };
     let (who, stand_in) = super::pages::describe_attendance_rules(&w, body, mode, force.proxy_rule(body, mode).0);
-    let reminders = load_meeting_reminders(&ctx, loaded.meeting.place, &[], loaded.meeting.held_on).await?;
+    let (matters, day, words) = (loaded.matters.clone(), loaded.meeting.held_on.unwrap_or(ctx.today), ctx.locale());
+    let mut reminders = ctx
+        .read_transaction(move |tx| app::decide::reach::describe_petitions_and_advice(tx, &matters, day, &words))
+        .await?;
+    // Without the matters, so that the wall names no hamlet as unheard.
+    reminders.extend(load_meeting_reminders(&ctx, loaded.meeting.place, &[], loaded.meeting.held_on).await?);
     let page = NoticePage {
         reminders,
         back: format!("/meetings/{id}"),

@@ -17,6 +17,7 @@ use store::Tx;
 use store::decide::{panel, point};
 use store::people::organisation;
 use web::parts::organisation::parse_ticked_organisations;
+use web::parts::sign_in_age::SignInMethodLinkedSince;
 use web::parts::sign_in_age::check_sign_in_may_change_setting;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -58,7 +59,17 @@ async fn load_for_keeper(ctx: &RequestContext, id: &str) -> Result<(PanelData, O
     if is_member(ctx, &loaded.panel).await? {
         let reader = ctx.with_checked_action(Action::JoinPanel);
         reader.authorise(&loaded.place_path(), Visibility::Public)?;
-        ctx.read_transaction(move |tx| check_sign_in_may_change_setting(tx, &reader)).await?;
+        let (who, signed) = (ctx.require_acting_resident_id()?, ctx.signed.clone().ok_or(Error::SignIn)?);
+        let age = ctx
+            .read_transaction(move |tx| {
+                check_sign_in_may_change_setting(tx, &reader)?;
+                Ok(SignInMethodLinkedSince::load(tx, &signed, who)?)
+            })
+            .await?;
+        // The committee learns who was drawn, and could then print a card for one of them.
+        if age.is_newer_than(loaded.panel.until) {
+            return Err(Error::invalid("panel-sign-in-too-new", None));
+        }
         return Ok((loaded, None, ctx.to_anonymous()));
     }
     let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;

@@ -30,6 +30,8 @@ struct PromiseReportPage {
     /// with its error.
     dropped: bool,
     hands_back: bool,
+    /// The task behind the promise, which needs evidence first.
+    task: Option<civic::id::TaskId>,
 }
 
 /// A promise, with the current user's staff role that is responsible for fulfilling it.
@@ -66,6 +68,7 @@ impl PromiseWithResponsibleRole {
             origin: format_promise_day_and_source(one, ctx),
             promise: PromiseView::new(one, ctx, &[]),
             gives_up,
+            task: if let PromiseSource::Task(id) = one.source { Some(id) } else { None },
             hands_back: ctx.acting_organisation().is_some_and(|own| one.was_given_to(own.id)),
             dropped,
         })

@@ -28,7 +28,7 @@ pub(super) struct InformalMeetingData {
     options: Vec<(PointId, String)>,
     /// The resident or organisation hosting the meeting. Must not be shown on any page.
     host: Option<InformalMeetingHost>,
-    organisation: Option<String>,
+    pub organisation: Option<String>,
 }
 
 async fn load_informal_meeting(ctx: &RequestContext, id: &str) -> Result<InformalMeetingData> {

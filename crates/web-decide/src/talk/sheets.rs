@@ -77,7 +77,7 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
     let page = NoticePage {
         size: font_size_css_classes(loaded.subjects().iter().chain(&loaded.meeting.reason)),
         back: loaded.url(),
-        organ: format_letterhead(&loaded.line),
+        organ: loaded.organisation.clone().unwrap_or_else(|| format_letterhead(&loaded.line)),
         title: format_talk_form(&loaded.meeting, &w),
         off: format_cancelled_or_past_notice(&loaded, &ctx),
         facts,
@@ -115,7 +115,10 @@ fn build_invitation(loaded: &InformalMeetingData, ctx: &RequestContext) -> Vec<S
     let subjects = subjects_or_placeholder(loaded, &w);
     let subjects: Vec<&str> = subjects.iter().map(String::as_str).collect();
     vec![
-        w.t2("talk-loud-come", "when", when, "venue", venue),
+        w.join_list(&[
+            &loaded.organisation.as_ref().map(|_| loaded.describe_caller(&w)).unwrap_or_default(),
+            &w.t2("talk-loud-come", "when", when, "venue", venue),
+        ]),
         w.t1("talk-loud-about", "about", w.join_list(&subjects)),
         w.t("talk-loud-away"),
     ]
@@ -251,7 +254,7 @@ pub(super) async fn print_notice_board_summary(
     let page = NoticeBoardSummaryPage {
         size,
         back: loaded.url(),
-        organ: format_letterhead(&loaded.line),
+        organ: loaded.organisation.clone().unwrap_or_else(|| format_letterhead(&loaded.line)),
         lead: w.t2(lead, "when", loaded.format_start_date_and_time(&w, today), "venue", loaded.venue()),
         head: ["talk-who", "talk-does", "point-by-when", "talk-did"].map(|key| w.t(key)).into(),
         next: loaded

@@ -27,6 +27,8 @@ struct ComparisonPage {
     title: String,
     options: Vec<TopicOption>,
     proposals: Vec<ListItemLinkView>,
+    /// The proposers' words for the options that were proposals.
+    own_words: std::collections::BTreeMap<OptionId, String>,
     may_propose: bool,
     /// The options on which the user's organisation can still write its note.
     unadvised: Vec<(String, String)>,
@@ -62,6 +64,7 @@ async fn build_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormState)
         title: about.title(),
         unadvised: unadvised.map(|one| (one.id.to_string(), one.title.clone())).collect(),
         options,
+        own_words: proposals.iter().filter_map(|(idea, one)| Some((idea.option?, one.words.clone()))).collect(),
         proposals: build_proposal_items(&proposals, ctx),
         may_propose: about.matter.plan < DecisionStageState::Decided
             && ctx.should_show_button(Action::SayWeToo, &[about.matter.place]),

@@ -2,7 +2,7 @@
 
 use super::suggestions::{suggest_category, suggest_title};
 use app::intake::need::{check_handler_is_not_named, find_danger_words, refusals_to_error};
-use app::intake::proposal::check_proposal_stays_public;
+use app::intake::proposal::check_triage_keeps_proposal;
 use app::{Error, Result};
 use askama::Template;
 use axum::response::Response;
@@ -114,7 +114,7 @@ fn save_triage(
     };
     let (need, matter) =
         triage_need(&need, &matter, &form, number, uow.today).map_err(|faults| refusals_to_error(&faults))?;
-    check_proposal_stays_public(uow.tx, &need)?;
+    check_triage_keeps_proposal(uow.tx, &need, &matter)?;
     uow.update(&matter, AuditVerb::Sort)?;
     uow.update(&need, AuditVerb::Sort)?;
     Ok(())

@@ -6,7 +6,7 @@ use super::look_alikes::find_matter_following_merge;
 use crate::complaint::hand_over;
 use crate::complaint::pass;
 use app::intake::need::{check_handler_is_not_named, refusals_to_error};
-use app::intake::proposal::check_proposal_stays_public;
+use app::intake::proposal::check_triage_keeps_proposal;
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
 use axum::http::StatusCode;
@@ -111,7 +111,7 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
             handed: Some(handed.clone()?),
         };
         let (need, own) = sorted(&need, &own, &form, number, uow.today).map_err(|faults| refusals_to_error(&faults))?;
-        check_proposal_stays_public(uow.tx, &need)?;
+        check_triage_keeps_proposal(uow.tx, &need, &own)?;
         uow.update(&own, AuditVerb::Sort)?;
         uow.update(&need, AuditVerb::Sort)?;
         store::decide::point::fill_text_from_need(uow, &need)?;
@@ -201,7 +201,7 @@ pub(super) async fn show_hand_over_note(ctx: RequestContext, Path(id): Path<Stri
 }
 
 /// Merges a matter, with all matters previously merged into it, into another.
-fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> Result<()> {
+pub(crate) fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> Result<()> {
     let from = uow.get(from)?;
     let under = matter::list_merged_into(uow.tx, from.id)?;
     let done = merged(&from, into, &under).refuse()?;

@@ -11,19 +11,18 @@ use civic::id::{IdeaId, WeTooId};
 use civic::intake::proposal::{Proposal, ProposalKind, ProposalRefusal};
 use civic::intake::we_too::WeTooRefusal;
 use civic::people::standing::Action;
-use civic::persons::PersonalDataKind;
 use civic::token::StrEnum;
 use store::intake::{idea, proposal};
 use store::{Tx, UnauditedWriteReason};
-use web::parts::own_data::list_own_visible_row_ids;
 use web::parts::proposal::build_proposal_items;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_unaudited_write};
 
-/// Whether this sign-in gave its support. A newer card or a helper learns nothing about another's.
-fn has_own_support(tx: &mut Tx<'_>, ctx: &RequestContext, id: IdeaId) -> Result<bool> {
-    let Ok(Some(who)) = ctx.signed_in_resident_id() else { return Ok(false) };
-    let Some(row) = proposal::find_support_id(tx, id, who)? else { return Ok(false) };
-    Ok(list_own_visible_row_ids(tx, ctx, PersonalDataKind::Support)?.contains(&row))
+/// The support that this sign-in can have given. A newer card or a helper learns nothing about another's.
+fn list_own_support(tx: &mut Tx<'_>, ctx: &RequestContext, id: IdeaId) -> Result<Vec<(uuid::Uuid,)>> {
+    let Ok(Some(who)) = ctx.signed_in_resident_id() else { return Ok(Vec::new()) };
+    let mut rows = proposal::list_support_ids(tx, id, who)?;
+    web::parts::sign_in_age::retain_rows_of_sign_in(tx, ctx, &mut rows, |(row,)| Some(*row))?;
+    Ok(rows)
 }
 
 #[derive(Template)]
@@ -41,6 +40,7 @@ struct ProposalPage {
     may_support: bool,
     is_helper: bool,
     may_take_up: bool,
+    may_check: bool,
     reply: Option<String>,
     /// The key of each heading, with its links.
     sections: Vec<(&'static str, Vec<ListItemLinkView>)>,
@@ -117,9 +117,10 @@ pub(super) async fn show_proposal(ctx: RequestContext, Path(id): Path<String>, a
                     &ctx,
                 ),
                 is_open: one.takes_support(ctx.today),
-                supports: has_own_support(tx, &ctx, links.id)?,
+                supports: !list_own_support(tx, &ctx, links.id)?.is_empty(),
                 may_support: helps_here || ctx.is_allowed(Action::SayWeToo, &path),
                 is_helper: helped.is_some(),
+                may_check: one.awaits_name_check() && ctx.is_allowed(Action::StepIn, &path),
                 may_take_up: !is_taken_up && ctx.is_allowed(Action::PrepareTopic, &path),
                 reply: listed.need.reply.clone().filter(|_| listed.need.is_public()),
                 sections,
@@ -142,7 +143,10 @@ pub(super) async fn give_or_withdraw_support(
     idempotent_unaudited_write(&ctx.to_anonymous(), &f, UnauditedWriteReason::Secret, move |tx| {
         let one =
             tx.get(id)?.proposal.filter(|one| one.takes_support(today)).ok_or(ProposalRefusal::Closed).refuse()?;
-        if !withdraws {
+        let own = list_own_support(tx, &reader, id)?;
+        if withdraws {
+            own.iter().try_for_each(|(row,)| proposal::delete_support_row(tx, id, *row))?;
+        } else if own.is_empty() && proposal::list_support_ids(tx, id, who)?.len() < proposal::SUPPORT_ROWS_MAX.into() {
             let mut find = |frame| store::evaluate::survey::find_respondent_id(tx, (one.place, frame), who, today);
             // A helper may belong to the committee, which must see only the number.
             if one.kind == ProposalKind::Petition
@@ -158,8 +162,6 @@ pub(super) async fn give_or_withdraw_support(
                 (who, home.into()),
                 today,
             )?;
-        } else if has_own_support(tx, &reader, id)? {
-            proposal::delete_support(tx, id, who)?;
         }
         Ok(format!("/ideas/{id}?done=1"))
     })

@@ -1,6 +1,7 @@
 //! The committee makes a proposal an option, or puts a petition on an assembly's agenda.
 
 use super::{PlacedProposal, load_authorised_proposal, load_shown_proposal};
+use crate::need::handle::apply_merge;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -9,14 +10,14 @@ use civic::decide::option::{OptionForm, TopicOption};
 use civic::decide::topic::{Topic, TopicForm, TopicState, create_draft_topic};
 use civic::id::IdeaId;
 use civic::intake::idea::{IdeaLinks, IdeaRefusal};
+use civic::intake::need::NeedState;
 use civic::intake::proposal::{Proposal, ProposalKind};
-use civic::lifecycle::matter::{
-    Category, DecisionStageState, MATTER_TITLE_CHARS_MAX, Matter, MatterRefusal, create_public_matter,
-};
+use civic::lifecycle::matter::{Category, DecisionStageState, Matter, MatterRefusal, create_public_matter};
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use store::UnitOfWork;
 use store::decide::{option, topic};
+use store::intake::referral::merge_and_transfer_referral;
 use store::lifecycle::matter;
 use web::parts::need::allocate_public_number;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
@@ -30,13 +31,18 @@ fn get_or_create_matter(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal) -
         let last = topic::list_by_matter(uow.tx, own.id)?.pop();
         let is_voted_on =
             last.map(|last| store::revision::is_topic_locked(uow.tx, own.id, &last)).transpose()? == Some(true);
-        if own.is_public() && own.plan < DecisionStageState::Decided && !is_voted_on {
+        // A merge must not carry the proposal to a place where its supporters have no vote.
+        if loaded.place_path().contains(&own.place)
+            && own.is_public()
+            && own.plan < DecisionStageState::Decided
+            && !is_voted_on
+        {
             return Ok(own);
         }
     }
     let number = allocate_public_number(uow.tx, &loaded.line, uow.today)?.ok_or(MatterRefusal::NotPublic).refuse()?;
     let category = civic::synonyms::guess_category(&one.words).unwrap_or(Category::Other);
-    let title = civic::text::truncate(&one.title, MATTER_TITLE_CHARS_MAX - 1);
+    let title = app::intake::proposal::format_matter_title(one);
     let made = create_public_matter(uow.new_id(), one.place, &title, &[category], number, uow.today)?;
     uow.insert(&made, AuditVerb::Create)?;
     Ok(made)
@@ -81,7 +87,7 @@ pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Re
 
 pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_proposal(&ctx, &id).await?;
-    let (id, typed) = (loaded.noun.0.id, f.clone());
+    let (id, typed, rules) = (loaded.noun.0.id, f.clone(), ctx.app.rules(ctx.county.id).await?);
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         let loaded = load_shown_proposal(uow.tx, id)?;
         let (mut idea, one) = loaded.noun.clone();
@@ -103,6 +109,12 @@ pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>
             )?;
             idea.option = Some(added.id);
             uow.insert(&TopicOption { is_proposed: true, ..added }, AuditVerb::Create)?;
+        }
+        // Otherwise the slip would go on saying that nobody has looked at it.
+        let need = uow.get(idea.need)?;
+        if need.state == NeedState::Raised && need.matter != own.id {
+            let into = uow.get(own.id)?;
+            merge_and_transfer_referral(uow, need.matter, &rules, |uow| apply_merge(uow, need.matter, &into))?;
         }
         uow.update(&IdeaLinks { given_for: Some(own.id), ..idea }, AuditVerb::Change)?;
         uow.touch_matter_last_activity(own.id)?;

@@ -41,8 +41,9 @@ where
 {
     let (about, party) = (held.about, held.party);
     let outlasts_answer = matches!(done, "progress" | "lowered") && held.reports_progress;
-    let passes_judgement =
-        done == "lowered" || (done == "progress" && !matches!(f.value("note").trim(), "" | "修好了"));
+    let passes_judgement = done == "lowered"
+        || (done == "handed" && !matches!(f.value("why").trim(), "" | "不归我们修"))
+        || (done == "progress" && !matches!(f.value("note").trim(), "" | "修好了"));
     let acts = held.ticket.can_be_handled_by(party) || outlasts_answer;
     if acts && !f.is_valid() {
         return build_referral_page(ctx, held, f)?.render_unprocessable();

@@ -131,6 +131,7 @@ struct AssociationNeedAssessmentView {
 #[derive(Template)]
 #[template(path = "people/organisation/coverage.html")]
 struct AssociationCoveragePage {
+    may_set_rule: bool,
     v: PageLayout,
     title: String,
     rows: Vec<CoverageRowView>,
@@ -190,6 +191,7 @@ pub(super) async fn show_association_coverage(ctx: RequestContext, asked: FormSt
     let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
     let brand = build_place_header(&line);
     let page = AssociationCoveragePage {
+        may_set_rule: ctx.principal().standings.iter().any(|post| ctx.is_allowed(Action::ActivateRules, &[post.place])),
         title: w.t1("coverage-title-of", "place", &brand.name),
         rows: days
             .iter()

@@ -107,7 +107,7 @@ pub(super) async fn import_organisations(ctx: RequestContext, mut f: FormState) 
         let list = |rows: &[OrganisationRow]| rows.iter().map(|row| (String::new(), describe(row))).collect();
         let sections = vec![
             (w.t1("work-plan-import-new", "n", new.len()), list(&new)),
-            (w.t("setup-import-existing"), list(&old)),
+            (w.t("setup-import-existing"), old.into_iter().map(|row| (String::new(), row.name)).collect()),
         ];
         return page.show_report(&ctx, f, Vec::new(), sections, confirm);
     }

@@ -42,7 +42,9 @@ const ENTITY_KINDS_BY_PATH_SEGMENT: &[(&str, SearchListingKind)] = &[
 const TITLE_KEYS_BY_PATH_SEGMENT: &[(&str, &str)] = &[
     ("acceptance", "acceptance-title"),
     ("account", "final-account-title"),
+    ("activities", "noun-activity"),
     ("announcements", "announcements-title"),
+    ("annual-reports", "noun-annual_report"),
     ("authorisations", "share-card-authorisations"),
     ("award", "award-title"),
     ("awards", "award-schemes"),
@@ -66,6 +68,7 @@ const TITLE_KEYS_BY_PATH_SEGMENT: &[(&str, &str)] = &[
     ("matters", "matter-list-title"),
     ("meetings", "nav-meetings"),
     ("milestones", "milestone-title"),
+    ("offers", "menu-entry-offers"),
     ("open", "open-title"),
     ("organisations", "organisations-title"),
     ("overview", "share-card-overview"),

@@ -76,8 +76,11 @@ impl FormModerationCheck {
             return Ok(());
         }
         let text = parts.iter().map(|part| part.text.as_str()).collect::<Vec<_>>().join("\n");
+        // An organisation's text is compared with its whole area. Village by village, it could find out where somebody is registered.
+        let organisation = self.ctx.acting_organisation();
+        let area = line.iter().rev().take(2).find(|above| organisation.is_some_and(|own| own.place == above.id));
         let known: KnownResidents =
-            at.map(|at| known::load_known_residents(tx, at, &text)).transpose()?.unwrap_or_default();
+            area.or(at).map(|at| known::load_known_residents(tx, at, &text)).transpose()?.unwrap_or_default();
         // Maps each flagged sentence to the state of its review; `None` if it is already cleared.
         let mut subjects: BTreeMap<ModerationClearanceKey, Option<ClearanceState>> = BTreeMap::new();
         let writes_announcement = place.is_some() && writes_to_announcement_page(tx, entries)?;
@@ -85,10 +88,17 @@ impl FormModerationCheck {
             Some(village) => store::cash::levy::is_collection_running(tx, village)?,
             None => false,
         };
-        let needs_second_reader = collecting && may_concern_collection(&text, &known);
+        let organisation_calls = organisation.is_some() && (writes_announcement || self.ctx.route.ends_with("/call"));
+        let needs_second_reader = if organisation_calls {
+            may_concern_collection(&text, &KnownResidents::default())
+        } else {
+            collecting && may_concern_collection(&text, &known)
+        };
         let agreed = self.officer.is_some() && self.fields.has_value(SPOKEN_CONSENT_BUTTON_NAME, "1");
         for part in &mut parts {
             let mut alarms = find_harmful_content(&part.text, &known);
+            // A resident can cut nobody's allowance, and may well propose to cut the cadres'. Showing it checks the words again.
+            alarms.retain(|alarm| self.ctx.route != "/ideas/new" || alarm.harm != HarmKind::Cut);
             if needs_second_reader {
                 let whole = 0..part.text.len();
                 alarms.push(ModerationFinding {

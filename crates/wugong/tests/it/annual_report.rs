@@ -37,6 +37,7 @@ fn each_figure_opens_its_records_and_a_correction_changes_no_published_number() 
             anybody.get(&format!("{path}/{}", civic::token::StrEnum::as_str(*figure))).ok();
         }
         report_form(&host).send().is(422);
+        report_form(&host).set("reason", "更正").set("month", "2026-01").send().is(422).says("不能比它短");
         publish(&report_form(&host).set("reason", "有一次记重了"))
             .says("开展活动71次")
             .click("第1版")

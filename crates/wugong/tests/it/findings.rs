@@ -84,6 +84,8 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
         for outsider in [&staff, &people[3]] {
             outsider.get(&format!("{panel}/advice")).is(403);
         }
+        let drawn = crate::survey::ids(town, "SELECT id FROM resident WHERE county_id = $1 AND name = '柳春3'")[0];
+        crate::harm_do::sign_in_by_card(town, &town.card(drawn.into())).get(&format!("{panel}/advice")).is(422);
         let form = with(sitting(&people[0], &panel), 2);
         form.clone().set("villagers", "2").send().is(422).says("要比组织的代表多");
         form.clone().untick("agreed", "1").send().is(422).says("先念给大家听");
@@ -93,6 +95,7 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
             people[1].get(&format!("{panel}/advice")).forms().into_iter().find(|form| form.action.contains("/advice/"));
         object.unwrap().send().is(303).follow().hides("小组都同意");
         staff.get("/work?kind=finding_answer").says("沟上加盖板");
+        staff.get(&format!("/meetings/new?matter={number}")).says("沟上加盖板");
         answer(town, &number, "promise").set("taken_by", "村委会").set("due", "2026-05-20").send().is(303);
         answer(town, &number, "reason")
             .set("reason", "钱够一次修完")

@@ -75,7 +75,7 @@ impl Target {
     }
 }
 
-fn sign_in_by_card(town: &Town, code: &str) -> Visitor {
+pub fn sign_in_by_card(town: &Town, code: &str) -> Visitor {
     let visitor = town.visitor();
     visitor.get("/sign-in?by=card").form("/sign-in/card").set("card", code).send().is(303);
     visitor
@@ -518,6 +518,15 @@ fn a_title_in_a_fault_report_bars_the_committee_from_dismissing_it() {
         let mark = referral().form_ending("/danger");
         mark.clone().set("hazard", mark.values("hazard").last().unwrap()).send().is(303);
         referral().form_ending("/danger").forge("hazard", "none").send().says("不能答复或驳回");
+        town.office("供电所", town.village);
+        let refer = referral().form_ending("/hand-on");
+        refer
+            .picked()
+            .into_iter()
+            .fold(refer.clone(), |form, name| form.set(name, refer.values(name).last().unwrap()))
+            .set("why", "纯属造谣")
+            .send()
+            .says("不能答复或驳回");
         mend.set("answer", "修好了").send().is(303);
     });
 }
@@ -546,6 +555,7 @@ fn neither_a_new_card_nor_an_association_reaches_a_residents_support_or_offer() 
                     &[&[("form", town.id::<()>().to_string().as_str()), ("csrf", &other.csrf())], fields].concat(),
                 )
             };
+            post(&format!("{proposal}/support"), &[]);
             post(&format!("{proposal}/support"), &[("back", "1")]);
             post(
                 "/offers/own",
@@ -556,8 +566,30 @@ fn neither_a_new_card_nor_an_association_reaches_a_residents_support_or_offer() 
                 ],
             );
         }
-        assert_eq!(crate::survey::ids(town, "SELECT id FROM idea_support WHERE county_id = $1").len(), 1);
+        assert_eq!(target.own.get(&proposal).html().matches("name=\"back\" value=\"1\"").count(), 1);
         staff.get(&want).ok().hides(NAME);
         question.press("answer", "no").is(303);
+    });
+}
+
+#[test]
+fn a_new_cards_button_is_the_same_whether_or_not_the_resident_had_signed() {
+    on_both(|town| {
+        let people =
+            ["喻红霞", "喻宇航"].map(|name| town.villager(town.hamlet, town.household(town.hamlet, name), name));
+        let own = sign_in_by_card(town, &town.card(people[0]));
+        let (_, page) =
+            crate::proposal::shown(town, &crate::proposal::proposal_form(&own, "?kind=petition", "水塘重新发包"));
+        crate::proposal::support(&own, &page);
+        for who in people {
+            town.wait_minutes(5);
+            let card = sign_in_by_card(town, &town.card(who));
+            crate::proposal::support(&card, &page);
+            card.get(&page).says("撤回").form_ending("/support").press("back", "1").is(303).follow().hides("撤回");
+        }
+        assert_eq!(
+            crate::survey::ids(town, "SELECT resident_id FROM idea_support WHERE county_id = $1"),
+            [people[0].uuid()]
+        );
     });
 }

@@ -1048,9 +1048,9 @@ const TABLE: &[Row] = &[
     post("/organisations/import", Who::Anywhere(&OFFICES)),
     post("/promises/{id}/hand-back", Who::Organisation),
     get("/programmes/{id}/matters", Who::Anybody),
-    post("/programmes/{id}/matters", Who::Root(&[StaffRole::County])),
-    get("/programmes/{id}/tasks/import", Who::Root(&[StaffRole::County])),
-    post("/programmes/{id}/tasks/import", Who::Root(&[StaffRole::County])),
+    post("/programmes/{id}/matters", Who::Root(&[StaffRole::Township, StaffRole::County])),
+    get("/programmes/{id}/tasks/import", Who::Root(&[StaffRole::Township, StaffRole::County])),
+    post("/programmes/{id}/tasks/import", Who::Root(&[StaffRole::Township, StaffRole::County])),
     get("/overlays/coverage", Who::Anywhere(&[StaffRole::County])),
     post("/overlays/coverage", Who::Anywhere(&[StaffRole::County])),
     get("/cases/{id}/copy", Who::Anywhere(&[StaffRole::Committee])),
@@ -1122,8 +1122,8 @@ const TABLE: &[Row] = &[
     post("/programmes/{id}/close", Who::Root(&[StaffRole::Township, StaffRole::County])),
     get("/programmes/{id}/task", Who::Root(&[StaffRole::Township, StaffRole::County])),
     post("/programmes/{id}/task", Who::Root(&[StaffRole::Township, StaffRole::County])),
-    get("/tasks/{id}", Who::Root(&[StaffRole::Township, StaffRole::County])),
-    post("/tasks/{id}/show", Who::Root(&[StaffRole::Township, StaffRole::County])),
+    get("/tasks/{id}", Who::Root(&OFFICES)),
+    post("/tasks/{id}/show", Who::Root(&OFFICES)),
     post("/tasks/{id}/drop", Who::Root(&[StaffRole::Township, StaffRole::County])),
     // The wording of public texts
     get("/mine/texts", Who::SignedIn),
@@ -1873,6 +1873,13 @@ const IN_TERM: &[&str] = &[
 
 /// What the organisation opens that [`Scene::holder`] made responsible for the scene's things.
 const HELD: &[&str] = &[
+    "/talks/new",
+    "/talks/call",
+    "/offers/{id}",
+    "/bases/{id}/keep",
+    "/bases/{id}/change",
+    "/bases/{id}/move",
+    "/announcements/new",
     "/activities/{id}/files/{file}",
     "/m/{number}/prepare",
     "/m/{number}/topic",
@@ -2081,6 +2088,12 @@ fn may(row: &Row, asking: &Asking) -> bool {
     match row.who {
         _ if asking.opens.iter().flatten().any(names) => true,
         Who::Organisation => false,
+        // Only the post that represents its place's level writes that place's report.
+        _ if row.path == "/annual-reports/new" => {
+            ["Committee there", "Committee beside it", "Township in the township above", "County in the county above"]
+                .iter()
+                .any(|name| asking.name == *name)
+        }
         Who::Anybody => true,
         Who::SignedIn => asking.signed_in,
         Who::Neighbour => asking.name == "a resident there",

@@ -53,7 +53,14 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 27] = [
+const LATER: [(&str, &str); 34] = [
+    ("/annual-reports/{id}", "on a draft: pressed in the stories of the report"),
+    ("/conversations/{id}/refusals", "once the committee refuses a statement: pressed in the story of a conversation"),
+    ("/ideas/{id}/signatures", "once a petition is backed: pressed in its story"),
+    ("/m/{number}/options/note", "for an adviser: pressed in the story of a lead"),
+    ("/panels/{id}/advice/{point}", "once a panel has advised: pressed in its story"),
+    ("/promises/{id}/hand-back", "for an organisation that was given a promise: pressed in its story"),
+    ("/s/{code}/appeal", "once a proposal is declined: pressed in its story"),
     ("/s/{code}/unpublish", "once a raiser has allowed a photo: pressed in the story of its consent"),
     ("/layers/remove", "once there is a layer: pressed in the stories of the map"),
     ("/m/{number}/stages/{stage}/open", "once all that a stage asks for is there: pressed on the way to most things"),
@@ -325,6 +332,13 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     pages.push(keeper.get(&format!("{}/roll", crate::meeting::address(&called))).ok());
     let failed = call("2026-04-12", "2026-04-13").tick("short", "1").send().is(303);
     pages.push(keeper.get(&crate::meeting::address(&failed)).ok());
+
+    // What only a resident with a household can begin.
+    let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "桥头42号"), "闵冬生"));
+    crate::proposal::proposal_form(&author, "", "塘埂上种柳树").send().is(303);
+    crate::resource::offer(&author, "wiring", "2").send().is(303);
+    pages.extend(["/ideas/new", "/offers/new", "/offers/own"].map(|path| author.get(path).ok()));
+    pages.push(town.staff(StaffRole::Supervision, town.village).get("/work?kind=proposal_review").click("村民的提议"));
 
     // An activity whose day has come, and pages that say in their address what they are about.
     let (id, before): (ActivityId, ActivityId) = (town.id(), id_in(&way("/activities/{id}").path));

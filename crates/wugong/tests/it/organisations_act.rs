@@ -110,6 +110,7 @@ fn an_associations_talk_promises_only_for_itself_and_a_given_promise_can_be_hand
         staff.get(&own.path).is(403);
         town.visitor().get(&format!("/organisations/{id}")).ok().says("井台会").says("借一台抽水机");
         assert!(staff.get("/talks/new").html().contains(r#"<option value="官桥镇商会">"#));
+        past_talk(&staff, "村委会").set("point_0", "清井").set("form_name", "井台会").send().is(303);
         past_talk(&staff, "官桥镇商会")
             .set("point_0", "捐十盏灯")
             .set("own_form", "井台会")
@@ -185,7 +186,7 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
         let table = |owner: &str, due: &str| format!("序号,工作任务,牵头单位,完成时限\n1,下村服务一次,{owner},{due}");
         import(&group, &path, &table("商会", "2026-06-30")).says("登记的单位里没有");
         import(&group, &path, &table("官桥镇商会", "6月底")).says("不是完整的日子");
-        confirm(&import(&group, &path, &table("官桥镇商会", "2026年6月30日")).ok()).is(303);
+        confirm(&import(&group, &path, &table("官桥镇商会", "2026年6月底前")).ok()).is(303);
         import(&group, &path, &table("官桥镇商会", "2026-06-30")).ok().says("有1行已经有了");
         let close = county.get(&format!("{programme}/keep")).form_ending("/close").set("outcome", "办完了");
         close.send().is(422).says("还有没办结的任务");
@@ -234,6 +235,30 @@ fn the_county_sets_what_counts_as_effective_coverage() {
         form.clone().set("handled", "8").send().is(422).says("不能比活动的次数多");
         form.set("handled", "2").send().ok().form("/overlays/coverage").press("step", "adopt").is(303);
         town.visitor().get("/rules").ok().says("县统〔2026〕2号");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn an_association_cannot_speak_as_the_village_and_reaches_an_invited_committee() {
+    on_both(|town| {
+        let ((id, chamber), staff) = (chamber(town), committee(town));
+        town.villager(town.village_2, town.household(town.village_2, "外村1号"), "石大山");
+        let call = || chamber.get("/talks/call?at=429990101201").ok().form("/talks/call").set("venue", "晒谷场");
+        call().set("form_name", "村民代表会").send().is(422).says("像法定的会议");
+        call().set("subject", "每户本周交200元").send().is(422).says("先看一遍");
+        call().set("subject", "请石大山来").send().is(422);
+        let talk = call().set("form_name", "井台会").send().is(303).location().split('?').next().unwrap().to_owned();
+        town.visitor().get(&format!("{talk}/loud")).says("官桥镇商会约的");
+        assert!(staff.get("/talks/call").form("/talks/call").values("own_form").is_empty());
+        let guest = town.put_organisation(OrganisationKind::VillagersCommittee, "竹溪村村民委员会", town.village);
+        let form = chamber
+            .get(&format!("/organisations/{id}/activity"))
+            .form_ending("/activity")
+            .set("kind", "training")
+            .set("open_to", "invited");
+        form.set("purpose", "学记账").set("held", "2026-04-20").tick("invited", &guest.to_string()).send().is(303);
+        staff.get("/work").click("学记账").ok();
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -361,7 +361,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
         let promise = newest(town);
         county.get(&format!("{promise}/done")).is(403);
         done(&who, &promise).send().is(422).says("要有依据");
-        let show = who.get(&page).ok().click("补上看得到的地方").ok().form_ending("/show");
+        let show = who.get(&format!("{promise}/done")).click("补上看得到的地方").ok().form_ending("/show");
         show.set("way", "part").set("evidence", &town.public_matter(town.hamlet, "装路灯")).send().is(303);
         done(&who, &promise).send().is(303).follow().ok().hides("是不是好了");
         county

@@ -55,6 +55,14 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .send()
             .is(422)
             .says("不能按私事办");
+        crate::need_work::sort(
+            &staff,
+            &crate::need::row(town, civic::lifecycle::code::ReceiptCode::parse(&slip[3..15]).unwrap()),
+            "感谢村委会",
+            "承包款不必公布",
+        )
+        .is(422)
+        .says("照抄");
         people[..4].iter().for_each(|who| support(who, &page));
         pass_night(town);
         people[4..9].iter().for_each(|who| support(who, &page));
@@ -85,7 +93,7 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .says("标题是村民的提议")
             .hides("户支持");
         staff.get(&options.path.replace("options", "prepare")).form_ending("/withdraw").send().says("要由会议来定");
-        anybody.get(&slip).ok().says("照原话公开");
+        anybody.get(&slip).ok().says("照原话公开").hides("还没答复您的主意");
         let (_, variant) =
             shown(town, &proposal_form(&people[1], &page.replace("/ideas/", "?varies="), "每季度公开一次"));
         anybody.get(&variant).says("还不到5户").says("公开水塘承包款");
@@ -126,7 +134,7 @@ fn only_the_township_declines_and_the_author_appeals_once() {
         township.get(&review.action).says("要由上一级来定");
         review_form(&town.staff(StaffRole::County, town.root)).set("find", "person").send().is(303);
         anybody.get(&slip).says("没让公开").hides("再看一次");
-        assert_eq!([(); 3].map(|()| form().send().status.as_u16()), [303, 303, 422]);
+        assert_eq!([(); 3].map(|()| form().set("title", "停发招待费").send().status.as_u16()), [303, 303, 422]);
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -165,8 +173,33 @@ fn a_checked_petition_obliges_the_committee_which_sees_only_the_number() {
             .set("minute", "19:30")
             .set("venue", "村部");
         assert_eq!(form.value("petition_asked"), Some("2"));
-        form.send().is(303);
+        let far = form.clone().set("held_on", "2026-12-20").send().is(303);
+        town.visitor().get(&page).says("应在");
+        town.visitor().get(&format!("{}/notice", crate::meeting::address(&far))).says("2位村民联名");
+        form.forge("form", &town.id::<()>().to_string()).send().is(303);
         town.visitor().get(&page).says("村民会议已经召集").hides("应在");
         assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_meeting_votes_on_the_proposers_own_words() {
+    on_both(|town| {
+        let (staff, meeting, number) = crate::room::opened(town, 6);
+        let (slip, page) =
+            shown(town, &proposal_form(&households(town, 1)[0], &format!("?about={number}"), "先修排水沟"));
+        let form = staff.get(&format!("{page}/option")).form_ending("/option").set("cost", "900");
+        ["benefits", "pays", "upkeep", "feasibility"]
+            .iter()
+            .fold(form, |form, name| form.set(name, "村集体"))
+            .send()
+            .is(303);
+        crate::room::come(&staff, &meeting, 6);
+        let option = ids(town, "SELECT id FROM topic_option WHERE county_id = $1 AND is_proposed")[0].to_string();
+        let motion = staff.get(&format!("{meeting}/motions")).form_ending("/motions").set("option", &option);
+        motion.clone().set("text", "不修了").send().is(422).says("照原话表决");
+        motion.set("text", "").send().is(303).follow().says("每年收了多少");
+        crate::room::count_form(&staff, &meeting, ["6", "0", "0"]).send().is(303);
+        town.visitor().get(&slip).says("先修排水沟");
     });
 }

@@ -66,7 +66,8 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         introduce(&chamber, &road, "4").is(303);
         introduce(&staff, &want(&staff, "matter", "excavator", "1"), "1").is(303);
         answer(&chamber, "yes").is(303);
-        answer(&chamber, "yes").says("剩下的不够了");
+        chamber.get("/offers/own").hides("行，我答应");
+        staff.get("/work").says("有人答应帮忙了");
         staff.get(&format!("{project}/book")).click("记账和核对").says("挖掘机");
         town.staff(StaffRole::Committee, town.village_2).get(&road).says("已说定4天").hides("从清单上撤下");
         assert_eq!(town.verify().problems, []);
@@ -97,11 +98,31 @@ fn a_residents_name_appears_only_after_the_yes_and_goes_with_the_offer() {
             crate::survey::ids(town, "SELECT id FROM contribution WHERE county_id = $1 AND quarters = 4").len(),
             2
         );
+        electrician.get("/mine/gifts").form_ending("/take-back").send().is(303);
+        staff.get(&road).says("已说定1个工");
         staff.get(&lamps).says("喻红霞").form(&lamps).press("step", "delivered").is(303);
         town.visitor().get(&lamps).says("已经到位").hides("喻红霞");
         town.at("2026-07-31 9:00");
         crate::proposal::pass_night(town);
         committee(town).get(&lamps).says("已经到位").hides("喻红霞");
         assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn only_the_helper_who_entered_an_offer_sees_whose_it_is() {
+    on_both(|town| {
+        let elder = town.villager(town.hamlet, town.household(town.hamlet, "北巷1号"), "喻红霞");
+        let help = |who: &Visitor| {
+            let ask = format!("/helper/{elder}");
+            who.get(&ask).ok().form(&ask).set("errand", "pledge").set("agreed", "spoken").send().is(303);
+        };
+        let (facilitator, staff) = (town.staff(StaffRole::Facilitator, town.village), committee(town));
+        help(&facilitator);
+        offer(&facilitator, "masonry", "3").send().is(303).follow().says("记下了");
+        for (who, sees) in [(&staff, false), (&facilitator, true)] {
+            help(who);
+            assert_eq!(who.get("/offers/own").ok().text().contains("泥瓦工"), sees);
+        }
     });
 }

@@ -94,7 +94,7 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
         ("acceptance", 0) => ask(&parent, |one: &mut Acceptance| one.state = token(state)),
         ("acceptance", 1) => ask(&parent, |one: &mut Defect| one.state = token(state)),
         ("account", 0) => ask(&(), |one: &mut Account| one.state = token(state)),
-        ("activity", 0) => ask(&parent, |one: &mut Activity| one.state = token(state)),
+        ("activity", 0) => ask(&(parent, Vec::new()), |one: &mut Activity| one.state = token(state)),
         ("announcement", 0) => ask(&(), |one: &mut Announcement| one.state = token(state)),
         ("bill", 0) => ask(&(), |one: &mut civic::cash::bill::Bill| one.state = token(state)),
         ("card", 0) => ask(&(), |one: &mut Card| one.state = token(state)),

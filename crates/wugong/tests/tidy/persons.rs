@@ -12,7 +12,8 @@ const PERSONS: [&str; 3] = ["resident", "household", "account"];
 /// A column `<role>_id` names a person, whatever the document claims.
 const ROLES: &str = "resident household account author helper staff taker unit voter writer whom";
 /// Columns with ids of things, which neither a foreign key nor the name of a table gives away.
-const THINGS: &str = "township_id village_id root_id became_id parent_id within_id print_place_id audio_id scan_id same_as_id count_id \
+const THINGS: &str = "statement.difference_id \
+    township_id village_id root_id became_id parent_id within_id print_place_id audio_id scan_id same_as_id count_id \
                       photo_id before_photo_id before_need_id message_id invitation_id caster.subject_id bill.subject_id form_key.form \
                       search_text.row_id wait.origin_id";
 

@@ -125,3 +125,6 @@ panel-object = A member objects to this
 panel-before-draw = The panel was not drawn yet on that day.
 refusal-panel-outnumbered = Drawn villagers must outnumber the delegates.
 refusal-panel-present = At least half of the { $seats } drawn villagers must come.
+panel-sign-in-too-new = This sign-in began after volunteering ended, so it cannot write for the panel. Ask another member or a facilitator.
+panel-advice-reminder = The panel's advice ({ $kind }): { $text }
+finding-reason-needed = Give the reason in words.

@@ -342,4 +342,4 @@ needs-batch-send = Save the chosen ones
 needs-batch-none-chosen = None is chosen. Choose how to proceed with at least one.
 named-staff-handler = This names you or a title of your post. Leave it to somebody whom it does not name, or send the address of this page to the township.
 needs-facts = Who said it, and where
-refusal-need-title-in-fault = This report names a title of your post, so you cannot answer or dismiss it. You may refer it, or record its repair with only the words 修好了. If it is late, it goes to the township.
+refusal-need-title-in-fault = This report names a title of your post, so you cannot answer or dismiss it. You may refer it with only the reason 不归我们修, or record its repair with only the words 修好了. If it is late, it goes to the township.

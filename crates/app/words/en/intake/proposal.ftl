@@ -77,3 +77,7 @@ refusal-proposal-public = This is a resident's public proposal. It cannot be sor
 refusal-proposal-backed = Enough households back this option. Only a meeting can set it aside.
 proposal-door = Propose in public, or demand an assembly
 proposal-door-hint = Your own words, for neighbours to support
+proposal-keep-words = This is a resident's public proposal. Copy its first line as the title, keep its place, and leave the public text empty or copy it.
+proposal-vote-own-words = A resident's proposal is put in its own words, so leave this empty. To change it, move an amendment afterwards.
+proposal-motion = { $title } ({ $words })
+petition-reminder = { $n } villagers signed to have “{ $title }” discussed.

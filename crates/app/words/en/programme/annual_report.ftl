@@ -1,6 +1,6 @@
 annual-figure-organisations = organisations at work
 annual-count-organisations = organisations at work: { $n }
-annual-method-organisations = Established or running when counted, and so since before the period ended; branches included
+annual-method-organisations = Established or running when counted, and so since before the period ended; with branches, without offices
 annual-figure-bases = practice bases at work
 annual-count-bases = practice bases at work: { $n }
 annual-method-bases = Running when counted, and so since before the period ended
@@ -147,3 +147,6 @@ annual-back = Back to the report
 annual-changed-since = corrected since, and would not count now
 refusal-annual-month = Choose a month that has begun.
 refusal-annual-published = This edition is published already.
+annual-period-shorter = The published edition covers later months, and a correction cannot be shorter.
+annual-title-part = Co-creation in { $name }: { $year }, up to month { $month }
+annual-nothing-to-correct = Nothing is published for this year yet, so leave this empty.

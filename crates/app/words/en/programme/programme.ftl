@@ -112,3 +112,4 @@ row-error-whole-day = Row { $row }, column { $column }: “{ $found }” is no w
 row-error-founded-later = Row { $row }, column { $column }: The founding day “{ $found }” has not come.
 row-error-parent-association = Row { $row }, column { $column }: No association of this kind is called “{ $found }”. Register it first, or put it in an earlier row.
 row-error-not-in-register = Row { $row }, column { $column }: The register has no “{ $found }”, or more than one.
+activity-before-matter = That matter did not exist on the day of the activity. Check the day and the number.

@@ -31,4 +31,4 @@ reach-rule = 在那里商量过，或者五分之一的户（至少5户）参加
 reach-loud = 广播稿
 reach-loud-text = { $name }的乡亲们：村里正在商量“{ $title }”，很想听听大家的想法。可以跟网格员说，交张纸条，也可以在手机上说。
 reach-unheard = “{ $title }”会前还没听到这些塆组的意见：{ $names }。
-reach-reminders = 还缺什么
+reach-reminders = 请大家留意

@@ -125,3 +125,6 @@ panel-object = 有成员不同意这一条
 panel-before-draw = 那天还没有抽签。
 refusal-panel-outnumbered = 抽中的村民要比组织的代表多。
 refusal-panel-present = 抽中的{ $seats }人里，至少要到一半。
+panel-sign-in-too-new = 这个登录是报名截止以后才办的，不能替小组记意见。请别的成员或者网格员来记。
+panel-advice-reminder = 议事小组的意见（{ $kind }）：{ $text }
+finding-reason-needed = 请写一句理由。

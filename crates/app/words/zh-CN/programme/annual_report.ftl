@@ -1,6 +1,6 @@
 annual-figure-organisations = 在运转的组织
 annual-count-organisations = 在运转的组织{ $n }个
-annual-method-organisations = 统计时已成立或在运转，且这个状态始于期末以前的组织，含分会
+annual-method-organisations = 统计时已成立或在运转，且这个状态始于期末以前的组织，含分会，不含机关单位
 annual-figure-bases = 在运转的实践基地
 annual-count-bases = 在运转的实践基地{ $n }个
 annual-method-bases = 统计时在运转，且始于期末以前的基地
@@ -147,3 +147,6 @@ annual-back = 回到总结
 annual-changed-since = 统计以后有更正，现在不算在内
 refusal-annual-month = 请选已经开始的月份。
 refusal-annual-published = 这一版已经发布了。
+annual-period-shorter = 已经公开的那一版写到了更晚的月份，更正不能比它短。
+annual-title-part = { $name }{ $year }年前{ $month }个月共同缔造工作总结
+annual-nothing-to-correct = 这一年的总结还没有公开过，不是更正，这里请留空。

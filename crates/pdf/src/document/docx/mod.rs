@@ -37,7 +37,13 @@ fn format_table<'a>(columns: &[ColumnLayout], head: &'a [String], rows: impl Ite
         format!(r#"<w:tc><w:tcPr><w:tcW w:w="{}" w:type="dxa"/></w:tcPr>{text}</w:tc>"#, width(column))
     };
     let format_row = |(at, row): (usize, &[String])| {
-        let properties = if at == 0 { "<w:trPr><w:tblHeader/></w:trPr>" } else { "" };
+        let properties = if at == 0 {
+            "<w:trPr><w:tblHeader/></w:trPr>"
+        } else if head.is_empty() {
+            ""
+        } else {
+            "<w:trPr><w:cantSplit/></w:trPr>"
+        };
         format!("<w:tr>{properties}{}</w:tr>", row.iter().zip(columns).map(format_cell).collect::<String>())
     };
     let rows: String =
@@ -85,7 +91,7 @@ fn format_part(part: &DocumentPart, images: &mut Vec<Vec<u8>>) -> Result<String,
         DocumentPart::Text { text, .. } | DocumentPart::Picture { alt: text, .. } => body(text),
         DocumentPart::Heading { text } => heading(text),
         DocumentPart::Subheading { text } => format_paragraphs("Heading2", text),
-        DocumentPart::Closing { text } => format_paragraphs("Signature", &format!("\n{text}\n\n")),
+        DocumentPart::Closing { text } => format_paragraphs("Signature", &format!("\n{text}")),
         DocumentPart::Facts { rows } => {
             let rows: Vec<_> = rows.iter().map(|(label, lines)| vec![label.clone(), lines.join("\n")]).collect();
             format_table(&[ColumnLayout::Narrow, ColumnLayout::Wide], &[], rows.iter().map(Vec::as_slice))
@@ -119,7 +125,10 @@ pub fn render_docx(sheet: &PrintableDocument) -> Result<Vec<u8>, PdfError> {
     let mut body = format_paragraphs("Subtitle", &sheet.organ) + &format_paragraphs("Title", &sheet.title);
     body.extend(sheet.about.iter().map(|line| format_paragraphs("Subtitle", line)));
     let mut images = Vec::new();
-    for part in &sheet.parts {
+    for (at, part) in sheet.parts.iter().enumerate() {
+        if sheet.find_first_annex() == Some(at) {
+            body += r#"<w:p><w:r><w:br w:type="page"/></w:r></w:p>"#;
+        }
         body += &format_part(part, &mut images)?;
     }
     body.extend(sheet.chop.iter().map(|line| format_paragraphs("Signature", line)));

@@ -95,6 +95,8 @@ fn describe_proposal(one: &Resource, all: &[ListedResource], ctx: &RequestContex
     let mut covered: i64 = questions.map(|asked| asked.units).sum();
     let mut lines =
         Vec::from_iter((covered > 0).then(|| w.t1("resource-asked", "units", format_units(one.trade, covered, &w))));
+    // Whoever is being asked may have more, so no reason holds until the answer.
+    proposed.reasons.retain(|_, _| covered == 0);
     for (offer, _, units) in proposed.flows.iter().filter(|(_, want, _)| *want == one.id) {
         covered += units;
         lines.extend(all.iter().find(|it| it.one.id == *offer).map(|it| {
@@ -174,9 +176,15 @@ async fn load_page(ctx: &RequestContext, id: ResourceId, f: FormState) -> Result
     ctx.read_transaction(move |tx| build_page(tx, &reader, id, f.clone())).await
 }
 
-pub(super) async fn show_resource(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
+pub(super) async fn show_resource(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    load_page(&ctx, ResourceId::parse(&id).ok_or(Error::NotFound)?, FormState::empty(&ctx.app)).await?.render_ok()
+    load_page(
+        &ctx,
+        ResourceId::parse(&id).ok_or(Error::NotFound)?,
+        FormState::empty(&ctx.app).with_value("done", asked.value("done")),
+    )
+    .await?
+    .render_ok()
 }
 
 /// Sends the question to a resident's phones. There is no printed note, because its bearer would learn the name.

@@ -8,7 +8,7 @@ mod post;
 use app::{Error, Locale, Result};
 use axum::response::Response;
 use civic::build::resource::ResourceSide;
-use civic::id::ResidentId;
+use civic::id::{ResidentId, ResourceId};
 use civic::people::place::Place;
 use civic::people::standing::{Action, StaffRole, Visibility};
 use store::UnitOfWork;
@@ -66,4 +66,10 @@ async fn write_as_offerer(
         Some(_) => idempotent_write(ctx, Some(StaffRole::Organisation), f, write).await,
         None => idempotent_write(&ctx.to_anonymous(), None, f, write).await,
     }
+}
+
+/// `None` unless a helper acts.
+fn compute_helper_digest(ctx: &RequestContext, offer: ResourceId) -> Option<String> {
+    ctx.signed.as_ref()?.helped.as_ref()?;
+    web::parts::caster::compute_login_fingerprint(ctx, offer.uuid()).ok().map(|digest| civic::hex::encode_hex(&digest))
 }

@@ -5,7 +5,9 @@ use app::build::resource::{answer_introduction, describe_resource, format_units}
 use app::{Error, Lang, OrRefuse, Result};
 use askama::Template;
 use axum::response::Response;
-use civic::build::resource::{Introduction, RESOURCE_DAYS_MAX, Resource, ResourceRefusal, ResourceSide};
+use civic::build::resource::{
+    Introduction, IntroductionState, RESOURCE_DAYS_MAX, Resource, ResourceRefusal, ResourceSide,
+};
 use civic::id::{PlaceId, ResidentId, ResourceId};
 use civic::persons::PersonalDataKind;
 use store::Tx;
@@ -15,7 +17,7 @@ use store::people::place;
 use web::parts::own_data::list_own_visible_row_ids;
 use web::{FormState, Page, PageLayout, RequestContext};
 
-/// Lists the area's resources, and which offers this sign-in may see. A helper sees only those that a helper entered.
+/// Lists the area's resources, and which offers this sign-in may see. A helper sees only those that they entered.
 fn load_own_offers(
     tx: &mut Tx<'_>,
     ctx: &RequestContext,
@@ -29,7 +31,11 @@ fn load_own_offers(
         Vec::new()
     };
     let is_own = |one: &&Resource| match resident {
-        Some(_) => one.resident == resident && (one.by_helper || visible.contains(&one.id.uuid())),
+        Some(_) => {
+            one.resident == resident
+                && super::compute_helper_digest(ctx, one.id)
+                    .map_or_else(|| visible.contains(&one.id.uuid()), |own| one.helper_digest == Some(own))
+        }
         None => {
             one.side == ResourceSide::Offer && one.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id))
         }
@@ -64,7 +70,11 @@ fn build_question(
     let note = if awaits_answer {
         w.t1("offer-answer-by", "day", w.format_day(&asked.until, &ctx.today))
     } else {
-        let phone = place::ancestors(tx, want.one.place)?.into_iter().find_map(|at| at.phone);
+        let phone = place::ancestors(tx, want.one.place)?
+            .into_iter()
+            .find_map(|at| at.phone)
+            .or_else(|| ctx.county.phone.clone())
+            .filter(|_| asked.state == IntroductionState::Agreed);
         w.join_list(&[
             &w.enum_label(asked.state),
             &phone.map(|phone| w.t1("offer-call", "phone", phone)).unwrap_or_default(),
@@ -92,7 +102,13 @@ pub(super) async fn list_own_offers(ctx: RequestContext) -> Result<Response> {
         for one in own {
             let shown = one.introductions.iter().filter(|asked| asked.is_agreed() || asked.awaits_answer(reader.today));
             let questions = shown.filter_map(|asked| {
-                Some(build_question(tx, &reader, asked, all.iter().find(|want| want.one.id == asked.want)?))
+                let want = all.iter().find(|want| want.one.id == asked.want && want.is_live)?;
+                let units = if asked.is_agreed() {
+                    asked.units
+                } else {
+                    one.count_units_possible(asked, &want.one, reader.today)
+                };
+                (units > 0).then(|| build_question(tx, &reader, &Introduction { units, ..*asked }, want))
             });
             offers.push((
                 one.id,
@@ -120,13 +136,13 @@ pub(super) async fn answer_or_withdraw(ctx: RequestContext, f: FormState) -> Res
             (answer @ ("yes" | "no"), Some(want)) => {
                 answer_introduction(uow, one.id, want, answer == "yes", &reader.app.locale(Lang::Zh))?
             }
-            ("withdraw", _) => drop(uow.save_erased_entity(&one.end_and_erase(uow.today))?),
+            ("withdraw", _) => app::build::resource::withdraw_offer(uow, one)?,
             _ => return Err(Error::invalid("field-choose", None)),
         }
         Ok(if reader.signed_in_resident_id().is_ok() {
             "/offers/own".to_owned()
         } else {
-            format!("/offers/{}", one.id)
+            format!("/offers/{}?done=1", ResourceId::parse(typed.value("want")).unwrap_or(one.id))
         })
     })
     .await

@@ -106,10 +106,20 @@ pub(super) async fn post_offer(ctx: RequestContext, mut f: FormState) -> Result<
         .filter_map(PlaceId::parse)
         .collect();
     let (organisation, by_helper) = (ctx.acting_organisation().map(|own| own.id), ctx.signed_in_resident_id().is_err());
+    let writer = ctx.clone();
     let written = write_as_offerer(&ctx, &f, move |uow| {
         let made = Resource::new(uow.new_id(), ResourceSide::Offer, area, terms, uow.today).refuse()?;
-        insert_within_limit(uow, &Resource { places: places.clone(), organisation, resident, by_helper, ..made })?;
-        Ok(if by_helper { format!("/offers/{}", made.id) } else { "/offers/own".to_owned() })
+        insert_within_limit(
+            uow,
+            &Resource {
+                places: places.clone(),
+                organisation,
+                resident,
+                helper_digest: super::compute_helper_digest(&writer, made.id),
+                ..made
+            },
+        )?;
+        Ok(if by_helper { format!("/offers/{}?done=1", made.id) } else { "/offers/own".to_owned() })
     })
     .await;
     f.respond_or_redisplay_form(written, "units", &ctx, async |f| Ok(build_page(&ctx, true, options, f))).await

@@ -3,7 +3,7 @@
 use ReportFigure as F;
 use app::{Locale, Result};
 use civic::build::resource::Trade;
-use civic::id::OrganisationId;
+use civic::id::{OrganisationId, PlaceId};
 use civic::people::organisation::OrganisationKind;
 use civic::programme::annual_report::{
     AnnualReport, AnnualReportSection, CountedFigure, ReportFigure, first_day_of_year,
@@ -18,10 +18,9 @@ use store::programme::annual_report;
 use store::programme::annual_report::FigureRecord;
 use store::{RowWithExtraColumn, Tx};
 use uuid::Uuid;
-use web::parts::responsibility::view::place_governing_body_name;
 
 /// How many records the body names after a figure of cases, problems or open tasks, and how much of each.
-const EXAMPLES: (u32, usize) = (3, 30);
+const EXAMPLES: (u32, usize) = (3, 50);
 const ANNEX_ROWS_MAX: u32 = 200;
 
 /// A piece of a paragraph, with its link.
@@ -49,7 +48,12 @@ pub(super) struct ReportDocument {
 }
 
 pub(super) fn format_report_title(one: &AnnualReport, name: &str, w: &Locale) -> String {
-    w.t2("annual-title", "name", name, "year", one.until.year().to_string())
+    match one.until.month() {
+        12 => w.t2("annual-title", "name", name, "year", one.until.year().to_string()),
+        month => {
+            w.t3("annual-title-part", "name", name, "year", one.until.year().to_string(), "month", i64::from(month))
+        }
+    }
 }
 
 pub(super) fn format_figure(figure: ReportFigure, n: i64, w: &Locale) -> String {
@@ -124,7 +128,14 @@ fn compose_section(
             )
         {
             let quote = |record: &FigureRecord| {
-                w.t1("annual-quote", "text", civic::text::truncate(&format_record_title(figure, record, w), EXAMPLES.1))
+                w.t1(
+                    "annual-quote",
+                    "text",
+                    civic::text::truncate(
+                        &format_record_title(figure, record, w).replace('“', "‘").replace('”', "’"),
+                        EXAMPLES.1,
+                    ),
+                )
             };
             let examples: String =
                 annual_report::list_records(tx, of, figure, Uuid::nil(), EXAMPLES.0)?.iter().map(quote).collect();
@@ -231,12 +242,23 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
     Ok(tables)
 }
 
+/// The registered body that signs for a place.
+fn find_office_name(tx: &mut Tx<'_>, at: PlaceId) -> Result<Option<String>> {
+    let register = store::people::responsibility::list_register_at(tx, at)?;
+    let kinds =
+        [OrganisationKind::VillagersCommittee, OrganisationKind::ResidentsCommittee, OrganisationKind::LeadingGroup];
+    Ok(kinds
+        .iter()
+        .find_map(|kind| register.iter().find(|one| one.place == at && one.kind == *kind))
+        .map(|one| one.name.clone()))
+}
+
 impl ReportDocument {
     pub fn compose(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Self> {
         let at = tx.get(of.place)?;
         let (name, office) = match of.organisation {
             Some(id) => tx.get(id).map(|own| (own.name.clone(), own.name))?,
-            None => (at.name.clone(), place_governing_body_name(&[at], w)),
+            None => (at.name.clone(), find_office_name(tx, at.id)?.unwrap_or(at.name)),
         };
         let mut body: Vec<_> =
             list_typed_paragraphs(&of.opening).chain([ReportBlock::Heading(w.t("annual-work-done"))]).collect();
@@ -246,9 +268,9 @@ impl ReportDocument {
                 AnnualReportSection::NextSteps => (ReportBlock::Heading(w.enum_label(section)), of.next_steps.as_str()),
                 _ => (ReportBlock::Subheading(w.enum_label(section)), ""),
             };
-            body.extend(
-                [heading, compose_section(tx, of, section, w)?].into_iter().chain(list_typed_paragraphs(typed)),
-            );
+            let has_figures = of.figures.iter().any(|one| one.figure.section() == section);
+            let counted = (has_figures || typed.is_empty()).then(|| compose_section(tx, of, section, w)).transpose()?;
+            body.extend([heading].into_iter().chain(counted).chain(list_typed_paragraphs(typed)));
         }
         let mut about = vec![w.t2(
             "annual-period",
@@ -277,6 +299,7 @@ impl ReportDocument {
                 DocumentPart::paragraph(spans.into_iter().map(|(text, _)| text).collect::<String>())
             }
         });
+        let captions: Vec<_> = self.annexes.iter().map(|table| DocumentPart::paragraph(&table.caption)).collect();
         let annexes = self.annexes.into_iter().map(|AnnexTable { caption, columns, head, rows }| DocumentPart::Table {
             caption,
             columns,
@@ -285,7 +308,8 @@ impl ReportDocument {
             sum: Vec::new(),
             tall: 0,
         });
-        let parts = body.chain([DocumentPart::Closing { text: self.signature }]).chain(annexes).collect();
+        let parts =
+            body.chain(captions).chain([DocumentPart::Closing { text: self.signature }]).chain(annexes).collect();
         PrintableDocument {
             name: self.title.clone(),
             title: self.title,

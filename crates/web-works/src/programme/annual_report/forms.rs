@@ -81,7 +81,15 @@ pub(super) async fn save_draft(ctx: RequestContext, f: FormState) -> Result<Resp
             key.ok_or_else(|| Error::invalid("field-choose", None))?,
             parse_period_end(typed.value("month"), uow.today).refuse()?,
         );
-        let last = annual_report::list_editions(uow.tx, key, until.year())?.pop();
+        let mut editions = annual_report::list_editions(uow.tx, key, until.year())?;
+        // A shorter period would take the later problems off the list of reports.
+        if editions.iter().any(|one| one.is_public() && until < one.until) {
+            return Err(Error::invalid("annual-period-shorter", Some("month")));
+        }
+        if !typed.value("reason").trim().is_empty() && !editions.iter().any(AnnualReport::is_public) {
+            return Err(Error::invalid("annual-nothing-to-correct", Some("reason")));
+        }
+        let last = editions.pop();
         let draft = AnnualReport::continue_or_begin(last.as_ref(), uow.new_id(), key, until)
             .with_texts(["opening", "problems", "next_steps", "reason"].map(|name| typed.value(name)))?;
         Ok(format!("/annual-reports/{}", annual_report::count_and_save(uow, draft, AuditVerb::Change)?.id))

@@ -8,7 +8,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{OrganisationId, PlaceId, TaskId};
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
-use civic::people::standing::{StaffRole, Visibility};
+use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::programme::programme::{self as law, ParticipatingPlace, ProgrammeForm};
 use civic::programme::work_plan::{self as work_plan_law, Task, TaskForm, TaskState};
 use civic::record::AuditVerb;
@@ -207,7 +207,10 @@ async fn build_task_page(ctx: &RequestContext, loaded: &ProgrammeWithPlace, f: F
         name: loaded.noun.name.clone(),
         action: format!("/programmes/{id}/task"),
         back: format!("/programmes/{id}"),
-        organisations: lines.iter().map(|l| (l.organisation.id.to_string(), l.organisation.name.clone())).collect(),
+        organisations: [(String::new(), ctx.locale().t("referral-choose"))]
+            .into_iter()
+            .chain(lines.iter().map(|l| (l.organisation.id.to_string(), l.organisation.name.clone())))
+            .collect(),
         f,
         v: loaded.page_layout(ctx),
     }))
@@ -272,17 +275,20 @@ struct ManageTaskPage {
 
 async fn load_authorised_task(ctx: &RequestContext, id: &str) -> Result<(Task, ProgrammeWithPlace, Option<StaffRole>)> {
     let id = TaskId::parse(id).ok_or(Error::NotFound)?;
-    let (task, loaded) = ctx
+    let (owners_path, task, loaded) = ctx
         .read_transaction(move |tx| {
             let task = tx.get(id)?;
             let loaded = load_programme(tx, task.programme)?;
-            Ok((task, loaded))
+            Ok((tx.get(task.owner).and_then(|one| store::people::place::ancestor_ids(tx, one.place))?, task, loaded))
         })
         .await?;
     // The responsible organisation may report on a task, but only the assigning office may drop it.
     let owner = Some(task.owner).filter(|_| ctx.route != "/tasks/{id}/drop");
     let post = if owner.is_some_and(|id| ctx.is_acting_for_organisation(id)) {
         ctx.authorise_with_owning_organisation(owner, &loaded.place_path(), Visibility::Public)?
+    } else if owner.is_some() && ctx.is_allowed(Action::KeepOrganisation, &owners_path) {
+        // The office of the owner's place owes the task's promise, which needs this evidence.
+        ctx.with_checked_action(Action::KeepOrganisation).authorise(&owners_path, Visibility::Public)?
     } else {
         authorise_by_responsibility_role(ctx, task.programme.uuid(), &loaded.place_path(), Visibility::Public).await?
     };
@@ -307,7 +313,7 @@ async fn build_manage_task_page(
         .await?;
     Ok(Page(ManageTaskPage {
         records: records.into_iter().map(|one| (one.href, w.join_list(&[&one.title, &one.text]))).collect(),
-        drops: ctx.acting_organisation().is_none()
+        drops: ctx.is_allowed(Action::KeepProgramme, &loaded.place_path())
             || has_responsibility_role(ctx, task.programme.uuid(), LEAD_ROLES).await?,
         id: task.id.to_string(),
         goal: task.goal.clone(),
@@ -352,7 +358,7 @@ pub(super) async fn record_task_evidence(
         let (id, back) = (task.id, task.programme);
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let before = uow.get(id)?;
-            for link in links.iter().filter(|link| !before.evidence.contains(link)) {
+            for link in links.iter().filter(|link| done || !before.evidence.contains(link)) {
                 if !store::programme::involvement::involves_task_organisations(uow.tx, *link, &before)? {
                     return Err(Error::invalid("task-evidence-unrelated", None));
                 }
