@@ -143,10 +143,6 @@ pub fn href_for_user(wait: &ListedPendingTask, ctx: &RequestContext) -> Option<S
     let opens = reads_need
         || wait.audience == PendingTaskVisibility::Addressee
         || (can_user_act_on_task(wait, ctx) && !wait.took_part);
-    // A task's form is for the office that keeps the programme.
-    let opens = opens
-        && (wait.kind != PendingTaskKind::TaskDo
-            || ctx.principal().standings.iter().any(|one| one.post == civic::people::standing::StaffRole::County));
     task_form_href(wait).filter(|_| opens).or_else(|| public_href(wait))
 }
 

@@ -38,20 +38,45 @@ pub fn send_proposal(
     Ok((raised, idea))
 }
 
-/// Refuses a triage that hides a proposal, rewords it or moves it away from its supporters, unless the proposal was declined.
-pub fn check_triage_keeps_proposal(tx: &mut Tx<'_>, need: &Need, matter: &Matter) -> Result<()> {
+/// The need's proposal, unless it was declined.
+pub fn find_live_proposal(tx: &mut Tx<'_>, need: &Need) -> Result<Option<Proposal>> {
     let idea = (need.door == NeedEntryPoint::Idea)
         .then(|| store::intake::idea::find_by_need(tx, need.id))
         .transpose()?
         .flatten();
-    let Some(one) = idea.and_then(|idea| idea.proposal).filter(|one| one.state != StatementState::Declined) else {
-        return Ok(());
-    };
+    Ok(idea.and_then(|idea| idea.proposal).filter(|one| one.state != StatementState::Declined))
+}
+
+/// A merge would quote the proposer with another's words, and a complaint leaves the village.
+pub fn check_need_may_move(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
+    find_live_proposal(tx, need)?.map_or(Ok(()), |_| Err(Error::invalid("proposal-stays", None)))
+}
+
+fn is_own_text(one: &Proposal, text: &String) -> bool {
+    [&one.words, &one.title, &format_matter_title(one)].contains(&text)
+}
+
+/// Refuses to correct a text of the matter that repeats a proposal.
+pub fn check_text_is_no_proposal(tx: &mut Tx<'_>, matter: MatterId, text: &String) -> Result<()> {
+    let mut all: Vec<_> =
+        store::intake::proposal::list_by_matter(tx, matter)?.into_iter().map(|(_, one)| one).collect();
+    for need in store::intake::need::list_created_with_matter(tx, matter)? {
+        all.extend(find_live_proposal(tx, &need)?);
+    }
+    if all.iter().any(|one| is_own_text(one, text)) {
+        Err(Error::invalid("proposal-not-correctable", None))
+    } else {
+        Ok(())
+    }
+}
+
+/// Refuses a triage that hides a proposal, rewords it or moves it away from its supporters, unless the proposal was declined.
+pub fn check_triage_keeps_proposal(tx: &mut Tx<'_>, need: &Need, matter: &Matter) -> Result<()> {
+    let Some(one) = find_live_proposal(tx, need)? else { return Ok(()) };
     if need.is_private() {
         return Err(ProposalRefusal::Public).refuse();
     }
-    let is_own_text = |text: &String| [&one.words, &one.title, &format_matter_title(&one)].contains(&text);
-    if matter.place == one.place && matter.title.iter().chain(&need.public_text).all(is_own_text) {
+    if matter.place == one.place && matter.title.iter().chain(&need.public_text).all(|text| is_own_text(&one, text)) {
         Ok(())
     } else {
         Err(Error::invalid("proposal-keep-words", Some("title")))

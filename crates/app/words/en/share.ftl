@@ -112,4 +112,5 @@ case-draft-meetings = Talks and meetings: { $n }.
 case-draft-resolved = Resolved: { $text }
 case-draft-budget = The budget of “{ $title }” is { $money }.
 case-draft-facility = { $who } looks after { $name }.
+case-draft-survey = The survey got { $n } answers.
 case-draft-households = { $n } households benefit.

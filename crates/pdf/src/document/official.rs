@@ -52,10 +52,19 @@ pub(super) fn lay_out_official_document(
     for (at, part) in sheet.parts.iter().enumerate() {
         if at == first_annex {
             pages = paginate_blocks(std::mem::take(&mut blocks), height);
-            form.body = TextStyle::new(12.0);
+            form.body = TextStyle::new(10.5);
         }
+        // The signature must not stand alone on a page.
+        blocks
+            .iter_mut()
+            .rev()
+            .take(if at + 1 == first_annex { 2 } else { 0 })
+            .for_each(|line| line.keep_with_next = true);
         let empty_line = if at == 0 || at + 1 == first_annex { LINE_PITCH } else { 0.0 };
         blocks.extend(with_space_above(gap + empty_line, form.lay_out_part(&indent_part(part))?));
+    }
+    if let Some(last) = blocks.last_mut() {
+        last.keep_with_next = true;
     }
     blocks.extend(form.lay_out_closing_lines(sheet));
     pages.extend(paginate_blocks(blocks, height));

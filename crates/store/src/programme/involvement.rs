@@ -31,6 +31,10 @@ pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink
              UNION SELECT 'base', base_id FROM practice_base_organisation WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own)
              UNION SELECT 'case', id FROM matter_case WHERE county_id = $1 AND state = 'published' AND matter_id IN (
                SELECT matter_id FROM responsibility WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own))
+             UNION SELECT 'case', c.id FROM organisation o CROSS JOIN matter m CROSS JOIN matter_case c
+               WHERE o.county_id = $1 AND o.id IN (SELECT organisation_id FROM own) AND o.kind IN ('villagers_committee', 'residents_committee')
+                 AND m.county_id = $1 AND m.village_id = o.place_id AND m.number IS NOT NULL AND c.county_id = $1 AND c.matter_id = m.id
+               AND c.state = 'published'
              ORDER BY 1 DESC, 2 DESC LIMIT 20"
         ),
         args![task.id],

@@ -164,6 +164,16 @@ pub(super) async fn hand_promise_back(
     let owed = PromiseWithResponsibleRole::load_authorised(&ctx, &id).await?;
     let own = ctx.acting_organisation().filter(|own| owed.placed.noun.was_given_to(own.id)).ok_or(Error::Forbidden)?;
     let reason = f.parse_single_line_text("reason", PROMISE_NOTE_CHARS_MAX, &ctx.locale()).unwrap_or_default();
+    let holder = ctx.app.locale(Lang::Zh).t("promise-back-with-committee");
     let note = ctx.app.locale(Lang::Zh).t2("promise-handed-back", "name", &own.name, "reason", reason);
-    owed.save_progress_report(&ctx, f, "reason", move |_, one, _| one.hand_back(note.clone()).refuse()).await
+    owed.save_progress_report(&ctx, f, "reason", move |uow, one, _| {
+        // The talk's page must not go on saying that the organisation will do it.
+        if let PromiseSource::Point(id) = one.source {
+            let mut point = uow.get(id)?;
+            point.taken_by = Some(holder.clone());
+            uow.update(&point, AuditVerb::Change)?;
+        }
+        one.hand_back(note.clone()).refuse()
+    })
+    .await
 }

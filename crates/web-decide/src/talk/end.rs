@@ -49,7 +49,9 @@ pub(super) async fn show_end_form(ctx: RequestContext, Path(id): Path<String>, a
     let day = loaded.meeting.held_on.filter(|_| loaded.meeting.state != MeetingState::Postponed);
     let name = ctx.signed.as_ref().and_then(|signed| signed.shown_name.clone()).unwrap_or_default();
     let day = day.unwrap_or(ctx.today).min(ctx.today);
-    let f = FormState::empty(&ctx.app).with_value("held_on", day.to_string()).with_value("kept_by", name);
+    let f = FormState::empty(&ctx.app)
+        .with_value("held_on", day.to_string())
+        .with_value("kept_by", ctx.acting_organisation().map_or(name, |own| own.name.clone()));
     let done = [("1", "point-corrected"), ("struck", "point-struck")]
         .into_iter()
         .find(|(word, _)| asked.has_value("done", word));

@@ -60,7 +60,7 @@ pub(super) async fn show_past_meeting_form(ctx: RequestContext, asked: FormState
         .with_value("matter", asked.value("matter"))
         .with_value("at", asked.value("at"))
         .with_value("held_on", ctx.today.to_string())
-        .with_value("kept_by", name);
+        .with_value("kept_by", ctx.acting_organisation().map_or(name, |own| own.name.clone()));
     build_past_meeting_page(&ctx, &ground, f)?.render_ok()
 }
 

@@ -308,6 +308,11 @@ async fn save_topic(ctx: RequestContext, Path(number): Path<String>, mut fields:
             if revision::is_topic_locked(uow.tx, id, &standing)? {
                 return Err(Error::from_refusals(&[RevisionRefusal::Voted]));
             }
+            for (old, new) in [(&standing.title, &rewritten.title), (&standing.background, &rewritten.background)] {
+                if old != new {
+                    app::intake::proposal::check_text_is_no_proposal(uow.tx, id, old)?;
+                }
+            }
             uow.update(&rewritten, AuditVerb::Change)?;
             if standing.is_public() {
                 let origin = RevisedPageRef { page: id.uuid(), place: own.place, matter: Some(id) };

@@ -49,6 +49,7 @@ pub(crate) fn save_escalation(
     old: &Need,
     to: GovernmentLevel,
 ) -> Result<()> {
+    app::intake::proposal::check_need_may_move(uow.tx, old)?;
     let path = place::ancestor_ids(uow.tx, old.place)?;
     let new = escalate_need(old, to, compute_reply_deadline(rules, &path, uow.today), uow.today).refuse()?;
     uow.update(&new, AuditVerb::Change)?;

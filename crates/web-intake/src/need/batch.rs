@@ -1,6 +1,6 @@
 //! Triages several ordinary needs with one form. Dangers, referrals and private cases go through the need's own page.
 
-use super::suggestions::{suggest_category, suggest_title};
+use super::suggestions::{load_suggested_title, suggest_category};
 use app::intake::need::{check_handler_is_not_named, find_danger_words, refusals_to_error};
 use app::intake::proposal::check_triage_keeps_proposal;
 use app::{Error, Result};
@@ -85,10 +85,12 @@ fn build_page(ctx: &RequestContext, line: &[Place], rows: Vec<BatchRow>, f: Form
 
 pub(super) async fn show_batch_form(ctx: RequestContext, query: FormState) -> Result<Response> {
     let (line, rows) = load_rows(&ctx).await?;
-    let f = rows.iter().fold(FormState::empty(&ctx.app), |f, row| {
-        f.with_value(&row.title_field, suggest_title(&row.need))
-            .with_value(&row.category_field, suggest_category(&row.need).map_or("", StrEnum::as_str))
-    });
+    let mut f = FormState::empty(&ctx.app);
+    for row in &rows {
+        f = f
+            .with_value(&row.title_field, load_suggested_title(&ctx, &row.need).await?)
+            .with_value(&row.category_field, suggest_category(&row.need).map_or("", StrEnum::as_str));
+    }
     build_page(&ctx, &line, rows, f, query.has_value("done", "1")).render_ok()
 }
 

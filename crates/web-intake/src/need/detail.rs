@@ -3,7 +3,7 @@
 use super::filing;
 use super::look_alikes::{SimilarMatterSearch, SimilarMatterView};
 use super::slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view, describe_deadline_rule};
-use super::suggestions::{suggest_category, suggest_public_text, suggest_title};
+use super::suggestions::{load_suggested_title, suggest_category, suggest_public_text};
 use crate::complaint::hand_over;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
 use crate::need::matter_kind_options;
@@ -33,6 +33,7 @@ use web::parts::{referral, voice_note};
 use web::{FormState, Page, PageLayout, RequestContext};
 
 pub(super) struct NeedData {
+    suggested_title: String,
     pub(super) need: Need,
     own: Matter,
     living: Matter,
@@ -123,11 +124,16 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 own,
                 living,
                 line,
+                suggested_title: String::new(),
                 map: String::new(),
             })
         })
         .await?;
-    Ok(NeedData { map: web::map::figure::render_small_map(ctx, loaded.need.point).await?, ..loaded })
+    Ok(NeedData {
+        suggested_title: load_suggested_title(ctx, &loaded.need).await?,
+        map: web::map::figure::render_small_map(ctx, loaded.need.point).await?,
+        ..loaded
+    })
 }
 
 /// Whether the matter can still be merged into another.
@@ -285,11 +291,12 @@ fn build_need_page(
     let path = loaded.place_path();
     let handles = ctx.is_allowed(Action::HandleNeeds, &path) && !loaded.names_user;
     let note = note.or_else(|| (loaded.names_user && need.is_open()).then(|| w.t("refusal-need-handler-named")));
+
     let fresh = || {
         FormState::empty(&ctx.app)
             .with_value("day", today.to_string())
             .with_value("kind", MatterKind::Works.as_str())
-            .with_value("title", suggest_title(need))
+            .with_value("title", &loaded.suggested_title)
             .with_value("public_text", suggest_public_text(need))
     };
     let fresh = || match loaded.trail.proposed_office() {

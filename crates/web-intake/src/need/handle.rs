@@ -201,7 +201,7 @@ pub(super) async fn show_hand_over_note(ctx: RequestContext, Path(id): Path<Stri
 }
 
 /// Merges a matter, with all matters previously merged into it, into another.
-pub(crate) fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> Result<()> {
+fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> Result<()> {
     let from = uow.get(from)?;
     let under = matter::list_merged_into(uow.tx, from.id)?;
     let done = merged(&from, into, &under).refuse()?;
@@ -215,6 +215,7 @@ pub(crate) fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &M
         if old.state == NeedState::Withdrawn {
             continue;
         }
+        app::intake::proposal::check_need_may_move(uow.tx, &old)?;
         let new = old.mark_merged().refuse()?;
         if new != old {
             uow.update(&new, AuditVerb::Merge)?;

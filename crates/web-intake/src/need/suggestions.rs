@@ -1,5 +1,6 @@
 //! Suggests the public title and text of a need. The handler reads and changes them before they are published.
 
+use app::intake::proposal::{find_live_proposal, format_matter_title};
 use civic::intake::need::Need;
 use civic::lifecycle::matter::Category;
 use civic::transcript::find_transcript;
@@ -32,7 +33,19 @@ pub(super) fn suggest_public_text(need: &Need) -> &str {
     words.filter(|words| app::intake::need::find_named_post(words, &[]).is_none()).unwrap_or_default()
 }
 
-pub(super) fn suggest_title(need: &Need) -> String {
+/// A proposal keeps its own title.
+pub(super) async fn load_suggested_title(ctx: &web::RequestContext, need: &Need) -> app::Result<String> {
+    if need.door != civic::intake::need::NeedEntryPoint::Idea {
+        return Ok(suggest_title(need));
+    }
+    let need = need.clone();
+    ctx.read_transaction(move |tx| {
+        Ok(find_live_proposal(tx, &need)?.map_or_else(|| suggest_title(&need), |one| format_matter_title(&one)))
+    })
+    .await
+}
+
+fn suggest_title(need: &Need) -> String {
     let words = need.what.as_deref().unwrap_or_default();
     find_title(find_transcript(words).unwrap_or(words))
 }

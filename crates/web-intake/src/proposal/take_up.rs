@@ -1,23 +1,22 @@
 //! The committee makes a proposal an option, or puts a petition on an assembly's agenda.
 
 use super::{PlacedProposal, load_authorised_proposal, load_shown_proposal};
-use crate::need::handle::apply_merge;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::option::{OptionForm, TopicOption};
 use civic::decide::topic::{Topic, TopicForm, TopicState, create_draft_topic};
-use civic::id::IdeaId;
+use civic::id::{AccountId, IdeaId};
 use civic::intake::idea::{IdeaLinks, IdeaRefusal};
-use civic::intake::need::NeedState;
+use civic::intake::need::{AdoptionDecision, AnswerForm, NeedState, TriageDecision, TriageForm};
 use civic::intake::proposal::{Proposal, ProposalKind};
+use civic::intake::referral::HandlingParty;
 use civic::lifecycle::matter::{Category, DecisionStageState, Matter, MatterRefusal, create_public_matter};
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use store::UnitOfWork;
 use store::decide::{option, topic};
-use store::intake::referral::merge_and_transfer_referral;
 use store::lifecycle::matter;
 use web::parts::need::allocate_public_number;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
@@ -46,6 +45,28 @@ fn get_or_create_matter(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal) -
     let made = create_public_matter(uow.new_id(), one.place, &title, &[category], number, uow.today)?;
     uow.insert(&made, AuditVerb::Create)?;
     Ok(made)
+}
+
+/// Publishes an unsorted proposal's need in its own words.
+fn triage_if_new(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal, owner: AccountId) -> Result<()> {
+    let (need, one) = (uow.get(loaded.noun.0.need)?, &loaded.noun.1);
+    if need.state != NeedState::Raised || need.is_complaint() {
+        return Ok(());
+    }
+    let form = TriageForm {
+        sorting: TriageDecision::SelfGovernance,
+        title: &app::intake::proposal::format_matter_title(one),
+        public_text: &one.words,
+        categories: &[civic::synonyms::guess_category(&one.words).unwrap_or(Category::Other)],
+        pressing: &[],
+        owner,
+        referred_to: "",
+        handed: None,
+    };
+    let number = allocate_public_number(uow.tx, &loaded.line, uow.today)?;
+    let (need, own) = civic::intake::need::triage_need(&need, &uow.get(need.matter)?, &form, number, uow.today)?;
+    uow.update(&own, AuditVerb::Sort)?;
+    Ok(uow.update(&need, AuditVerb::Sort).map(drop)?)
 }
 
 fn get_or_open_topic(uow: &mut UnitOfWork<'_, '_>, own: &Matter, loaded: &PlacedProposal) -> Result<Topic> {
@@ -87,13 +108,14 @@ pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Re
 
 pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_proposal(&ctx, &id).await?;
-    let (id, typed, rules) = (loaded.noun.0.id, f.clone(), ctx.app.rules(ctx.county.id).await?);
+    let (id, typed, owner, zh) = (loaded.noun.0.id, f.clone(), ctx.account()?, ctx.app.locale(app::Lang::Zh));
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         let loaded = load_shown_proposal(uow.tx, id)?;
         let (mut idea, one) = loaded.noun.clone();
         if store::intake::proposal::is_taken_up(uow.tx, &idea)? {
             return Err(IdeaRefusal::Already).refuse();
         }
+        triage_if_new(uow, &loaded, owner)?;
         let own = get_or_create_matter(uow, &loaded)?;
         if one.kind == ProposalKind::Option {
             let open = get_or_open_topic(uow, &own, &loaded)?;
@@ -110,11 +132,15 @@ pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>
             idea.option = Some(added.id);
             uow.insert(&TopicOption { is_proposed: true, ..added }, AuditVerb::Create)?;
         }
-        // Otherwise the slip would go on saying that nobody has looked at it.
+        // Otherwise the slip would go on waiting for an answer.
         let need = uow.get(idea.need)?;
-        if need.state == NeedState::Raised && need.matter != own.id {
-            let into = uow.get(own.id)?;
-            merge_and_transfer_referral(uow, need.matter, &rules, |uow| apply_merge(uow, need.matter, &into))?;
+        if need.state == NeedState::Sorted && need.is_public() {
+            let form = AnswerForm {
+                reply: &zh.t(&format!("proposal-answer-{}", one.kind.as_str())),
+                adoption: Some(AdoptionDecision::Adopted),
+                reason: "",
+            };
+            store::intake::referral::answer_need_as_handler(uow, HandlingParty::COMMITTEE, idea.need, &form)??;
         }
         uow.update(&IdeaLinks { given_for: Some(own.id), ..idea }, AuditVerb::Change)?;
         uow.touch_matter_last_activity(own.id)?;

@@ -108,6 +108,10 @@ pub(super) async fn submit_correction(
             let change = match (&item.content, new.first()) {
                 _ if item.fixed => return Err(Error::from_refusals(&[RevisionRefusal::Voted])),
                 (RevisableItemContent::Text(part, before), _) => {
+                    origin
+                        .matter
+                        .map(|id| app::intake::proposal::check_text_is_no_proposal(uow.tx, id, before))
+                        .transpose()?;
                     RevisionChange::Text(*part, part.parse_replacement(before, typed.value("text")).refuse()?)
                 }
                 (RevisableItemContent::Photo(old, _), Some(photo)) => {

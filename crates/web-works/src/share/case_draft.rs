@@ -37,6 +37,10 @@ pub(super) async fn prefill_from_records(ctx: &RequestContext, about: &MatterWit
         result.extend(
             benefit::list_by_matter(tx, id)?.last().map(|one| w.t1("case-draft-households", "n", one.households)),
         );
+        let surveys = store::evaluate::survey::list_by_matter(tx, id)?;
+        result.extend(
+            surveys.iter().filter_map(|one| Some(w.t1("case-draft-survey", "n", one.public_outcome()?.answered))),
+        );
         Ok(f.clone()
             .with_value("problem", problem.unwrap_or_default())
             .with_value("process", process.join("\n"))

@@ -202,3 +202,17 @@ pub fn scene(town: &Town, village: PlaceId) -> (String, String, String) {
     let question = committee.get(&page).ok().links("去办").remove(0);
     (page, question, format!("/q/{}", digits(&sent)))
 }
+
+#[test]
+fn an_announcement_downloads_as_a_word_file_beside_its_cached_sheet() {
+    on_both(|town| {
+        let form = crate::resolution::committee(town).get("/announcements/new").form("/announcements/new");
+        let sent = form.set("title", "停水").set("plain", "周六停水。").send().is(303);
+        let sheet = format!("{}/print", sent.location().split('?').next().unwrap());
+        for _ in 0..2 {
+            town.visitor().get(&sheet).says("周六停水");
+            let file = town.visitor().get(&format!("{sheet}?as=docx")).ok();
+            assert!(file.bytes.starts_with(b"PK") && file.header("content-disposition").is_some());
+        }
+    });
+}

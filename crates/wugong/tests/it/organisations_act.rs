@@ -247,6 +247,7 @@ fn an_association_cannot_speak_as_the_village_and_reaches_an_invited_committee()
         let call = || chamber.get("/talks/call?at=429990101201").ok().form("/talks/call").set("venue", "晒谷场");
         call().set("form_name", "村民代表会").send().is(422).says("像法定的会议");
         call().set("subject", "每户本周交200元").send().is(422).says("先看一遍");
+        call().set("subject", "村民代表会议：水塘承包").send().is(422).says("像法定的会议");
         call().set("subject", "请石大山来").send().is(422);
         let talk = call().set("form_name", "井台会").send().is(303).location().split('?').next().unwrap().to_owned();
         town.visitor().get(&format!("{talk}/loud")).says("官桥镇商会约的");

@@ -63,6 +63,14 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
         )
         .is(422)
         .says("照抄");
+        assert_eq!(staff.get(&need).form_ending("/sort").value("title"), Some("公开水塘承包款"));
+        staff
+            .get(&need)
+            .form_ending("/merge")
+            .set("number", &town.public_matter(town.hamlet, "修广播"))
+            .send()
+            .says("不能并到");
+        staff.get(&need).form_ending("/pass").forge("desk", "township").send().says("不能并到");
         people[..4].iter().for_each(|who| support(who, &page));
         pass_night(town);
         people[4..9].iter().for_each(|who| support(who, &page));
@@ -93,7 +101,14 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .says("标题是村民的提议")
             .hides("户支持");
         staff.get(&options.path.replace("options", "prepare")).form_ending("/withdraw").send().says("要由会议来定");
-        anybody.get(&slip).ok().says("照原话公开").hides("还没答复您的主意");
+        staff
+            .get(&options.path.replace("options", "prepare"))
+            .form_ending("/topic")
+            .set("title", "不必公开")
+            .send()
+            .is(422)
+            .says("提议的原话");
+        anybody.get(&slip).ok().says("照原话公开").says("已经列为方案").hides("还没答复您的主意");
         let (_, variant) =
             shown(town, &proposal_form(&people[1], &page.replace("/ideas/", "?varies="), "每季度公开一次"));
         anybody.get(&variant).says("还不到5户").says("公开水塘承包款");

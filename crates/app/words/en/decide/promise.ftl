@@ -79,4 +79,5 @@ promise-verdict-by-slip = If you raised this with an earlier number or card, giv
 promise-hand-back = We did not promise this: hand it back
 promise-hand-back-why = Why (public)
 promise-hand-back-send = Hand back
+promise-back-with-committee = Handed back to the committee
 promise-handed-back = Handed back by { $name }: { $reason }

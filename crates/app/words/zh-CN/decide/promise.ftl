@@ -76,4 +76,5 @@ promise-verdict-by-slip = 提这件事的人换了手机号或登录卡，要凭
 promise-hand-back = 这不是我们答应的，退回去
 promise-hand-back-why = 为什么退回（会公开）
 promise-hand-back-send = 退回
+promise-back-with-committee = 退回了村委会
 promise-handed-back = { $name }退回：{ $reason }

@@ -56,6 +56,8 @@ fn compute_priority(task: &ListedPendingTask, today: Day) -> (u8, bool, Option<D
     let class = match task.kind {
         _ if task.urgent => 0,
         PendingTaskKind::NeedSort if task.is_overdue(today) => 1,
+        // These vanish on their day, so they must not wait behind what is late.
+        PendingTaskKind::ActivityAttend | PendingTaskKind::OfferAgreed if task.due <= Some(today.plus_days(7)) => 2,
         // A held text has no deadline, but may announce something for tomorrow.
         PendingTaskKind::TextClear | PendingTaskKind::TextSend => 1,
         _ if task.due == Some(today) => 2,

@@ -7,10 +7,11 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::programme::announcement::split_sentences;
+use pdf::document::{DocumentPart, PrintableDocument};
 use store::Tx;
 use store::programme::disclosure;
 use web::parts::place::load_authorised_entity;
-use web::{Page, PageLayout, RequestContext};
+use web::{FormState, Page, PageLayout, RequestContext, render_pdf_or_docx, wants_pdf_or_docx};
 
 /// Text length above which the sheet uses a smaller font.
 const SMALL_FONT_THRESHOLD_CHARS: usize = 260;
@@ -35,7 +36,11 @@ struct NoticeBoardPage {
 
 /// Prints the sheet for the notice board. It has the same content as the page, so that people without a phone miss
 /// nothing.
-pub(super) async fn print_board_sheet(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
+pub(super) async fn print_board_sheet(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    asked: FormState,
+) -> Result<Response> {
     let (loaded, _) = load_authorised_entity(&ctx, parse_announcement_id(&id)?, load_announcement).await?;
     let (w, id) = (ctx.locale(), loaded.noun.id);
     let read = move |tx: &mut Tx<'_>| disclosure::find_by_announcement(tx, id).map_err(Error::from);
@@ -63,7 +68,37 @@ pub(super) async fn print_board_sheet(ctx: RequestContext, Path(id): Path<String
         qr,
         v: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
     };
-    Page(page).render_ok()
+    if !wants_pdf_or_docx(&asked) {
+        return Page(page).render_ok();
+    }
+    let facts = [
+        ("announcement-sheet-happens", page.happens),
+        ("announcement-sheet-until", Some(page.until)),
+        ("announcement-sheet-document", page.document),
+    ];
+    let mut parts: Vec<_> = [page.ended.then(|| w.t("announcement-sheet-ended")), Some(page.plain), page.details]
+        .into_iter()
+        .flatten()
+        .map(DocumentPart::paragraph)
+        .collect();
+    parts.push(DocumentPart::labelled_values(facts.map(|(key, text)| (w.t(key), text.unwrap_or_default()))));
+    parts.push(DocumentPart::Box {
+        heading: w.t("announcement-sheet-ask"),
+        lines: vec![w.t("announcement-sheet-said"), w.t("announcement-sheet-code")],
+        note: w.t("removal-sheet"),
+        qr: page.qr,
+    });
+    let sheet = PrintableDocument {
+        foot: vec![w.t2("announcement-sheet-from", "place", &page.from, "day", page.published)],
+        name: page.title.clone(),
+        organ: page.from,
+        title: w.t("announcement-sheet"),
+        about: vec![page.title],
+        parts,
+        chop: Some(w.t("sheet-chop")),
+        ..PrintableDocument::default()
+    };
+    render_pdf_or_docx(&ctx, &asked, "announcement", sheet).await
 }
 
 #[derive(Template)]
