@@ -2,6 +2,7 @@
 
 use super::danger::load_main_village;
 use super::offices::{CHAMBER_LOGIN, SCHOOL_LOGIN, WATER_STATION_LOGIN};
+use super::poll::PLAYABLE_RESIDENT_NAME;
 use super::referral::get_office_by_login;
 use super::rng::SeededRng;
 use super::timeline::{COUNTY_CREATED_DAYS_AGO, Timeline};
@@ -12,7 +13,7 @@ use app::{Error, Lang, Locale, OrRefuse, Result};
 use civic::build::resource::{Resource, ResourceSide, Trade};
 use civic::decide::option::{AdviserNote, Feasibility};
 use civic::decide::topic::Topic;
-use civic::id::{CountyId, HouseholdId, IdeaId, PlaceId, ResidentId};
+use civic::id::{CountyId, IdeaId, PlaceId};
 use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::ReplyDeadline;
 use civic::intake::proposal::{Proposal, ProposalKind};
@@ -21,6 +22,7 @@ use civic::manage::convention;
 use civic::people::activity::{
     Activity, ActivityAudience, ActivityDetails, ActivityForm, ActivityKind, ActivityTurnout, create_activity,
 };
+use civic::people::membership::MembershipKind;
 use civic::people::organisation::{
     Organisation, OrganisationForm, OrganisationKind, OrganisationState, create_organisation,
 };
@@ -134,12 +136,7 @@ fn advise_on_options(uow: &mut UnitOfWork<'_, '_>, topic: &Topic) -> Result<()> 
 }
 
 /// A shown proposal that lacks one household, so that a visitor can be the one who backs it.
-fn propose_beside_options(
-    uow: &mut UnitOfWork<'_, '_>,
-    topic: &Topic,
-    rules: &Rules,
-    neighbours: &[(ResidentId, HouseholdId)],
-) -> Result<IdeaId> {
+fn propose_beside_options(uow: &mut UnitOfWork<'_, '_>, topic: &Topic, rules: &Rules) -> Result<IdeaId> {
     let one = Proposal::new(
         topic.place,
         ProposalKind::Option,
@@ -150,9 +147,16 @@ fn propose_beside_options(
     let (_, idea) = send_proposal(uow, one.clone(), Some(topic.matter), None, due)?;
     proposal::save(uow, &idea, one.show(GovernmentLevel::Village, uow.today).refuse()?, AuditVerb::Sort)?;
     let (needed, _) = load_support_threshold(uow.tx, rules, &one, uow.today)?;
-    for (neighbour, _) in neighbours.iter().zip(1..needed) {
+    let roll = store::people::membership::list_by_kind(uow.tx, topic.place, MembershipKind::Villager, 5000)?;
+    let own = roll
+        .iter()
+        .find(|one| one.name.as_deref() == Some(PLAYABLE_RESIDENT_NAME))
+        .and_then(|one| one.membership.household);
+    let homes: std::collections::BTreeMap<_, _> =
+        roll.iter().filter_map(|one| Some((one.membership.household?, one.membership.resident))).collect();
+    for ((home, who), _) in homes.into_iter().filter(|(home, _)| Some(*home) != own).zip(1..needed) {
         let id = uow.new_id();
-        proposal::insert_support(uow.tx, id, idea.id, *neighbour, uow.today)?;
+        proposal::insert_support(uow.tx, id, idea.id, (who, home), uow.today)?;
     }
     Ok(idea.id)
 }
@@ -237,23 +241,7 @@ fn publish_report(uow: &mut UnitOfWork<'_, '_>, county: PlaceId) -> Result<()> {
 }
 
 /// Returns the number of new matters.
-pub(super) fn generate_county_year(
-    db: &Db,
-    county: CountyId,
-    seed: u64,
-    when: &Timeline,
-    world: &super::world::CountyModel,
-) -> anyhow::Result<usize> {
-    let hamlets = world
-        .townships
-        .iter()
-        .take(1)
-        .flat_map(|town| &town.villages)
-        .filter(|one| one.abbreviation.as_str() == "ZX")
-        .flat_map(|one| &one.hamlets);
-    let homes = hamlets.flat_map(|one| &one.homes).filter(|home| !super::poll::is_playable_resident_household(home));
-    let neighbours: Vec<_> =
-        homes.filter_map(|home| Some((home.people.first()?.resident.id, home.household.id))).collect();
+pub(super) fn generate_county_year(db: &Db, county: CountyId, seed: u64, when: &Timeline) -> anyhow::Result<usize> {
     let (rules, when, zh) =
         (super::base_data::load_rules(db, county)?, when.clone(), Locale::new(Translations::load(), Lang::Zh));
     let written = db.write_blocking(county, move |tx| {
@@ -283,7 +271,7 @@ pub(super) fn generate_county_year(
         uow.update(&Matter { programme: Some(programme.id), ..about }, AuditVerb::Change)?;
         advise_on_options(&mut uow, &topic)?;
         introduce_resources(&mut uow, &topic, &zh)?;
-        let proposed = propose_beside_options(&mut uow, &topic, &rules, &neighbours)?;
+        let proposed = propose_beside_options(&mut uow, &topic, &rules)?;
 
         (uow.now, uow.today) = moment(0);
         count_proposal_support(&mut uow, &rules, proposed)?;

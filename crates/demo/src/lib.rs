@@ -135,7 +135,7 @@ pub fn generate_demo_county(
     procedure::generate_procurement_data(db, files, summary.county, talk, seed, &Timeline::new(now)?)?;
     month_end::close_first_cash_book_month(db, summary.county, &summary.tour.number, seed, &Timeline::new(now)?)?;
     summary.entries += disclosure::generate_disclosures(db, summary.county, seed, &Timeline::new(now)?)?;
-    summary.matters += county_year::generate_county_year(db, summary.county, seed, &Timeline::new(now)?, &world)?;
+    summary.matters += county_year::generate_county_year(db, summary.county, seed, &Timeline::new(now)?)?;
     if size.history > 0 {
         summary.matters += with_writer_thread(db, |write| {
             history::generate_history(db, (world, &scans), (seed, size.history), progress, write)

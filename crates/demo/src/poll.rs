@@ -16,7 +16,7 @@ use civic::time::Day;
 /// The hamlet of the resident whom a demo visitor can play.
 const PLAYABLE_HAMLET_NAME: &str = "柳塆";
 /// The name of the playable resident.
-const PLAYABLE_RESIDENT_NAME: &str = "柳建平";
+pub(super) const PLAYABLE_RESIDENT_NAME: &str = "柳建平";
 
 /// The demo conversation's statements about the pond, from all points of view, one per line.
 const POND_CONVERSATION_STATEMENTS: &str =
@@ -134,7 +134,7 @@ fn generate_conversation_and_panel(
 }
 
 /// Whether the household is the playable resident's.
-pub(super) fn is_playable_resident_household(home: &HouseholdWithMembers) -> bool {
+fn is_playable_resident_household(home: &HouseholdWithMembers) -> bool {
     home.people.iter().any(|one| one.resident.name == PLAYABLE_RESIDENT_NAME)
 }
 

@@ -54,11 +54,11 @@ pub(super) fn lay_out_official_document(
             pages = paginate_blocks(std::mem::take(&mut blocks), height);
             form.body = TextStyle::new(10.5);
         }
-        // The signature must not stand alone on a page.
+        // The signature shares its page with the list of annexes and the last lines of the body.
         blocks
             .iter_mut()
             .rev()
-            .take(if at + 1 == first_annex { 2 } else { 0 })
+            .take(if at + 1 == first_annex { 7 } else { 0 })
             .for_each(|line| line.keep_with_next = true);
         let empty_line = if at == 0 || at + 1 == first_annex { LINE_PITCH } else { 0.0 };
         blocks.extend(with_space_above(gap + empty_line, form.lay_out_part(&indent_part(part))?));

@@ -3,7 +3,7 @@
 use app::{Error, Locale, Result};
 use askama::Template;
 use civic::intake::idea::{IdeaLinks, check_can_become_option};
-use civic::intake::need::{Need, NeedEntryPoint};
+use civic::intake::need::{AdoptionDecision, Need, NeedEntryPoint};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{DISCUSSION_STATES, Matter};
 use civic::people::place::Place;
@@ -98,7 +98,12 @@ pub async fn render_idea_links_for_need(ctx: &RequestContext, need: &Need, prepa
     if let Some(IdeaLinks { id, proposal: Some(own), .. }) =
         ctx.read_transaction(move |tx| Ok(idea::find_by_need(tx, id)?)).await?
     {
-        let fate = IdeaLinksPartial { heading: w.t("idea-where"), lines: build_idea_links(&one, &w), button: None };
+        let was_refused = need.adoption == Some(AdoptionDecision::NotAdopted) && one.became.is_some();
+        let fate = IdeaLinksPartial {
+            heading: w.t(if was_refused { "proposal-option-after-refusal" } else { "idea-where" }),
+            lines: build_idea_links(&one, &w),
+            button: None,
+        };
         return Ok(crate::proposal::render_proposal_state(ctx, need, id, &own)? + &fate.render_html()?);
     }
     if need.is_private() {

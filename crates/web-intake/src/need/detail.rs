@@ -33,6 +33,8 @@ use web::parts::{referral, voice_note};
 use web::{FormState, Page, PageLayout, RequestContext};
 
 pub(super) struct NeedData {
+    /// A proposal is neither merged nor passed up.
+    is_proposal: bool,
     suggested_title: String,
     pub(super) need: Need,
     own: Matter,
@@ -106,6 +108,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
             alikes.retain(|one| one.id != living.id && same.as_ref().is_none_or(|same| same.id != one.id));
             Ok(NeedData {
                 answer: answer::find_by_need(tx, need.id)?,
+                is_proposal: app::intake::proposal::find_live_proposal(tx, &need)?.is_some(),
                 names_user: user.map(|user| is_account_named(tx, user, &need, today)).transpose()?.unwrap_or_default(),
                 helper: find_account_name(tx, need.helper)?,
                 owner: find_account_name(tx, need.owner)?,
@@ -368,7 +371,7 @@ fn build_need_page(
         same: loaded.same.as_ref().filter(|_| can_merge(own)).and_then(|m| SimilarMatterView::new(m, &w, true)),
         alikes: loaded.alikes.iter().filter_map(alike).collect(),
         sort: part(NeedFormKind::Sort, need.state == NeedState::Raised),
-        merge: part(NeedFormKind::Merge, can_merge(own)),
+        merge: part(NeedFormKind::Merge, can_merge(own) && !loaded.is_proposal),
         reply: part(
             NeedFormKind::Reply,
             (loaded.danger.is_danger_open() && need.is_open())
@@ -384,7 +387,11 @@ fn build_need_page(
             Some((NeedFormKind::Pass, f)) => f.clone(),
             _ => FormState::empty(&ctx.app),
         },
-        desks: pass::build_handling_level_options(need.escalation_targets(), line, &w),
+        desks: pass::build_handling_level_options(
+            if loaded.is_proposal { &[] } else { need.escalation_targets() },
+            line,
+            &w,
+        ),
         hand: part(NeedFormKind::Hand, private),
         handed: hand_over::describe_hand_over(need, &w, today),
         prints: need.handed.is_some(),

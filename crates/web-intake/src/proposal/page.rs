@@ -122,7 +122,8 @@ pub(super) async fn show_proposal(ctx: RequestContext, Path(id): Path<String>, a
                 is_helper: helped.is_some(),
                 may_check: one.awaits_name_check() && ctx.is_allowed(Action::StepIn, &path),
                 may_take_up: !is_taken_up && ctx.is_allowed(Action::PrepareTopic, &path),
-                reply: listed.need.reply.clone().filter(|_| listed.need.is_public()),
+                // Once it was an option, that option's fate is the newer word.
+                reply: listed.need.reply.clone().filter(|_| listed.need.is_public() && links.option.is_none()),
                 sections,
                 one,
             })

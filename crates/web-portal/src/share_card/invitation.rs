@@ -21,7 +21,7 @@ pub(super) fn load_invitation(tx: &mut Tx<'_>, id: MeetingId, w: &Locale, today:
     one.public().ok_or(Error::NotFound)?;
     let line = place::ancestors(tx, one.place)?;
     let (kind, to) = match one.sort {
-        MeetingKind::Talk(_) => (format_talk_form(&one, &w), format!("/talks/{id}")),
+        MeetingKind::Talk(_) => (format_talk_form(&one, w), format!("/talks/{id}")),
         MeetingKind::Formal { body, .. } => (w.enum_label(body), format!("/meetings/{id}")),
     };
     let matters = meeting::list_agenda_matters(tx, id)?.into_iter().filter(|matter| matter.is_public());

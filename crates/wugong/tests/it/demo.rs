@@ -496,3 +496,13 @@ fn the_demos_home_page_shows_pictures_of_places() {
         html.split("src=\"").filter_map(|rest| rest.split('"').next()).find(|to| to.contains("/photo")).unwrap();
     assert_eq!(visitor.get(source).ok().header("content-type"), Some("image/jpeg"));
 }
+
+#[test]
+fn the_demos_proposal_lacks_one_household() {
+    let (town, county) = shared();
+    let count = |sql| town.db.read_blocking(county, move |tx| tx.fetch_number(sql, &[])).unwrap();
+    assert_eq!(
+        count("SELECT COUNT(DISTINCT household_id) FROM idea_support WHERE county_id = $1"),
+        count("SELECT MAX(support) FROM idea WHERE county_id = $1") + 4
+    );
+}

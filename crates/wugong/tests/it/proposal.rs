@@ -64,13 +64,14 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
         .is(422)
         .says("照抄");
         assert_eq!(staff.get(&need).form_ending("/sort").value("title"), Some("公开水塘承包款"));
-        staff
-            .get(&need)
-            .form_ending("/merge")
-            .set("number", &town.public_matter(town.hamlet, "修广播"))
-            .send()
-            .says("不能并到");
-        staff.get(&need).form_ending("/pass").forge("desk", "township").send().says("不能并到");
+        let (csrf, other) = (staff.csrf(), town.public_matter(town.hamlet, "修广播"));
+        for step in ["merge", "pass"] {
+            let (path, key) = (format!("{need}/{step}"), town.id::<()>().to_string());
+            assert!(!staff.get(&need).html().contains(&path));
+            staff
+                .post(&path, &[("form", &key), ("csrf", &csrf), ("number", &other), ("desk", "township")])
+                .says("不能并到");
+        }
         people[..4].iter().for_each(|who| support(who, &page));
         pass_night(town);
         people[4..9].iter().for_each(|who| support(who, &page));

@@ -85,3 +85,4 @@ proposal-stays = This is a resident's public proposal. It can be neither merged 
 proposal-not-correctable = These are a proposer's own words, and cannot be changed.
 proposal-answer-option = It is now an option, and a meeting decides.
 proposal-answer-petition = This goes to the villagers' assembly.
+proposal-option-after-refusal = Refused at first, and made an option later

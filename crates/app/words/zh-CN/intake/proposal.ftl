@@ -85,3 +85,4 @@ proposal-stays = 这是村民的公开提议，不能并到别的事里，也不
 proposal-not-correctable = 这是村民提议的原话，不能改。
 proposal-answer-option = 已经列为方案，办不办由大家开会定。
 proposal-answer-petition = 这件事交村民会议讨论。
+proposal-option-after-refusal = 先前没采纳，后来列为了方案
