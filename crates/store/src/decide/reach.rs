@@ -16,7 +16,7 @@ pub fn list_discussed_matters(tx: &mut Tx<'_>) -> Result<Vec<(MatterId,)>> {
 }
 
 /// Counts, for each inhabited hamlet of the matter in code order, its households and those that took part. Support for a proposal
-/// never counts, because it would locate dissent.
+/// never counts, because it would locate dissent. With fewer than five participants no hamlet is heard, so the roll is not read.
 pub fn count_households_by_hamlet(tx: &mut Tx<'_>, about: &Matter, today: Day) -> Result<Vec<(PlaceId, i64, i64)>> {
     tx.fetch_all(
         sql!(
@@ -29,8 +29,9 @@ pub fn count_households_by_hamlet(tx: &mut Tx<'_>, about: &Matter, today: Day) -
              SELECT p.id, COUNT(DISTINCT m.household_id),
                COUNT(DISTINCT CASE WHEN m.household_id IN (SELECT id FROM came) OR m.resident_id IN (SELECT id FROM came) THEN m.household_id END)
              FROM place p CROSS JOIN household h CROSS JOIN membership m
-             WHERE p.county_id = $1 AND p.village_id = (SELECT village_id FROM place WHERE county_id = $1 AND id = $3)
-               AND $3 IN (p.id, p.parent_id) AND p.id <> p.village_id AND h.county_id = $1 AND h.place_id = p.id
+             WHERE p.county_id = $1 AND (SELECT COUNT(*) FROM came) >= 5
+               AND p.id IN (SELECT id FROM place WHERE county_id = $1 AND id = $3 UNION ALL SELECT id FROM place WHERE county_id = $1
+               AND parent_id = $3) AND p.id <> p.village_id AND h.county_id = $1 AND h.place_id = p.id
                AND m.county_id = $1 AND m.household_id = h.id AND m.from_day <= $4 AND (m.until_day IS NULL OR m.until_day >= $4)
              GROUP BY p.id, p.code ORDER BY p.code LIMIT 500"
         ),
