@@ -30,6 +30,7 @@ pub const ALWAYS_LOGGED_ROUTES: &[(&str, AccessedDataKind)] = &[
     ("/projects/{id}/gifts/import", AccessedDataKind::Contribution),
     ("/levies/{id}/labourers", AccessedDataKind::Roll),
     ("/levies/{id}/households", AccessedDataKind::Roll),
+    ("/ideas/{id}/signatures", AccessedDataKind::Roll),
     ("/levies/{id}/signatures", AccessedDataKind::Roll),
     ("/levies/{id}/signed", AccessedDataKind::Roll),
     ("/levies/{id}/photos", AccessedDataKind::Roll),

@@ -169,7 +169,13 @@ fn a_checked_petition_obliges_the_committee_which_sees_only_the_number() {
         people[1..].iter().for_each(|who| support(who, &page));
         pass_night(town);
         staff.get(&list).is(403);
+        let count_accesses = || {
+            crate::opening::write_down(town);
+            town.read(|tx| tx.fetch_number("SELECT COUNT(*) FROM opening WHERE county_id = $1", &[]))
+        };
+        let before = count_accesses();
         let check = township.get(&list).ok().says("柳春2").form(&list);
+        assert_eq!(count_accesses(), before + 1);
         check.clone().tick("struck", check.boxes()[0].1).send().is(303);
         assert!(ids(town, "SELECT id FROM idea_support WHERE county_id = $1").is_empty());
         staff.get(&page).says("18名成年村民里，2人联名").says("去掉了1个").hides("柳春");
