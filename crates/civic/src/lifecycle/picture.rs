@@ -81,7 +81,7 @@ impl Matter {
             created: self.created,
             after: self.after,
             version: self.version,
-            programme: None,
+            programme: self.programme,
         }
     }
 }

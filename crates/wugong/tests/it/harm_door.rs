@@ -163,7 +163,13 @@ fn only_the_raiser_allows_a_photo_to_be_published_and_takes_it_down_by_the_slip(
         slip.says("照片和位置不公开");
         let (status, matter, slip) = raise("塘边堆粪", true);
         assert_eq!((status, shown(matter)), (303, (true, GeoPoint::parse("113.912, 29.971"))));
+        let programme =
+            Some(crate::programme::programme(town).1.rsplit('/').next().unwrap().parse::<uuid::Uuid>().unwrap().into());
+        let mut linked = town.read(move |tx| tx.get(matter));
+        linked.programme = programme;
+        town.deed(move |deed| deed.update(&linked, AuditVerb::Change));
         slip.says("已经公开").form_ending("/unpublish").send().is(303).follow().ok().says("照片和位置不公开");
+        assert_eq!(town.read(move |tx| tx.get(matter)).programme, programme);
         assert_eq!(shown(matter), (false, None));
         assert_eq!(town.verify().problems, []);
     });
