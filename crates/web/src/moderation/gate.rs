@@ -89,11 +89,8 @@ impl FormModerationCheck {
             None => false,
         };
         let organisation_calls = organisation.is_some() && (writes_announcement || self.ctx.route.ends_with("/call"));
-        let needs_second_reader = if organisation_calls {
-            may_concern_collection(&text, &KnownResidents::default())
-        } else {
-            collecting && may_concern_collection(&text, &known)
-        };
+        let needs_second_reader = (collecting && may_concern_collection(&text, &known))
+            || (organisation_calls && may_concern_collection(&text, &KnownResidents::default()));
         let agreed = self.officer.is_some() && self.fields.has_value(SPOKEN_CONSENT_BUTTON_NAME, "1");
         for part in &mut parts {
             let mut alarms = find_harmful_content(&part.text, &known);

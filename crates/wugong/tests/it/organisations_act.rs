@@ -263,3 +263,18 @@ fn an_association_cannot_speak_as_the_village_and_reaches_an_invited_committee()
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn while_a_levy_runs_a_second_body_reads_an_associations_announcement_with_a_given_name() {
+    on_both(|town| {
+        let (_, chamber) = chamber(town);
+        town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "葛长山");
+        let announce = || {
+            let form = chamber.get("/announcements/new").ok().form("/announcements/new").set("at", "429990101201");
+            form.set("title", "义诊").set("plain", "周六在长山家门口义诊。").send()
+        };
+        announce().is(303);
+        crate::levy::laid(town);
+        announce().is(422).says("先看一遍");
+    });
+}
