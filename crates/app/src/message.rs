@@ -40,9 +40,10 @@ pub const REGISTRATION_REFUSED: MessageTemplate<1> =
 /// Asks whether a reported problem is fixed. The text does not name the problem, because others may read the phone too.
 pub const FOLLOW_UP_QUESTION: MessageTemplate<2> =
     MessageTemplate { name: "follow_up", key: "follow-up-message", parameters: ["day", "to"] };
-/// The weekly SMS with news of the place where a household lives.
+/// Tells a resident that a question about their offer awaits an answer.
 pub const OFFER_QUESTION: MessageTemplate<1> =
     MessageTemplate { name: "offer", key: "offer-message", parameters: ["to"] };
+/// The weekly SMS with news of the place where a household lives.
 pub const WEEKLY_SUMMARY: MessageTemplate<5> =
     MessageTemplate { name: "week", key: "week-message", parameters: ["place", "open", "became", "to", "stop"] };
 /// Tells somebody who follows a matter that it has moved on.

@@ -308,43 +308,27 @@ impl Resource {
 
     /// Ends it, and forgets the person and every question without a yes.
     pub fn end_and_erase(&self, today: Day) -> Self {
-        let Self {
-            id,
-            side,
-            trade,
-            units,
-            place,
-            organisation,
-            matter,
-            project,
-            line,
-            base,
-            posted,
-            agreed,
-            agreed_on,
-            version,
-            ..
-        } = *self;
+        // List every field, so that a new field does not compile until it is erased or kept.
         Self {
             resident: None,
             helper_digest: None,
             places: Vec::new(),
             until: self.until.min(today.plus_days(-1)),
             introductions: self.introductions.iter().copied().filter(Introduction::is_agreed).collect(),
-            id,
-            side,
-            trade,
-            units,
-            place,
-            organisation,
-            matter,
-            project,
-            line,
-            base,
-            posted,
-            agreed,
-            agreed_on,
-            version,
+            id: self.id,
+            side: self.side,
+            trade: self.trade,
+            units: self.units,
+            place: self.place,
+            organisation: self.organisation,
+            matter: self.matter,
+            project: self.project,
+            line: self.line,
+            base: self.base,
+            posted: self.posted,
+            agreed: self.agreed,
+            agreed_on: self.agreed_on,
+            version: self.version,
         }
     }
 }

@@ -235,7 +235,7 @@ pub fn create_panel(
     faults.into_result(panel)
 }
 
-/// Who came to one talk of a panel.
+/// The attendance at one talk of a panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PanelSitting {
     pub panel: PanelId,

@@ -1,4 +1,4 @@
-//! Stores the year's report, and counts its figures in the database, so that memory does not grow with the county.
+//! Stores the year's report, and counts its figures in the database, so that the server need not load the records.
 
 use super::report_figures::find_statements;
 use crate::entity::{Entity, entity_table};

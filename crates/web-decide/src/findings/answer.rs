@@ -21,7 +21,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 #[derive(Clone)]
 enum FindingAnswer {
-    /// What is done, by whom and by when. For advice, the point itself says what.
+    /// The action, its owner and its due date. For advice, the point itself is the action.
     Promise(String, String, Day),
     Reason(String),
     Resolution(MotionId),

@@ -188,9 +188,8 @@ pub(super) async fn schedule_informal_meeting(ctx: RequestContext, mut f: FormSt
         f.parse_enum::<InformalMeetingFormat>("talk_form", &w),
     );
     // Lists show a talk by its subject alone.
-    let letters = civic::moderation::normalise_letters(f.value("subject"));
-    if ctx.acting_organisation().is_some() && super::context::FORMAL_WORDS.iter().any(|word| letters.contains(word)) {
-        f.add_error("subject", w.t("talk-name-is-formal"));
+    if ctx.acting_organisation().is_some() {
+        super::context::reject_formal_name(&mut f, "subject", &w);
     }
     let (Some((day, at, venue)), Some(title), Some(form), true) =
         (appointment, title, form, f.is_valid() && is_village_or_hamlet(&ground.line))

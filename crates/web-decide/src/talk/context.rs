@@ -215,14 +215,17 @@ pub(super) fn assign_host(tx: &mut Tx<'_>, draft: Meeting, host: Option<Informal
 }
 
 /// A talk decides nothing, so it must not pass for a body that does.
-pub(super) const FORMAL_WORDS: [&str; 7] = ["会议", "大会", "代表", "代会", "村民会", "居民会", "表决"];
-
-/// Parses the village's own name for the form of talk. A typed name overrides a ticked one.
-pub(super) fn parse_form_name(f: &mut FormState, w: &Locale) -> Option<String> {
-    let field = if f.value("form_name").trim().is_empty() { "own_form" } else { "form_name" };
+pub(super) fn reject_formal_name(f: &mut FormState, field: &'static str, w: &Locale) {
+    const FORMAL_WORDS: [&str; 7] = ["会议", "大会", "代表", "代会", "村民会", "居民会", "表决"];
     let letters = civic::moderation::normalise_letters(f.value(field));
     if FORMAL_WORDS.iter().any(|word| letters.contains(word)) {
         f.add_error(field, w.t("talk-name-is-formal"));
     }
+}
+
+/// Parses the village's own name for the form of talk. A typed name overrides a ticked one.
+pub(super) fn parse_form_name(f: &mut FormState, w: &Locale) -> Option<String> {
+    let field = if f.value("form_name").trim().is_empty() { "own_form" } else { "form_name" };
+    reject_formal_name(f, field, w);
     f.parse_optional_single_line_text(field, FORM_NAME_CHARS_MAX, w).flatten()
 }

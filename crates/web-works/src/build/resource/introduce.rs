@@ -95,7 +95,7 @@ fn describe_proposal(one: &Resource, all: &[ListedResource], ctx: &RequestContex
     let mut covered: i64 = questions.map(|asked| asked.units).sum();
     let mut lines =
         Vec::from_iter((covered > 0).then(|| w.t1("resource-asked", "units", format_units(one.trade, covered, &w))));
-    // Whoever is being asked may have more, so no reason holds until the answer.
+    // The person asked may have other offers, so give no reason until they answer.
     proposed.reasons.retain(|_, _| covered == 0);
     for (offer, _, units) in proposed.flows.iter().filter(|(_, want, _)| *want == one.id) {
         covered += units;

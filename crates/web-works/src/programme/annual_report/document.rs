@@ -10,7 +10,6 @@ use civic::programme::annual_report::{
 };
 use civic::programme::work_plan::TaskState;
 use civic::share::case::CaseStudyState;
-use civic::time::Day;
 use civic::token::StrEnum;
 use pdf::document::{ColumnLayout, DocumentPart, PrintableDocument};
 use store::people::organisation;
@@ -63,11 +62,6 @@ pub(super) fn format_figure(figure: ReportFigure, n: i64, w: &Locale) -> String 
 pub(super) fn describe_method(figure: ReportFigure, w: &Locale) -> String {
     let own = w.t(&format!("annual-method-{}", figure.as_str()));
     if figure.is_lower_bound() { w.t1("annual-lower-bound", "what", own) } else { own }
-}
-
-/// A document has the year in every date, and reads the same on any day.
-pub(super) fn format_date(day: Day, w: &Locale) -> String {
-    w.format_day(&day, &day.plus_years(2))
 }
 
 pub(super) fn format_record_title(figure: ReportFigure, record: &FigureRecord, w: &Locale) -> String {
@@ -191,7 +185,7 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
             task.goal,
             join_names(&[task.owner]),
             join_names(&task.helpers),
-            format_date(task.due, w),
+            w.format_full_day(&task.due),
             w.enum_label(state),
             task.document,
         ]
@@ -217,7 +211,7 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
             vec![
                 format_record_title(figure, &one, w),
                 one.place_name,
-                one.day.map(|day| format_date(day, w)).unwrap_or_default(),
+                one.day.map(|day| w.format_full_day(&day)).unwrap_or_default(),
             ]
         };
         let rows =
@@ -275,9 +269,9 @@ impl ReportDocument {
         let mut about = vec![w.t2(
             "annual-period",
             "from",
-            format_date(first_day_of_year(of.until), w),
+            w.format_full_day(&first_day_of_year(of.until)),
             "until",
-            format_date(of.until, w),
+            w.format_full_day(&of.until),
         )];
         about
             .extend(of.reason.as_ref().map(|reason| w.t2("annual-edition-because", "n", of.edition, "reason", reason)));
@@ -286,7 +280,7 @@ impl ReportDocument {
             title: format_report_title(of, &name, w),
             about,
             body,
-            signature: format!("{office}\n{}", format_date(of.counted_on, w)),
+            signature: format!("{office}\n{}", w.format_full_day(&of.counted_on)),
             annexes: compose_annexes(tx, of, w)?,
         })
     }

@@ -1,7 +1,7 @@
 //! The list of reports, a report, and the records behind one figure.
 
 use super::document::{
-    ReportBlock, ReportDocument, describe_method, format_date, format_figure, format_record_title, format_record_url,
+    ReportBlock, ReportDocument, describe_method, format_figure, format_record_title, format_record_url,
     format_report_title,
 };
 use super::{list_own_subjects, load_report};
@@ -52,7 +52,7 @@ pub(super) async fn list_reports(ctx: RequestContext, asked: FormState) -> Resul
     let items = rows.filter(|(one, _)| is_listed(one)).map(|(one, name)| ListItemLinkView {
         href: format!("/annual-reports/{}", one.id),
         name: format_report_title(one, name, &w),
-        text: w.join_list(&[&w.enum_label(one.state), &format_date(one.counted_on, &w)]),
+        text: w.join_list(&[&w.enum_label(one.state), &w.format_full_day(&one.counted_on)]),
     });
     let links = Vec::from_iter(own.first().map(|_| ("/annual-reports/new".to_owned(), "annual-new")));
     Page(ListPage {
@@ -132,7 +132,7 @@ pub(super) async fn list_figure_records(
         name: format_record_title(figure, one, &w),
         text: w.join_list(&[
             &one.place_name,
-            &one.day.map(|day| format_date(day, &w)).unwrap_or_default(),
+            &one.day.map(|day| w.format_full_day(&day)).unwrap_or_default(),
             &if one.still_counts { String::new() } else { w.t("annual-changed-since") },
         ]),
     };
