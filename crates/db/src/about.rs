@@ -70,9 +70,13 @@ pub struct BackendProcess {
     pub citus: bool,
 }
 
-/// Connects to PostgreSQL and calls `look` while that connection's backend process is alive.
-pub fn with_backend_process<T>(url: &str, look: impl FnOnce(&BackendProcess) -> T) -> CopyResult<T> {
-    let mut client = PostgresAddress::parse(url)?.connect()?;
+/// Connects to PostgreSQL, or to one of its Citus workers, and calls `look` while that connection's backend process is alive.
+pub fn with_backend_process<T>(
+    url: &str,
+    node: Option<&crate::ClusterNode>,
+    look: impl FnOnce(&BackendProcess) -> T,
+) -> CopyResult<T> {
+    let mut client = PostgresAddress::parse(url)?.with_node(node.map(|node| &node.address)).connect()?;
     let row = client.query_one(
         "SELECT pg_backend_pid(), current_database()::TEXT, EXISTS (SELECT 1 FROM pg_extension WHERE extname = 'citus')",
         &[],

@@ -7,7 +7,6 @@
 use crate::custody::CountyHostingState;
 use crate::{Error, Result};
 use rusqlite::OptionalExtension;
-use std::collections::HashMap;
 use uuid::Uuid;
 
 /// Marks a statement like `store::sql!`, so that the test that checks every statement finds it.
@@ -17,10 +16,10 @@ macro_rules! sql {
     };
 }
 
-const COUNTY_HOSTING_STATE_SQL: &str = sql!("SELECT state FROM custody WHERE county_id = $1");
+pub(super) const COUNTY_HOSTING_STATE_SQL: &str = sql!("SELECT state FROM custody WHERE county_id = $1");
 
 /// Whether this hosting state of a county blocks writes. An unknown state, written by a newer release, blocks them too.
-fn state_blocks_writes(state: Option<String>) -> bool {
+pub(super) fn state_blocks_writes(state: Option<String>) -> bool {
     state.is_some_and(|word| {
         !matches!(CountyHostingState::parse(&word), Some(CountyHostingState::Open | CountyHostingState::Pausing))
     })
@@ -35,20 +34,4 @@ pub(super) fn are_writes_blocked_on_sqlite(conn: &rusqlite::Connection, county: 
     };
     let state = statement.query_row([crate::Value::Id(county)], |row| row.get::<_, String>(0)).optional();
     state.map(state_blocks_writes).map_err(|error| Error::from_sqlite(&error))
-}
-
-/// Like `are_writes_blocked_on_sqlite`. Call this before the transaction begins, because querying a missing table would abort
-/// the transaction.
-pub(super) fn are_writes_blocked_on_postgres(
-    client: &mut postgres::Client,
-    statements: &mut HashMap<&'static str, postgres::Statement>,
-    county: Uuid,
-) -> std::result::Result<bool, postgres::Error> {
-    let row = crate::tx::prepare_cached(client, statements, COUNTY_HOSTING_STATE_SQL)
-        .and_then(|asked| client.query_opt(&asked, &[&county]));
-    match row {
-        Ok(row) => Ok(state_blocks_writes(row.map(|row| row.try_get::<_, String>(0)).transpose()?)),
-        Err(error) if error.code().is_some_and(|state| state.code() == "42P01") => Ok(false),
-        Err(error) => Err(error),
-    }
 }

@@ -21,6 +21,7 @@ mod sqlite;
 mod tx;
 mod value;
 
+pub use crate::postgres::cluster::{ClusterNode, NodeAccess};
 pub use analysis::{analyse_postgres, purge_old_values};
 pub use citus::list_distribution_statements;
 pub use custody::CountyHostingState;
@@ -68,8 +69,8 @@ pub struct DataVersion(DataVersionSource);
 enum DataVersionSource {
     /// SQLite: this process's commit counter, plus the write-ahead log's length and time for other processes' commits.
     Log { generation: u64, len: u64, time: std::time::SystemTime },
-    /// PostgreSQL: the snapshot that a statement would see.
-    Snapshot(Arc<str>),
+    /// PostgreSQL: the county's stamp.
+    Stamp(Uuid),
 }
 
 /// The database's location and number of connection threads.
@@ -120,6 +121,7 @@ impl QueuedUnitOfWork {
         let run = &self.run;
         let result = catch_unwind(AssertUnwindSafe(|| run(tx)))
             .map_err(|_| Error::Engine { code: "panic".to_owned(), message: "a unit of work panicked".to_owned() });
+        tx.wait_for_deferred();
         // Citus reports transient failures as XX000 too. Nothing is committed yet, so a retry is safe; a persistent
         // error is reported.
         if matches!(&tx.broken, Some(Error::Engine { code, .. }) if code == "XX000") && self.internal < 2 {
@@ -189,6 +191,7 @@ struct DbCounters {
     /// Statements that a single read ran repeatedly (N+1 queries).
     repeated: Mutex<BTreeSet<&'static str>>,
     commits: AtomicU64,
+    round_trips: AtomicU64,
     /// Incremented by every commit that wrote something, before any of its callers gets a reply.
     generation: AtomicU64,
 }
@@ -212,7 +215,8 @@ struct DbInner {
     read: Sender<QueuedUnitOfWork>,
     counters: Arc<DbCounters>,
     /// The source of data versions on PostgreSQL.
-    stamps: Option<postgres::SnapshotSource>,
+    stamps: Option<postgres::StampSource>,
+    cluster: Arc<postgres::cluster::Cluster>,
     /// SQLite's write-ahead log, for data versions. SQLite puts no lock on that file, and deletes it only when the last
     /// connection closes.
     log: std::sync::OnceLock<std::fs::File>,
@@ -235,14 +239,14 @@ impl Db {
     pub fn open(options: &DbOptions) -> Result<Self> {
         let counters = Arc::new(DbCounters::default());
         let hints: Arc<hints::WakeUpHintRouter> = Arc::default();
-        let log = std::sync::OnceLock::new();
+        let (log, cluster) = (std::sync::OnceLock::new(), Arc::default());
         let threads = options.threads.clamp(1, 64);
         let (write, writes) = crossbeam_channel::bounded(QUEUED_UNITS_MAX);
         if options.url.starts_with("postgres://") || options.url.starts_with("postgresql://") {
-            let stamps = Some(postgres::start_pool(&options.url, threads, &writes, &counters)?);
+            let stamps = Some(postgres::start_pool(&options.url, threads, &writes, &counters, &cluster)?);
             let (url, read) = (options.url.clone(), write.clone());
             Ok(Self(
-                Arc::new(DbInner { engine: Engine::Postgres, url, write, read, counters, stamps, log, hints }),
+                Arc::new(DbInner { engine: Engine::Postgres, url, write, read, counters, stamps, cluster, log, hints }),
                 PausedCountyWritePolicy::Hold,
             ))
         } else {
@@ -251,7 +255,17 @@ impl Db {
             sqlite::start_threads(&path, threads, writes, &reads, &counters)?;
             let url = options.url.clone();
             Ok(Self(
-                Arc::new(DbInner { engine: Engine::Sqlite, url, write, read, counters, stamps: None, log, hints }),
+                Arc::new(DbInner {
+                    engine: Engine::Sqlite,
+                    url,
+                    write,
+                    read,
+                    counters,
+                    stamps: None,
+                    cluster,
+                    log,
+                    hints,
+                }),
                 PausedCountyWritePolicy::Hold,
             ))
         }
@@ -282,6 +296,21 @@ impl Db {
     /// Statements run so far, over all threads. A page's cost is the difference before and after.
     pub fn statement_count(&self) -> u64 {
         self.0.counters.statements.load(Ordering::SeqCst)
+    }
+
+    /// How often the connection threads have waited for PostgreSQL.
+    pub fn round_trip_count(&self) -> u64 {
+        self.0.counters.round_trips.load(Ordering::Relaxed)
+    }
+
+    /// The workers of a Citus cluster, as this process saw them within the last seconds.
+    pub fn list_cluster_nodes(&self) -> Vec<ClusterNode> {
+        self.0.cluster.list_nodes()
+    }
+
+    /// Whether the county's Citus node answers. Always true without Citus.
+    pub fn is_county_reachable(&self, county: CountyId) -> bool {
+        self.0.cluster.choose_node(Some(county.uuid())).is_ok()
     }
 
     /// Returns and clears the statements that a read ran row by row where one query would do (N+1). Only debug builds
@@ -335,13 +364,13 @@ impl Db {
         }
     }
 
-    /// Returns a value that changes by the time any process's write is acknowledged. `None` if that cannot be
+    /// Returns a value that changes by the time any write of the county is acknowledged. `None` if that cannot be
     /// determined: on SQLite just after a write, when the log's time cannot yet tell two writes apart; on PostgreSQL
-    /// while the server is unreachable; and on Citus.
-    pub async fn data_version(&self) -> Option<DataVersion> {
+    /// while the server is unreachable.
+    pub async fn data_version(&self, county: CountyId) -> Option<DataVersion> {
         match &self.0.stamps {
             Some(stamps) => {
-                stamps.current_snapshot().await.map(|snapshot| DataVersion(DataVersionSource::Snapshot(snapshot)))
+                stamps.read_stamp(county.uuid()).await.map(|stamp| DataVersion(DataVersionSource::Stamp(stamp)))
             }
             None => self.data_version_from_wal(),
         }

@@ -60,6 +60,9 @@ impl Migrator {
 
     /// Applies a migration that the database has not seen.
     pub fn apply_migration(&mut self, migration: &Migration, now: Timestamp) -> Result<()> {
+        if self.distributed {
+            tracing::info!("applying {} on every node", migration.name);
+        }
         let indexes = migration.added_indexes();
         for (name, rest) in indexes.iter().flatten() {
             // Concurrent index builds wait for older transactions, but block no writer. An interrupted run leaves an
@@ -104,7 +107,14 @@ impl Migrator {
     pub fn distribute_tables(&mut self) -> Result<()> {
         self.retry_transaction("the distribution", |client| {
             client.batch_execute(citus::DISTRIBUTION_SETTINGS_SQL)?;
-            distribute_local_tables(client)
+            let steps = citus::plan_distribution(client)?;
+            for (done, step) in steps.iter().enumerate() {
+                if done % 25 == 0 {
+                    tracing::info!("distributing the tables: step {} of {}", done + 1, steps.len());
+                }
+                client.batch_execute(step)?;
+            }
+            Ok(())
         })?;
         (self.distributed, self.must_distribute) = (true, false);
         Ok(())

@@ -1,9 +1,10 @@
 //! The driver side of a transaction: binds arguments, runs statements on either engine, and remembers the first error.
 
+use crate::postgres::cluster::Outage;
+use crate::postgres::session::Session;
 use crate::row::DriverRow;
 use crate::{Engine, Error, PendingWakeUpHints, Result, Row, Value};
 use civic::id::CountyId;
-use std::collections::HashMap;
 use uuid::Uuid;
 
 /// An open transaction, as a unit of work sees it. Statements get the county's id as `$1`, if there is a county.
@@ -13,11 +14,14 @@ pub trait Transaction {
     /// The county that the transaction works in; the nil id for a transaction on the tables shared by all counties.
     fn county(&self) -> CountyId;
     fn engine(&self) -> Engine;
+    /// The counties whose Citus node is away. Only a transaction without a county knows them.
+    fn unreachable_counties(&self) -> &[CountyId];
     /// The wake-up hints for background workers, delivered if the transaction commits.
     fn pending_hints(&mut self) -> &mut PendingWakeUpHints;
     /// Runs a query and passes each row to `take`. An error of `take` ends the query but does not fail the transaction.
     fn for_each_row(&mut self, sql: &'static str, args: &[Value], take: RowHandler<'_>) -> Result<()>;
-    /// Executes a statement and returns the number of affected rows.
+    /// Executes a statement and returns the number of affected rows. On PostgreSQL, the error of a plain insert may come
+    /// from a later statement, or fail the unit of work at its end.
     fn execute(&mut self, sql: &'static str, args: &[Value]) -> Result<u64>;
     /// Executes several statements without arguments.
     fn execute_batch(&mut self, sql: &str) -> Result<()>;
@@ -28,7 +32,7 @@ type RowHandler<'h> = &'h mut dyn FnMut(Row<'_>) -> Result<()>;
 #[expect(clippy::disallowed_types, reason = "the driver types live in this crate, and nowhere else")]
 pub(crate) enum Conn<'c> {
     Sqlite(&'c rusqlite::Connection),
-    Postgres(&'c mut postgres::Client, &'c mut HashMap<&'static str, postgres::Statement>),
+    Postgres(&'c mut Session),
 }
 
 /// How often one read transaction may run the same statement. More indicates an N+1 query.
@@ -50,6 +54,7 @@ pub(crate) struct Tx<'c> {
     pub(crate) retry: bool,
     /// The error of the first failed statement. If set, the transaction rolls back, whatever the closure returns.
     pub(crate) broken: Option<Error>,
+    pub(crate) outage: Option<Outage>,
 }
 
 impl<'c> Tx<'c> {
@@ -64,6 +69,16 @@ impl<'c> Tx<'c> {
             ran: Vec::new(),
             retry: false,
             broken: None,
+            outage: None,
+        }
+    }
+
+    /// A unit's last inserts must fail that unit, and not the next one of its group.
+    pub(crate) fn wait_for_deferred(&mut self) {
+        if let Conn::Postgres(session) = &mut self.conn
+            && let Err(error) = session.wait_for_deferred()
+        {
+            remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &error));
         }
     }
 
@@ -97,6 +112,10 @@ impl Transaction for Tx<'_> {
         }
     }
 
+    fn unreachable_counties(&self) -> &[CountyId] {
+        self.outage.as_ref().map_or(&[], |outage| &outage.unreachable)
+    }
+
     fn pending_hints(&mut self) -> &mut PendingWakeUpHints {
         &mut self.left
     }
@@ -120,9 +139,13 @@ impl Transaction for Tx<'_> {
                 };
                 read().map_err(|e| remember_first_error(&mut self.broken, Error::from_sqlite(&e)))?
             }
-            Conn::Postgres(client, statements) => {
-                let rows = query_postgres(client, statements, sql, &args)
-                    .map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e)))?;
+            Conn::Postgres(session) => {
+                let args = args.into_iter().cloned().collect();
+                let rows = match self.outage.as_ref().and_then(|outage| outage.restrict_to_reachable_counties(sql)) {
+                    Some(restricted) => session.fetch_rows_uncached(restricted, args),
+                    None => session.fetch_rows(sql, args),
+                }
+                .map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e)))?;
                 rows.iter().try_for_each(|row| take(Row(DriverRow::Postgres(row))))
             }
         }
@@ -143,10 +166,15 @@ impl Transaction for Tx<'_> {
                 let rows = run().map_err(|e| remember_first_error(&mut self.broken, Error::from_sqlite(&e)))?;
                 u64::try_from(rows).unwrap_or(u64::MAX)
             }
-            Conn::Postgres(client, statements) => {
-                let mut run = || -> std::result::Result<u64, postgres::Error> {
-                    let statement = prepare_cached(client, statements, sql)?;
-                    client.execute(&statement, &to_postgres_params(&args))
+            Conn::Postgres(session) => {
+                let run = || -> std::result::Result<u64, postgres::Error> {
+                    let statement = session.prepare_cached(sql)?;
+                    let reply = session.queue_statement(statement, args.into_iter().cloned().collect());
+                    if self.writes && inserts_one_row(sql) {
+                        session.defer_reply(reply).map(|()| 1)
+                    } else {
+                        session.wait_for(reply)
+                    }
                 };
                 run().map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e)))?
             }
@@ -161,8 +189,8 @@ impl Transaction for Tx<'_> {
             Conn::Sqlite(conn) => {
                 conn.execute_batch(sql).map_err(|e| remember_first_error(&mut self.broken, Error::from_sqlite(&e)))
             }
-            Conn::Postgres(client, _) => client
-                .batch_execute(sql)
+            Conn::Postgres(session) => session
+                .execute_batch(sql)
                 .map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e))),
         }
     }
@@ -200,35 +228,10 @@ fn bind_sqlite_args(statement: &mut rusqlite::Statement<'_>, args: &[&Value]) ->
     Ok(())
 }
 
-#[expect(clippy::disallowed_types, reason = "the driver types live in this crate, and nowhere else")]
-pub(crate) fn prepare_cached(
-    client: &mut postgres::Client,
-    statements: &mut HashMap<&'static str, postgres::Statement>,
-    sql: &'static str,
-) -> std::result::Result<postgres::Statement, postgres::Error> {
-    if let Some(statement) = statements.get(sql) {
-        return Ok(statement.clone());
-    }
-    let statement = client.prepare(sql)?;
-    statements.insert(sql, statement.clone());
-    Ok(statement)
-}
-
-#[expect(clippy::disallowed_types, reason = "the driver types live in this crate, and nowhere else")]
-fn query_postgres(
-    client: &mut postgres::Client,
-    statements: &mut HashMap<&'static str, postgres::Statement>,
-    sql: &'static str,
-    args: &[&Value],
-) -> std::result::Result<Vec<postgres::Row>, postgres::Error> {
-    let statement = prepare_cached(client, statements, sql)?;
-    client.query(&statement, &to_postgres_params(args))
-}
-
-fn to_postgres_params<'v>(args: &[&'v Value]) -> Vec<&'v (dyn postgres::types::ToSql + Sync)> {
-    let mut params: Vec<&'v (dyn postgres::types::ToSql + Sync)> = Vec::with_capacity(args.len());
-    for arg in args {
-        params.push(*arg);
-    }
-    params
+/// Whether the statement adds exactly one row or fails.
+fn inserts_one_row(sql: &str) -> bool {
+    sql.starts_with("INSERT")
+        && sql.split_once("VALUES").is_some_and(|(head, row)| {
+            !head.contains("SELECT") && row.matches('(').count() == 1 && row.trim_end().ends_with(')')
+        })
 }

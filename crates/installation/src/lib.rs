@@ -136,7 +136,7 @@ pub fn unlock_database(db: &Db, secret_file: &Path) {
 /// Encrypts the private columns that an older release stored. Fails if they are encrypted under another secret.
 pub fn encrypt_older_rows(db: &Db) -> Result<()> {
     let mut has_changed = false;
-    for county in list_counties(db)? {
+    for county in list_reachable_counties(db)? {
         has_changed |= store::encrypted::encrypt_older_rows(db, county.id).context(county.name)?;
     }
     if has_changed && let Err(error) = store::encrypted::purge_clear_values(db) {
@@ -179,6 +179,11 @@ pub fn read_or_create_key_file(path: &Path, fresh: &[u8]) -> Result<Vec<u8>> {
         Err(error) if error.kind() == std::io::ErrorKind::AlreadyExists => Ok(std::fs::read(path)?),
         Err(error) => Err(error).with_context(|| format!("the secret {} cannot be written", path.display())),
     }
+}
+
+/// Leaves out the counties whose Citus node is away.
+pub fn list_reachable_counties(db: &Db) -> Result<Vec<County>> {
+    Ok(list_counties(db)?.into_iter().filter(|county| db.is_county_reachable(county.id)).collect())
 }
 
 pub fn list_counties(db: &Db) -> Result<Vec<County>> {

@@ -55,7 +55,7 @@ pub fn list_counties_with_pending_work(tx: &mut Tx<'_>, work: BackgroundWork) ->
         BackgroundWork::Jobs => tx.fetch_all(
             sql!(
                 "SELECT county_id, MIN(CASE WHEN claimed_until > due_at THEN claimed_until ELSE due_at END) FROM job
-                 WHERE state <> 'done' AND state = 'waiting' GROUP BY county_id LIMIT 10000"
+                 WHERE state <> 'done' AND state = 'waiting' /* reachable: AND county_id */ GROUP BY county_id LIMIT 10000"
             ),
             &[],
         )?,
@@ -63,13 +63,15 @@ pub fn list_counties_with_pending_work(tx: &mut Tx<'_>, work: BackgroundWork) ->
         // `find_next_work_due_time` then finds the message's time.
         BackgroundWork::Alerts => tx.fetch_all(
             sql!(
-                "SELECT county_id, MIN(climbs_at) FROM danger WHERE climbs_at IS NOT NULL GROUP BY county_id UNION ALL
-                 SELECT county_id, MIN(COALESCE(due_at, 0)) FROM alert WHERE state = 'waiting' GROUP BY county_id LIMIT 20000"
+                "SELECT county_id, MIN(climbs_at) FROM danger WHERE climbs_at IS NOT NULL /* reachable: AND county_id */ GROUP BY county_id UNION ALL
+                 SELECT county_id, MIN(COALESCE(due_at, 0)) FROM alert
+                 WHERE state = 'waiting' /* reachable: AND county_id */ GROUP BY county_id LIMIT 20000"
             ),
             &[],
         )?,
         BackgroundWork::Exchange => tx.fetch_all(
-            sql!("SELECT county_id, MIN(next_at) FROM outbound_request WHERE next_at IS NOT NULL GROUP BY county_id LIMIT 10000"),
+            sql!("SELECT county_id, MIN(next_at) FROM outbound_request
+                 WHERE next_at IS NOT NULL /* reachable: AND county_id */ GROUP BY county_id LIMIT 10000"),
             &[],
         )?,
     };
@@ -119,12 +121,13 @@ pub fn find_next_work_due_time(tx: &mut Tx<'_>, work: BackgroundWork, now: Times
 /// Lists the counties with audit log entries not yet in the hash chain, each with the time of the oldest. Needs a
 /// shared (cross-county) transaction.
 pub(crate) fn list_unsealed_counties(tx: &mut Tx<'_>) -> Result<Vec<(CountyId, Timestamp)>> {
-    tx.fetch_all(sql!("SELECT county_id, MIN(at) FROM entry WHERE seq IS NULL GROUP BY county_id LIMIT 10000"), &[])
+    tx.fetch_all(sql!("SELECT county_id, MIN(at) FROM entry WHERE seq IS NULL /* reachable: AND county_id */ GROUP BY county_id LIMIT 10000"), &[])
 }
 
 /// Returns the sequence number of the last entry in each county's audit hash chain, so that callers can detect new
 /// entries. Needs a shared (cross-county) transaction.
 pub fn list_last_sealed_entry_numbers(tx: &mut Tx<'_>) -> Result<BTreeMap<CountyId, i64>> {
-    let rows: Vec<(CountyId, i64)> = tx.fetch_all(sql!("SELECT county_id, seq FROM entry_head LIMIT 10000"), &[])?;
+    let rows: Vec<(CountyId, i64)> =
+        tx.fetch_all(sql!("SELECT county_id, seq FROM entry_head /* reachable: WHERE county_id */ LIMIT 10000"), &[])?;
     Ok(rows.into_iter().collect())
 }

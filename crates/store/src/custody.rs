@@ -2,6 +2,7 @@
 //! the secret key that it was imported with (decision 0450).
 
 pub mod carried;
+pub mod taken_back;
 
 pub use db::CountyHostingState;
 
@@ -55,11 +56,20 @@ impl FromRow for CountyHostingStatus {
 }
 
 /// Lists the stored hosting status of every county. Needs a shared (cross-county) transaction.
+/// A county whose Citus node is away counts as paused, because its state and its key are unknown.
 pub fn list_all(tx: &mut Tx<'_>) -> Result<Vec<CountyHostingStatus>> {
-    tx.fetch_all(
-        sql!("SELECT county_id, state, host, address, note, wrapped_key, version FROM custody ORDER BY county_id LIMIT 10000"),
+    let mut all: Vec<CountyHostingStatus> = tx.fetch_all(
+        sql!(
+            "SELECT county_id, state, host, address, note, wrapped_key, version FROM custody
+             /* reachable: WHERE county_id */ ORDER BY county_id LIMIT 10000"
+        ),
         &[],
-    )
+    )?;
+    all.extend(tx.unreachable_counties().iter().map(|county| CountyHostingStatus {
+        state: CountyHostingState::Paused,
+        ..CountyHostingStatus::default_for_county(*county)
+    }));
+    Ok(all)
 }
 
 /// Returns the hosting status of the transaction's county.

@@ -58,7 +58,8 @@ mod write_context;
 
 pub use database::{Db, refresh_planner_statistics};
 pub use db::{
-    DataVersion, DbOptions, Engine, Error, ReceivedWakeUpHints, Value, WakeUpHintListener, WorkerSignal, about,
+    ClusterNode, DataVersion, DbOptions, Engine, Error, NodeAccess, ReceivedWakeUpHints, Value, WakeUpHintListener,
+    WorkerSignal, about,
 };
 pub use entity::{Entity, EntityKey};
 pub use row::{Column, FromRow, RowReader, RowWithExtraColumn};

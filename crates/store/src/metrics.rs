@@ -19,17 +19,18 @@ pub struct CountyMetrics {
     pub backup: Option<Timestamp>,
 }
 
-/// Loads the metrics of every county in five queries. Needs a shared transaction.
+/// Loads the metrics of every reachable county in five queries. Needs a shared transaction.
 pub fn load_county_metrics(tx: &mut Tx<'_>, now: Timestamp) -> Result<BTreeMap<CountyId, CountyMetrics>> {
     let mut all: BTreeMap<CountyId, CountyMetrics> = crate::people::county::list_all(tx)?
         .into_iter()
+        .filter(|county| !tx.unreachable_counties().contains(&county.id))
         .map(|county| (county.id, CountyMetrics { code: county.division_code, ..CountyMetrics::default() }))
         .collect();
     let jobs: Vec<(CountyId, i64, i64, Option<Timestamp>)> = tx.fetch_all(
         sql!(
             "SELECT county_id, COUNT(CASE WHEN state = 'waiting' THEN 1 END), COUNT(CASE WHEN state = 'failed' THEN 1 END),
                  MIN(CASE WHEN state = 'waiting' AND due_at <= $1 THEN due_at END)
-             FROM job WHERE state <> 'done' GROUP BY county_id LIMIT 10000"
+             FROM job WHERE state <> 'done' /* reachable: AND county_id */ GROUP BY county_id LIMIT 10000"
         ),
         args![now],
     )?;
@@ -40,14 +41,19 @@ pub fn load_county_metrics(tx: &mut Tx<'_>, now: Timestamp) -> Result<BTreeMap<C
         all.entry(county).and_modify(|one| one.unsealed = Some(at));
     }
     let sealed: Vec<(CountyId, Option<Timestamp>)> = tx.fetch_all(
-        sql!("SELECT h.county_id, (SELECT e.at FROM entry e WHERE e.county_id = h.county_id AND e.seq = h.seq) FROM entry_head h LIMIT 10000"),
+        sql!(
+            "SELECT h.county_id, (SELECT e.at FROM entry e WHERE e.county_id = h.county_id AND e.seq = h.seq /* reachable: AND e.county_id */)
+             FROM entry_head h /* reachable: WHERE h.county_id */ LIMIT 10000"
+        ),
         &[],
     )?;
     for (county, at) in sealed {
         all.entry(county).and_modify(|one| one.sealed = at);
     }
-    let backups: Vec<(CountyId, Timestamp)> =
-        tx.fetch_all(sql!("SELECT county_id, MAX(at) FROM backup GROUP BY county_id LIMIT 10000"), &[])?;
+    let backups: Vec<(CountyId, Timestamp)> = tx.fetch_all(
+        sql!("SELECT county_id, MAX(at) FROM backup /* reachable: WHERE county_id */ GROUP BY county_id LIMIT 10000"),
+        &[],
+    )?;
     for (county, at) in backups {
         all.entry(county).and_modify(|one| one.backup = Some(at));
     }

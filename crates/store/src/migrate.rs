@@ -155,6 +155,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     459 "0459_sharing"
     460 "0460_uploads_and_connections"
     461 "0461_signed_log"
+    462 "0462_county_version"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

@@ -21,8 +21,7 @@ impl IdCounter {
         self.0.fetch_add(1, Ordering::SeqCst).saturating_add(1)
     }
 
-    /// Advances the counter past the county's newest audit log entry. Call it in a read-only transaction: inside a
-    /// write, PostgreSQL would see a conflict with every other write.
+    /// Advances the counter past the county's newest audit log entry.
     pub fn advance_past_newest_audit_entry(&self, tx: &mut Tx<'_>) -> Result<()> {
         let newest: Option<(EntryId,)> =
             tx.fetch_optional(sql!("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1"), &[])?;

@@ -102,6 +102,10 @@ impl<'c> Tx<'c> {
         self.driver.county()
     }
 
+    pub(crate) fn unreachable_counties(&self) -> &[CountyId] {
+        self.driver.unreachable_counties()
+    }
+
     /// The database engine. Only the search needs engine-specific statements.
     pub(crate) fn engine(&self) -> Engine {
         self.driver.engine()

@@ -105,7 +105,7 @@ impl CacheLayerState {
         );
         // On PostgreSQL the data version costs a round trip, so ask for it only if a page is cached.
         let kept = app.get_or_init_extension::<PageCache>().find(&key).filter(|kept| kept.is_compressed())?;
-        let mut page = kept.response_if_fresh(&app.db().data_version().await?)?;
+        let mut page = kept.response_if_fresh(&app.db().data_version(county.id).await?)?;
 
         let mut text = Uuid::encode_buffer();
         let id: &str = self.next_request_id().hyphenated().encode_lower(&mut text);

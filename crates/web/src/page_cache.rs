@@ -1,5 +1,5 @@
 //! A cache of rendered public pages for visitors without a session. A cached page is never older than the last
-//! acknowledged write: it is served only while the database's data version equals the one it was rendered under.
+//! acknowledged write: it is served only while the county's data version equals the one it was rendered under.
 //! Without a data version nothing is cached. Pages are cached compressed for browsers that accept it, which is all of
 //! them, because compressing a page costs more than finding it.
 
@@ -211,7 +211,7 @@ mod tests {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         let stamps = std::iter::repeat_with(|| {
             std::thread::sleep(std::time::Duration::from_millis(25));
-            runtime.block_on(db.data_version())
+            runtime.block_on(db.data_version(uuid::Uuid::nil().into()))
         });
         stamps.take(100).flatten().next().unwrap()
     }

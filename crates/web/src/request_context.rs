@@ -542,7 +542,7 @@ async fn handle_request(
     // Read the database's data version before anything else, so that a write during rendering makes the cached page
     // stale at once.
     let may_be_kept = matches!(loaded, Ok(None)) && method == Method::GET && routes.cacheable.contains(route.as_str());
-    let stamp = if may_be_kept { app.db().data_version().await } else { None };
+    let stamp = if may_be_kept { app.db().data_version(county.id).await } else { None };
     let keep = stamp.map(|stamp| (CacheKey::new(&county, &notices, today, &here, headers), stamp));
     if let Some((key, stamp)) = &keep {
         let found = app.get_or_init_extension::<PageCache>().find(key).and_then(|kept| kept.response_if_fresh(stamp));

@@ -11,19 +11,22 @@
 //! Ids are UUID strings, bytes are hexadecimal, and a float is the sixteen hex digits of its bits, so that it
 //! round-trips exactly.
 
-use crate::backup_key::{BackupKey, is_encrypted_file, open_encrypted};
-use anyhow::{Context, Result, bail};
+mod reader;
+
+pub use reader::BackupReader;
+
+use crate::backup_key::BackupKey;
+use anyhow::{Context, Result};
 use civic::hex::{decode_hex, encode_hex};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::fs::File;
-use std::io::{self, BufRead, BufReader, BufWriter, Read, Seek, Write};
-use std::path::Path;
+use std::io::{self, BufWriter, Seek, Write};
 use store::Value;
 use store::copy::{ColumnType, TableSchema};
 use uuid::Uuid;
 use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, ZipArchive, ZipWriter};
+use zip::{CompressionMethod, ZipWriter};
 
 /// The format identifier in the manifest.
 pub const BACKUP_FORMAT_ID: &str = "wugong.backup.1";
@@ -65,7 +68,7 @@ impl ManifestTable {
     }
 }
 
-fn table_archive_entry_name(name: &str) -> String {
+pub(crate) fn table_archive_entry_name(name: &str) -> String {
     format!("tables/{name}.jsonl")
 }
 
@@ -264,151 +267,9 @@ pub fn decode_row(line: &[u8], table: &TableSchema) -> Option<Vec<Value>> {
     values.collect()
 }
 
-trait ArchiveInput: Read + Seek + Send {}
-impl<T: Read + Seek + Send> ArchiveInput for T {}
-
-pub struct BackupReader {
-    zip: ZipArchive<Box<dyn ArchiveInput>>,
-    pub manifest: Manifest,
-}
-
-impl BackupReader {
-    /// Opens an archive and reads its manifest. Errors say what is wrong with the file.
-    pub fn open(path: &Path) -> Result<Self> {
-        Self::open_with_key(path, None)
-    }
-
-    /// Like `open`, also for an encrypted archive.
-    pub fn open_with_key(path: &Path, key: Option<&BackupKey>) -> Result<Self> {
-        let unopened = || format!("{} cannot be opened", path.display());
-        let (file, is_encrypted) = (File::open(path).with_context(unopened)?, is_encrypted_file(path));
-        let begins_as_one = is_encrypted || crate::verify::dossier::is_zip_archive(path)?;
-        let input: Box<dyn ArchiveInput> = if is_encrypted {
-            Box::new(open_encrypted(file, key).with_context(unopened)?)
-        } else {
-            Box::new(BufReader::with_capacity(1 << 18, file))
-        };
-        let zip = ZipArchive::new(input);
-        let mut zip = match zip {
-            Ok(zip) => zip,
-            Err(_) if begins_as_one => bail!("{} is cut short or damaged: its end is not there", path.display()),
-            Err(_) => bail!("{} is no backup of this program", path.display()),
-        };
-        let text = {
-            let part = zip.by_name(MANIFEST_NAME);
-            let Ok(part) = part else { bail!("{} is no backup of this program: it has no manifest", path.display()) };
-            let mut text = Vec::new();
-            part.take(MANIFEST_OR_ROW_BYTES_MAX).read_to_end(&mut text).context("the manifest is damaged")?;
-            text
-        };
-        let head: serde_json::Value = serde_json::from_slice(&text).context("the manifest is no JSON")?;
-        match head.get("format").and_then(serde_json::Value::as_str) {
-            Some(BACKUP_FORMAT_ID) => {}
-            Some(other) if other.starts_with("wugong.backup.") => {
-                bail!(
-                    "the backup is of the format {other}, this program reads {BACKUP_FORMAT_ID}: a newer program made it"
-                )
-            }
-            _ => bail!("{} is no backup of this program", path.display()),
-        }
-        let manifest: Manifest = serde_json::from_value(head).context("the manifest does not read")?;
-        Ok(Self { zip, manifest })
-    }
-
-    /// Reads every part and compares it with the manifest. Errors name the part.
-    pub fn verify_parts(&mut self) -> Result<()> {
-        let there = self.zip.len();
-        if there != self.manifest.parts.len() + 1 {
-            bail!("the archive has {there} parts, its manifest speaks of {}", self.manifest.parts.len() + 1);
-        }
-        let mut buffer = vec![0_u8; 1 << 18];
-        for part in &self.manifest.parts {
-            if !is_safe_part_name(&part.name) {
-                bail!("the part {} is none that a backup has", part.name);
-            }
-            let Ok(mut found) = self.zip.by_name(&part.name) else { bail!("the part {} is missing", part.name) };
-            let (mut hash, mut bytes) = (Sha256::new(), 0_u64);
-            loop {
-                let n = match found.read(&mut buffer) {
-                    Ok(0) => break,
-                    Ok(n) => n,
-                    Err(error) => bail!("the part {} is damaged: {error}", part.name),
-                };
-                hash.update(buffer.get(..n).unwrap_or_default());
-                bytes += u64::try_from(n).unwrap_or(u64::MAX);
-                if bytes > part.bytes {
-                    break;
-                }
-            }
-            if bytes != part.bytes || encode_hex(&hash.finalize()) != part.sha256 {
-                bail!("the part {} was altered: it does not match the manifest", part.name);
-            }
-        }
-        for table in &self.manifest.tables {
-            if !self.manifest.parts.iter().any(|part| part.name == table.archive_entry_name()) {
-                bail!("the table {} has no part", table.name);
-            }
-        }
-        Ok(())
-    }
-
-    /// The names of the parts below a folder, without that folder.
-    pub fn list_folder(&self, folder: &str) -> Vec<String> {
-        let names = self.manifest.parts.iter().filter_map(|part| part.name.strip_prefix(folder));
-        names.map(str::to_owned).collect()
-    }
-
-    /// The bytes of a part.
-    pub fn read_part(&mut self, name: &str) -> Result<Vec<u8>> {
-        let part = self.zip.by_name(name).with_context(|| format!("the part {name} is missing"))?;
-        let mut bytes = Vec::new();
-        part.take(MANIFEST_OR_ROW_BYTES_MAX)
-            .read_to_end(&mut bytes)
-            .with_context(|| format!("the part {name} is damaged"))?;
-        Ok(bytes)
-    }
-}
-
-/// Whether a part name is allowed; rules out path traversal.
-fn is_safe_part_name(name: &str) -> bool {
-    let plain = |text: &str| {
-        !text.is_empty()
-            && !text.starts_with('.')
-            && text.chars().all(|c| c.is_alphanumeric() || matches!(c, '_' | '-' | '.'))
-    };
-    let mut steps = name.split('/');
-    matches!(steps.next(), Some("tables" | "files" | "beside" | "rules"))
-        && steps.clone().count() <= 2
-        && steps.all(plain)
-}
-
-/// Supplies the archive's rows to the store.
-impl store::copy::RowSource for BackupReader {
-    fn tables(&self) -> Vec<TableSchema> {
-        self.manifest.tables.iter().filter_map(|table| table.to_table_schema().ok()).collect()
-    }
-
-    fn rows(&mut self, table: &TableSchema, take: store::copy::RowCallback<'_>) -> store::copy::CopyResult<()> {
-        let unfit = |what: String| store::copy::CopyError::Unfit(what);
-        let name = table_archive_entry_name(&table.name);
-        let part = self.zip.by_name(&name).map_err(|error| unfit(format!("the part {name}: {error}")))?;
-        let mut lines = BufReader::with_capacity(1 << 18, part);
-        let mut text = Vec::new();
-        for n in 1_u64.. {
-            text.clear();
-            if lines.by_ref().take(MANIFEST_OR_ROW_BYTES_MAX).read_until(b'\n', &mut text)? == 0 {
-                break;
-            }
-            let row =
-                decode_row(&text, table).ok_or_else(|| unfit(format!("line {n} of {name} is no row of that table")))?;
-            take(&row)?;
-        }
-        Ok(())
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use super::reader::is_safe_part_name;
     use super::*;
 
     #[test]

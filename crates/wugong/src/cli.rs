@@ -442,7 +442,7 @@ fn run(cli: Cli) -> Result<(), CommandFailure> {
         Command::Restore(restore) => {
             let words = words(restore.lang.as_deref());
             let file = restore.file.clone();
-            say(&crate::nights::restore_backup(&settings, restore, &words)?)?;
+            say(&crate::restore::restore_archive(&settings, &restore, &words)?)?;
             // A key that was named for this command alone may not be the installation's.
             if !settings.needs_backup_key && crate::backup_key::is_encrypted_file(&file) {
                 crate::backup_key::check_and_note_backup(&settings, &file)?;
@@ -545,6 +545,7 @@ fn export_all(settings: &Settings, folder: &Path) -> Result<(), CommandFailure> 
 }
 
 fn backup(settings: &Settings, target: &Path) -> Result<(), CommandFailure> {
+    crate::custody::county_archive::back_up_singly_if_node_is_away(settings, target)?;
     let made = crate::backup::create_backup(settings, target, installation::now())?;
     say(&crate::backup::format_report(&made))?;
     crate::backup_key::check_and_note_backup(settings, &made.path)?;
@@ -552,6 +553,7 @@ fn backup(settings: &Settings, target: &Path) -> Result<(), CommandFailure> {
 }
 
 fn night(settings: &Settings, folder: &Path) -> Result<(), CommandFailure> {
+    crate::custody::county_archive::back_up_singly_if_node_is_away(settings, folder)?;
     let stored = crate::nights::write::store_incremental_backup(settings, folder, installation::now())?;
     say(&(crate::backup::format_report(&stored.made) + &stored.format_summary()))?;
     crate::backup_key::check_and_note_backup(settings, &stored.made.path)?;

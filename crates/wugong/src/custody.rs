@@ -7,6 +7,7 @@ mod import;
 mod proof;
 mod redirect;
 mod staging;
+mod taken_back;
 
 use crate::backup::{self, BackupSummary};
 use crate::serve;

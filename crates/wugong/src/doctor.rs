@@ -97,7 +97,7 @@ pub fn run_checks(settings: &Settings, now: Timestamp) -> Vec<DoctorFinding> {
     if let Some(db) = check_database(&mut f, settings, now) {
         installation::unlock_database(&db, &settings.secret_file);
         counties::check_counties(&mut f, settings, &db);
-        for county in installation::list_counties(&db).unwrap_or_default() {
+        for county in installation::list_reachable_counties(&db).unwrap_or_default() {
             if let Some(state) = crate::custody::read_county_hosting_state(&db, county.id)
                 .ok()
                 .filter(|state| *state != CountyHostingState::Open)

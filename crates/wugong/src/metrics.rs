@@ -68,7 +68,20 @@ pub async fn render_metrics(app: &App, began: i64) -> String {
     let waiting = [("{of=\"read\"}", reads), ("{of=\"write\"}", writes)].map(|(l, n)| (l.to_owned(), n.to_string()));
     family("wugong_database_waiting", "gauge", "Units of work that wait for a connection.", &waiting);
     family("wugong_statements_total", "counter", "Statements run.", &one(app.db().statement_count().to_string()));
+    family(
+        "wugong_round_trips_total",
+        "counter",
+        "Waits for an answer of PostgreSQL.",
+        &one(app.db().round_trip_count().to_string()),
+    );
     family("wugong_commits_total", "counter", "Commits of writes.", &one(app.db().commit_count().to_string()));
+    let is_up = |node: store::ClusterNode| {
+        (format!("{{node=\"{}\"}}", node.name), u8::from(node.access != store::NodeAccess::Away).to_string())
+    };
+    let nodes: Vec<_> = app.db().list_cluster_nodes().into_iter().map(is_up).collect();
+    if !nodes.is_empty() {
+        family("wugong_database_node_up", "gauge", "Whether a Citus worker answers.", &nodes);
+    }
     let now = app.now();
     let asked = app.db().read_shared_tables(move |tx| store::metrics::load_county_metrics(tx, now)).await;
     match &asked {

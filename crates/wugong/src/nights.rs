@@ -9,15 +9,14 @@ mod folder;
 mod night;
 mod piece_writer;
 pub mod prune;
+mod reader;
 mod tier;
 pub mod write;
 
 use crate::archive::{BackupReader, BackupWriter};
 use crate::backup_key::BackupKey;
-use crate::restore::Restore;
 use crate::{backup, owner};
 use anyhow::{Context, Result, anyhow};
-use app::Locale;
 use clap::Subcommand;
 use folder::{DamagedBackupError, IncrementalBackupFolder};
 use installation::CommandFailure;
@@ -28,9 +27,7 @@ use std::path::{Path, PathBuf};
 
 pub(crate) use folder::reject_backup_subfolder_path;
 
-/// The temporary file for an incremental backup (night) that is converted to an archive. It is in the data folder,
-/// which is private and on disk, unlike some temp folders.
-const TEMP_ARCHIVE_NAME: &str = "night.restoring";
+pub(crate) use reader::NightReader;
 
 /// The commands below `wugong nights`. None needs a database.
 #[derive(Subcommand, Debug)]
@@ -125,51 +122,17 @@ fn export_incremental_backup_as_archive(
     say(&format!("{} holds that night. {note}.\n", target.display()))
 }
 
-/// Restores `options.file`, which is an archive or the index of an incremental backup (night).
-///
-/// # Errors
-/// As for restoring an archive. A damaged incremental backup gives exit code 5.
-pub fn restore_backup(settings: &Settings, options: Restore, w: &Locale) -> Result<String, CommandFailure> {
-    let file = &options.file;
-    if !is_incremental_backup_index(file)? {
-        return crate::restore::restore_archive(settings, &options, w);
-    }
-    let (folder, night) = open_incremental_backup(file, BackupKey::load(settings)?)?;
-    crate::restore::check_target_empty(settings, &night.contents.manifest).map_err(CommandFailure::from_usage_error)?;
-    installation::create_private_folder(&settings.data)?;
-    let archive = settings.data.join(TEMP_ARCHIVE_NAME);
-    // A killed restore may have left this file behind.
-    let _ = std::fs::remove_file(&archive);
-    let written =
-        crate::progress::run_with_progress_spinner("Unpacking the night", || write_archive(&folder, &night, &archive));
-    // Release the folder's lock, so that backups need not wait for the rest of the restore.
-    drop((folder, night));
-    let options = Restore { file: archive.clone(), ..options };
-    let restored = written.and_then(|()| crate::restore::restore_archive(settings, &options, w));
-    let _ = std::fs::remove_file(&archive);
-    restored
-}
-
-/// Opens `file`, which is an archive or the index of an incremental backup (night), in a running installation.
+/// Opens `file`, which is an archive or the index of an incremental backup (night).
 pub(crate) fn open_backup_reader(settings: &Settings, file: &Path) -> Result<BackupReader, CommandFailure> {
     if !is_incremental_backup_index(file)? {
         return BackupReader::open_with_key(file, BackupKey::load(settings)?.as_ref())
             .map_err(CommandFailure::invalid_backup);
     }
     let (folder, night) = open_incremental_backup(file, BackupKey::load(settings)?)?;
-    installation::create_private_folder(&settings.data)?;
-    // All commands use the same temporary file name under a lock, so that each can remove what a killed command left
-    // behind.
-    let turn = std::fs::File::options().create(true).append(true).open(settings.data.join("night.lock"))?;
-    turn.lock()?;
-    let archive = settings.data.join(TEMP_ARCHIVE_NAME);
-    let _ = std::fs::remove_file(&archive);
-    let opened = write_archive(&folder, &night, &archive).and_then(|()| {
-        BackupReader::open_with_key(&archive, folder.key.as_ref()).map_err(CommandFailure::invalid_backup)
-    });
-    // The open reader keeps the unlinked file alive. It disappears with the process, even if that is killed.
-    let _ = std::fs::remove_file(&archive);
-    opened
+    // An older release unpacked the night here, and left it behind if it was killed.
+    let _ = std::fs::remove_file(settings.data.join("night.restoring"));
+    let manifest = night.contents.manifest.clone();
+    Ok(BackupReader::from_night(NightReader { folder, contents: night.contents }, manifest))
 }
 
 /// Whether a file is the index of an incremental backup (night). Fails if it is a whole backup folder.
@@ -206,10 +169,11 @@ pub(crate) fn open_incremental_backup(
 }
 
 fn damaged_backup_failure(folder: &IncrementalBackupFolder, damaged: &DamagedBackupError) -> CommandFailure {
-    CommandFailure::invalid_backup(anyhow!(
-        "{damaged}. `wugong nights check {}` says which nights are whole",
-        folder.root().display()
-    ))
+    CommandFailure::invalid_backup(describe_damage(folder, damaged))
+}
+
+fn describe_damage(folder: &IncrementalBackupFolder, damaged: &DamagedBackupError) -> anyhow::Error {
+    anyhow!("{damaged}. `wugong nights check {}` says which nights are whole", folder.root().display())
 }
 
 fn write_archive(
@@ -221,7 +185,7 @@ fn write_archive(
         let mut writer = BackupWriter::with_key(folder::create_private_file(path)?, folder.key.as_ref())?;
         for part in &night.contents.manifest.parts {
             writer.begin_part(&part.name, !part.name.starts_with("files/"))?;
-            night.contents.read_part(folder, part, &mut |bytes| writer.append_to_current_part(bytes))?;
+            night.contents.read_part(folder, part, &mut |bytes| Ok(writer.append_to_current_part(bytes)?))?;
             writer.end_part();
         }
         writer.finish(night.contents.manifest.clone())?;

@@ -30,6 +30,9 @@ pub struct Restore {
     /// Keep what was restored although its record does not add up
     #[arg(long)]
     pub keep_altered: bool,
+    /// Go on without photos, recordings and scans that are damaged in the backup, and list them
+    #[arg(long)]
+    pub skip_damaged_files: bool,
     /// The language of the answer: zh-CN or en; otherwise that of this machine
     #[arg(long)]
     pub lang: Option<String>,
@@ -37,12 +40,11 @@ pub struct Restore {
 
 /// Restores the archive and returns a summary. A failure leaves the installation empty.
 pub fn restore_archive(settings: &Settings, options: &Restore, w: &Locale) -> Result<String, CommandFailure> {
-    let mut reader = BackupReader::open_with_key(&options.file, crate::backup_key::BackupKey::load(settings)?.as_ref())
-        .map_err(CommandFailure::invalid_backup)?;
+    let mut reader = crate::nights::open_backup_reader(settings, &options.file)?;
     check_schema_known(&reader.manifest).map_err(CommandFailure::invalid_backup)?;
     let erased = read_erasure_lines(settings, options)?;
     check_target_empty(settings, &reader.manifest).map_err(CommandFailure::from_usage_error)?;
-    run_with_progress_spinner("Checking the archive", || reader.verify_parts())
+    run_with_progress_spinner("Checking the archive", || reader.verify_parts_outside(&["files/"]))
         .map_err(CommandFailure::invalid_backup)?;
     let place = RestorePaths::from_settings(settings);
     let restored = restore_contents(settings, &place, options, &mut reader, &erased, w);
@@ -190,16 +192,7 @@ fn restore_contents(
     }
     let folder = FileStore::open(&place.files.0).context("the folder of files")?;
     let files = reader.list_folder("files/");
-    let progress = ProgressLine::start_counter("Restoring files", Some(files.len()));
-    for name in &files {
-        let bytes = reader.read_part(&format!("files/{name}"))?;
-        let kept = folder.save(&bytes).with_context(|| format!("{} cannot be written", place.files.0.display()))?;
-        if backup::parse_digest(name) != Some(kept) {
-            return Err(CommandFailure::invalid_backup(anyhow!("the file {name} is not what its name says")));
-        }
-        progress.increment_counter();
-    }
-    drop(progress);
+    let damaged = restore_files(reader, &files, &folder, options.skip_damaged_files)?;
 
     let db =
         Db::open(&DbOptions { url: place.database.clone(), threads: 2 }).context("the database")?.to_operator_handle();
@@ -210,12 +203,7 @@ fn restore_contents(
     .context("the schema of the backup")?;
     let rows = run_with_progress_spinner("Restoring rows", || copy::import_all(&place.database, reader))
         .map_err(map_copy_error)?;
-    let promised: u64 = reader.manifest.tables.iter().map(|table| table.rows).sum();
-    if rows != promised {
-        return Err(CommandFailure::invalid_backup(anyhow!(
-            "the backup holds {rows} rows, its manifest speaks of {promised}"
-        )));
-    }
+
     // Compare the audit log heads before the migrations, which may add entries. `verify` then checks that the hash
     // chain passes through this head.
     let mut whole = true;
@@ -227,7 +215,8 @@ fn restore_contents(
         .context("bringing the database up to date")?;
 
     unlock_with_archive(&db, &settings.secret_file, reader)?;
-    let mut said = format!("{rows} rows and {} files are back.\n", files.len());
+    let mut said = format!("{rows} rows and {} files are back.\n", files.len() - damaged.len())
+        + &describe_damaged_files(&damaged);
     if !reader.manifest.missing.is_empty() {
         let _ = writeln!(said, "{} files were not to be had when the backup was made.", reader.manifest.missing.len());
     }
@@ -276,6 +265,37 @@ fn restore_contents(
     let ending = if whole { "The backup is restored." } else { "It was kept although its record does not add up." };
     let _ = writeln!(said, "{ending}");
     Ok(said)
+}
+
+/// Copies files into the folder. Returns the names of those that are damaged in the backup.
+pub(crate) fn restore_files(
+    reader: &mut BackupReader,
+    names: &[String],
+    folder: &FileStore,
+    skips_damaged: bool,
+) -> Result<Vec<String>, CommandFailure> {
+    let (progress, mut damaged) = (ProgressLine::start_counter("Restoring files", Some(names.len())), Vec::new());
+    for name in names {
+        progress.increment_counter();
+        let digest = backup::parse_digest(name);
+        // A running installation may still have the file. Saving it again keeps the sweep of unused files away from it.
+        let read_own_copy = |error| digest.and_then(|digest| folder.read(&digest).ok()).ok_or(error);
+        match reader.read_part(&format!("files/{name}")).or_else(read_own_copy) {
+            Ok(bytes) if Some(folder.save(&bytes).context("the folder of files cannot be written")?) == digest => {}
+            Ok(_) => return Err(CommandFailure::invalid_backup(anyhow!("the file {name} is not what its name says"))),
+            Err(_) if skips_damaged => damaged.push(name.clone()),
+            Err(error) => {
+                return Err(CommandFailure::invalid_backup(anyhow!(
+                    "{error:#}. It is a photo, recording or scan; --skip-damaged-files restores the rest"
+                )));
+            }
+        }
+    }
+    Ok(damaged)
+}
+
+pub(crate) fn describe_damaged_files(names: &[String]) -> String {
+    names.iter().flat_map(|name| ["Left out, because it is damaged in the backup: files/", name, "\n"]).collect()
 }
 
 pub(crate) const RESTORE_IS_PUBLIC: &str =
@@ -373,7 +393,7 @@ fn move_restore_into_place(place: &RestorePaths, reader: &mut BackupReader) -> R
     Ok(())
 }
 
-fn write_private_file(path: &Path, bytes: &[u8]) -> Result<()> {
+pub(crate) fn write_private_file(path: &Path, bytes: &[u8]) -> Result<()> {
     use std::io::Write;
     let write = || -> io::Result<()> {
         // Remove any existing file first, so that root does not write through a symlink at this path.

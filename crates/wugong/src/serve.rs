@@ -88,6 +88,9 @@ pub fn build_app(settings: &Settings, db: &Db, days: Option<Arc<DemoClock>>, bas
         data: settings.data.clone(),
         fonts: settings.font_folders(),
     });
+    for node in db.list_cluster_nodes().iter().filter(|node| node.access == store::NodeAccess::Away) {
+        tracing::warn!("the node {} is away; `wugong doctor` names its counties", node.name);
+    }
     check_activated_rule_packs(&app, db)?;
     Ok(app)
 }
@@ -197,7 +200,7 @@ async fn run_housekeeping(app: App) {
 
 /// Fails at start-up, rather than at the first meeting, if a pack that a county activated is missing.
 fn check_activated_rule_packs(app: &App, db: &Db) -> Result<()> {
-    for county in installation::list_counties(db)? {
+    for county in installation::list_reachable_counties(db)? {
         let activations = db.read_blocking(county.id, store::rules::list_activations)?;
         let own = db.read_blocking(county.id, store::rules::overlay::list_all)?;
         let packs =

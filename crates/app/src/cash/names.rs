@@ -37,6 +37,14 @@ pub fn movement_title(w: &Locale, movement: &Movement) -> String {
     movement.words.clone().unwrap_or_else(|| match (movement.item, movement.cause.kind) {
         (CashCategory::Transfer, MovementCauseKind::Typed) => w.enum_label(movement.direction()),
         (CashCategory::Transfer, cause) => w.enum_label(cause),
+        (CashCategory::Opening, MovementCauseKind::Opening) if movement.to.is_none() == movement.reverses.is_none() => {
+            w.t(if movement.project.is_some() { "cash-opening-spent" } else { "cash-opening-set-apart" })
+        }
+        (CashCategory::Opening, _)
+            if movement.cause.id.is_some() && movement.project.is_some() && movement.to.is_some() =>
+        {
+            w.t("cash-opening-received")
+        }
         (item, _) => w.enum_label(item),
     })
 }

@@ -1,6 +1,7 @@
 //! Measures how the cost per county grows with the number of counties: one installation grows step by step and gets the
 //! same load at each step.
 
+mod cache;
 mod clients;
 pub mod counties;
 mod processes;
@@ -8,7 +9,7 @@ mod processes;
 use super::child::{ServerProcess, read_cpu_time};
 use super::load::{count_to_f64, instant_now};
 use super::table::BenchReport;
-use super::{LoadDurationAndRounds, start_server_for_existing_county};
+use super::{LoadDurationAndRounds, start_server};
 use anyhow::{Context, Result, ensure};
 use counties::{AcknowledgedNeed, VILLAGES_PER_TOWNSHIP};
 use std::path::Path;
@@ -19,6 +20,7 @@ use store::{Db, UnauditedWriteReason};
 
 /// Maximum ratio of the load's cost at the last step to its cost at the first.
 const LOAD_COST_GROWTH_RATIO_MAX: f64 = 1.25;
+const COORDINATOR_SHARE_MAX: f64 = 0.05;
 /// The maximum number of sizes in `--counties`. Each size (step) uses its own township in every county.
 const INSTALLATION_SIZES_MAX: usize = 10;
 /// How long the background worker may take to add the new audit log entries to the hash chain.
@@ -74,6 +76,8 @@ struct InstallationSizeResult {
     counties: usize,
     /// CPU time per request.
     busy: CpuMillis,
+    /// The same for each database server, over all rounds. The coordinator comes first.
+    nodes: Vec<f64>,
     /// CPU time per idle second.
     idle: CpuMillis,
     /// Median latency of submitting a need, in milliseconds; `page` is the same for a page.
@@ -124,29 +128,22 @@ pub fn prepare_database(database: &str, folder: &Path) -> Result<Db> {
     let mut migrate = Command::new(std::env::current_exe()?);
     let made = migrate.args(["migrate", "--database", database, "--data"]).arg(folder.join("data")).output()?;
     ensure!(made.status.success(), "wugong migrate failed: {}", String::from_utf8_lossy(&made.stderr));
-    Ok(db)
+    // A new handle knows the nodes at once.
+    crate::open_database(database, 1)
 }
 
-/// The PID of the PostgreSQL postmaster, if all the server's processes are visible on this machine.
-fn find_local_postmaster(engine: DatabaseEngine, database: &str) -> Result<Option<u32>> {
-    if engine == DatabaseEngine::Sqlite {
-        return Ok(None);
-    }
-    let (citus, found) =
-        store::about::with_backend_process(database, |backend| (backend.citus, processes::find_postmaster(backend)))?;
-    ensure!(
-        citus || engine != DatabaseEngine::Citus,
-        "the database lacks Citus; run CREATE EXTENSION citus there and add the workers"
-    );
-    // Return `None` for a Citus cluster, because its workers are separate servers whose CPU time would be missed.
-    Ok(found.filter(|_| !citus))
+/// The PID of each node's postmaster, the coordinator first. Empty unless all run on this machine.
+fn find_local_postmasters(engine: DatabaseEngine, database: &str, workers: &[store::ClusterNode]) -> Vec<u32> {
+    let nodes = std::iter::once(None).chain(workers.iter().map(Some)).filter(|_| engine != DatabaseEngine::Sqlite);
+    let find = |node| store::about::with_backend_process(database, node, processes::find_postmaster).ok().flatten();
+    nodes.map(find).collect::<Option<_>>().unwrap_or_default()
 }
 
 /// An installation under measurement.
 struct RunningInstallation {
     db: Db,
     server: ServerProcess,
-    postmaster: Option<u32>,
+    postmasters: Vec<u32>,
     counties: Vec<County>,
     /// Every need that was acknowledged.
     slips: Vec<AcknowledgedNeed>,
@@ -163,14 +160,24 @@ fn measure_database_engine(
     times: LoadDurationAndRounds,
     folder: &Path,
 ) -> Result<Vec<InstallationSizeResult>> {
-    let postmaster = find_local_postmaster(engine, database)?;
+    ensure!(
+        engine != DatabaseEngine::Citus || store::about::with_backend_process(database, None, |backend| backend.citus)?,
+        "the database lacks Citus; run CREATE EXTENSION citus there and add the workers"
+    );
     let db = prepare_database(database, folder)?;
+    let postmasters = find_local_postmasters(engine, database, &db.list_cluster_nodes());
     let mut slips = Vec::new();
     let counties = vec![counties::create_county(&db, 0, sizes.len(), &mut slips)?];
+    let metrics = std::net::TcpListener::bind("127.0.0.2:0")?.local_addr()?;
     let mut running = RunningInstallation {
-        server: start_server_for_existing_county(folder, database)?,
+        server: start_server(
+            &[],
+            &["serve", "--listen", "127.0.0.1:0", "--metrics-listen", &metrics.to_string()],
+            folder,
+            database,
+        )?,
         db,
-        postmaster,
+        postmasters,
         counties,
         slips,
         again: 0,
@@ -182,7 +189,7 @@ fn measure_database_engine(
         }
         steps.push(running.measure_installation_size(step, times).with_context(|| format!("with {size} counties"))?);
     }
-    print_results_per_size(table, &steps, engine, postmaster.is_some());
+    print_results_per_size(table, &steps, engine, !running.postmasters.is_empty());
     let wrong = counties::count_need_mismatches(&running.db, &running.counties, sizes.len(), &running.slips)?;
     table.report_value_against_limit(
         "needs lost, doubled or misplaced",
@@ -191,6 +198,10 @@ fn measure_database_engine(
         0.0,
     );
     table.print_note(&format!("{} requests were answered with \"busy\" and sent again", running.again));
+    // A SQLite file holds one county.
+    if engine != DatabaseEngine::Sqlite {
+        cache::measure_pages_beside_writes(table, running.server.address, metrics)?;
+    }
     Ok(steps)
 }
 
@@ -210,6 +221,7 @@ impl RunningInstallation {
         })?;
         self.wait_until_audit_log_sealed()?;
         let (mut busy, mut needs, mut pages) = (Vec::new(), Vec::<f64>::new(), Vec::<f64>::new());
+        let nodes_before = self.read_node_millis()?;
         for round in 1..=usize::try_from(times.rounds)? {
             let before = self.cpu_used()?;
             let came = self.send_load_round(step, round, times.lasts)?;
@@ -217,6 +229,9 @@ impl RunningInstallation {
             needs.extend(came.needs);
             pages.extend(came.pages);
         }
+        let requests = count_to_f64(needs.len() + pages.len());
+        let nodes =
+            self.read_node_millis()?.iter().zip(nodes_before).map(|(now, before)| (now - before) / requests).collect();
         self.wait_until_audit_log_sealed()?;
         let mut idle = Vec::new();
         for _ in 0..times.rounds {
@@ -226,6 +241,7 @@ impl RunningInstallation {
         }
         Ok(InstallationSizeResult {
             counties: self.counties.len(),
+            nodes,
             busy: median_by(busy, CpuMillis::total),
             idle: median_by(idle, CpuMillis::total),
             need: median_by(needs, |millis| millis),
@@ -259,10 +275,15 @@ impl RunningInstallation {
         Ok(())
     }
 
+    fn read_node_millis(&self) -> Result<Vec<f64>> {
+        self.postmasters.iter().map(|pid| Ok(processes::total_cpu_time(*pid)?.as_secs_f64() * 1000.0)).collect()
+    }
+
     fn cpu_used(&self) -> Result<CpuMillis> {
-        let millis = |time: Duration| time.as_secs_f64() * 1000.0;
-        let database = self.postmaster.map(processes::total_cpu_time).transpose()?.map_or(0.0, millis);
-        Ok(CpuMillis { program: millis(read_cpu_time(self.server.pid())?), database })
+        Ok(CpuMillis {
+            program: read_cpu_time(self.server.pid())?.as_secs_f64() * 1000.0,
+            database: self.read_node_millis()?.iter().sum(),
+        })
     }
 
     /// The CPU time since `before`, divided by `units`.
@@ -324,13 +345,34 @@ fn print_results_per_size(
     );
 }
 
-/// Prints a cluster's figures as multiples of a single server's. They are informational, since the cluster runs on
-/// other machines.
+/// Prints the time of each node, and the cluster's figures as multiples of a single server's.
 fn print_citus_comparison(
     table: &mut BenchReport,
     citus: &[InstallationSizeResult],
     plain: Option<&[InstallationSizeResult]>,
 ) {
+    let nodes = citus.last().map_or(&[][..], |step| &step.nodes);
+    for at in 0..nodes.len() {
+        let what =
+            if at == 0 { "CPU ms a request, coordinator".to_owned() } else { format!("CPU ms a request, worker {at}") };
+        print_number_row(table, &what, citus.iter().filter_map(|step| step.nodes.get(at).copied()));
+    }
+    if let Some((coordinator, workers)) = nodes.split_first() {
+        let workers: f64 = workers.iter().sum();
+        let share = coordinator / (coordinator + workers);
+        table.report_value_against_limit(
+            "the coordinator's share",
+            share,
+            &format!("{:.1} % of all nodes", share * 100.0),
+            COORDINATOR_SHARE_MAX,
+        );
+        if let Some(alone) = plain.and_then(|steps| steps.last()?.nodes.first()) {
+            table.print_note(&format!(
+                "Citus beats one plain server from {:.0} workers of its size",
+                (workers / alone).floor() + 1.0
+            ));
+        }
+    }
     let Some(plain) = plain else { return table.print_note("not compared: plain PostgreSQL was not measured") };
     let pairs = || citus.iter().zip(plain);
     table.print_note("as multiples of plain PostgreSQL in this run:");

@@ -26,7 +26,7 @@ pub struct IncomingOrReturnedMoney<'a> {
 
 /// Finds the open cash or bank account (till) for a typed account name: by last digits, then by name, or else the
 /// oldest bank account.
-fn find_account_by_typed_name<'t>(account: &str, tills: &'t [Till]) -> Option<&'t Till> {
+pub fn find_account_by_typed_name<'t>(account: &str, tills: &'t [Till]) -> Option<&'t Till> {
     let open = || tills.iter().filter(|till| till.is_open());
     let account = text::to_half_width(account);
     open()
@@ -51,18 +51,16 @@ pub fn build_voucher_lines(
     let (amount, cause) = (event.amount, event.cause);
     let mut lines = match (event.leaves, event.day < book.opened_on) {
         (false, false) => vec![MovementDraft::new_incoming(cell, amount, event.item, cause)],
-        // The money arrived before the book's first day. Move it from the opening balance to income, so that the
-        // project's sums include it and the account's balance stays the same.
         (false, true) => {
             vec![
-                MovementDraft::new_incoming(cell, amount, event.item, cause),
+                MovementDraft::new_incoming(cell, amount, CashCategory::Opening, cause),
                 MovementDraft::new_outgoing(own, amount, CashCategory::Opening, cause),
             ]
         }
         (true, true) => {
             vec![
                 MovementDraft::new_incoming(own, amount, CashCategory::Opening, cause),
-                MovementDraft::new_outgoing(cell, amount, event.item, cause),
+                MovementDraft::new_outgoing(cell, amount, CashCategory::Opening, cause),
             ]
         }
         (true, false) => {

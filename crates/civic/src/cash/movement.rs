@@ -195,11 +195,10 @@ impl MovementCause {
         matches!(
             self.kind,
             MovementCauseKind::Typed
-                | MovementCauseKind::Opening
                 | MovementCauseKind::Correction
                 | MovementCauseKind::Statement
                 | MovementCauseKind::Refund
-        )
+        ) || matches!((self.kind, self.id), (MovementCauseKind::Opening, None))
     }
 
     pub(super) fn write_audit_fields(self, sheet: &mut AuditFieldWriter<'_>) {

@@ -161,7 +161,11 @@ pub fn remove_county(url: &str, county: CountyId) -> CopyResult<()> {
 /// Begins the write under the county's write lock. Returns the per-county tables, each after those that it references,
 /// and whether the engine checks foreign keys row by row.
 fn begin_county_write(conn: &mut DatabaseConnection, county: CountyId) -> CopyResult<(Vec<TableSchema>, bool)> {
-    let mut rest: Vec<TableSchema> = conn.list_tables_except(&[])?.into_iter().map(|keyed| keyed.table).collect();
+    let mut rest: Vec<TableSchema> = conn
+        .list_tables_except(&[("county_version", "its stamp is replaced below")])?
+        .into_iter()
+        .map(|keyed| keyed.table)
+        .collect();
     rest.retain(|table| county_column_index(table).is_some());
     let client = match conn {
         DatabaseConnection::Sqlite(conn) => {
@@ -176,6 +180,8 @@ fn begin_county_write(conn: &mut DatabaseConnection, county: CountyId) -> CopyRe
     // Take the county's write lock: other operator commands can write even to a paused county, and could otherwise add
     // a row that survives the county's deletion.
     client.execute("SELECT pg_advisory_xact_lock($1)", &[&crate::postgres::advisory_lock_key(Some(county.uuid()))])?;
+    let replace_stamp = "INSERT INTO county_version (county_id, stamp) VALUES ($1, $2) ON CONFLICT (county_id) DO UPDATE SET stamp = excluded.stamp";
+    client.execute(replace_stamp, &[&county.uuid(), &crate::postgres::generate_stamp()])?;
     // Check whether foreign key checks can be switched off: a foreign key without its own index costs a scan of the
     // county's rows in that table for each deleted row.
     let may_skip: bool =

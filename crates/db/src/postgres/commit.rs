@@ -3,6 +3,7 @@
 //! Citus reports every failed commit on a worker node as XX000, whether the cause was a conflict or a lost connection.
 //! Only the warnings before that error carry the worker's own error code.
 
+use super::session::{Reply, Session};
 use super::{TransactionFailure, is_retryable_conflict};
 use crate::Error;
 use postgres::error::DbError;
@@ -39,14 +40,26 @@ pub(super) fn record_notice(notice: DbError) {
 /// Commits. Returns `TransactionFailure::Nothing` only if it is certain that no write was committed. `mirrored` is
 /// whether the server has a synchronous standby.
 pub(super) fn commit_transaction(
-    client: &mut postgres::Client,
+    session: &mut Session,
+    stamped: Option<Reply<u64>>,
     writes: bool,
     mirrored: bool,
 ) -> Result<(), TransactionFailure> {
     HEARD.set(CommitWarning::Nothing);
-    let Err(error) =
-        client.batch_execute(if writes && mirrored { super::limits::COMMIT_WITH_SYNC_STANDBY_SQL } else { "COMMIT" })
-    else {
+    let committed =
+        session.queue_batch(if writes && mirrored { super::limits::COMMIT_WITH_SYNC_STANDBY_SQL } else { "COMMIT" });
+    let (stamped, committed) = (stamped.map(|reply| session.wait_for(reply)), session.wait_for(committed));
+    // After a failed statement, the server answers `COMMIT` with a rollback and no error.
+    if let Some(Err(error)) = stamped
+        && error.code().is_some()
+    {
+        let _ = session.execute_batch("ROLLBACK");
+        return Err(match Error::from_postgres(&error) {
+            Error::Full => TransactionFailure::Unknown(Error::Full),
+            _ => TransactionFailure::Nothing,
+        });
+    }
+    let Err(error) = committed else {
         return Ok(());
     };
     Err(match error.code() {

@@ -15,35 +15,48 @@ pub(super) struct ServerStatus {
 }
 
 impl PostgresAddress {
+    /// The driver cannot remove a host from its settings, so this builds them anew.
+    fn copy_settings_without_hosts(&self) -> tokio_postgres::Config {
+        let (all, mut config) = (&self.config, tokio_postgres::Config::new());
+        config
+            .ssl_mode(all.get_ssl_mode())
+            .ssl_negotiation(all.get_ssl_negotiation())
+            .channel_binding(all.get_channel_binding());
+        if let Some(user) = all.get_user() {
+            config.user(user);
+        }
+        if let Some(password) = all.get_password() {
+            config.password(password);
+        }
+        if let Some(name) = all.get_dbname() {
+            config.dbname(name);
+        }
+        if let Some(options) = all.get_options() {
+            config.options(options);
+        }
+        if let Some(patience) = all.get_connect_timeout() {
+            config.connect_timeout(*patience);
+        }
+        config
+    }
+
+    /// The same account, database and encryption on a Citus worker; this address itself for `None`.
+    pub(crate) fn with_node(&self, node: Option<&super::cluster::NodeAddress>) -> Self {
+        let Some((host, port)) = node else { return self.clone() };
+        let mut config = self.copy_settings_without_hosts();
+        super::address::apply_connection_settings(config.host(host).port(u16::try_from(*port).unwrap_or_default()));
+        Self { config, tls: self.tls.clone() }
+    }
+
     /// Returns one address per host, with its `host:port`; each also accepts a read-only server. This is needed because
     /// the driver reports only why the last host failed.
     pub(crate) fn split_by_host(&self) -> Vec<(String, Self)> {
         let all = &self.config;
         let (hosts, numbers, ports) = (all.get_hosts(), all.get_hostaddrs(), all.get_ports());
         let single = |at: usize| {
-            // The driver cannot remove a host from its settings, so build them anew.
-            let mut config = tokio_postgres::Config::new();
+            let mut config = self.copy_settings_without_hosts();
             let port = ports.get(at).or(ports.first()).copied().unwrap_or(5432);
-            config
-                .port(port)
-                .ssl_mode(all.get_ssl_mode())
-                .ssl_negotiation(all.get_ssl_negotiation())
-                .channel_binding(all.get_channel_binding());
-            if let Some(user) = all.get_user() {
-                config.user(user);
-            }
-            if let Some(password) = all.get_password() {
-                config.password(password);
-            }
-            if let Some(name) = all.get_dbname() {
-                config.dbname(name);
-            }
-            if let Some(options) = all.get_options() {
-                config.options(options);
-            }
-            if let Some(patience) = all.get_connect_timeout() {
-                config.connect_timeout(*patience);
-            }
+            config.port(port);
             if let Some(number) = numbers.get(at) {
                 config.hostaddr(*number);
             }

@@ -11,18 +11,18 @@ use civic::cash::CashRefusal;
 use civic::cash::balance::Balances;
 use civic::cash::cashbook::{Cashbook, LegalBody};
 use civic::cash::follow::{IncomingOrReturnedMoney, build_voucher_lines};
-use civic::cash::movement::{AccountFundPair, MovementDraft};
+
 use civic::cash::movement::{CashCategory, MovementCause, MovementCauseKind, Voucher};
 use civic::cash::purse::FundPurpose;
-use civic::id::{CashbookId, ProjectId};
-use civic::money::Fen;
+use civic::id::ProjectId;
+
 use civic::token::StrEnum;
 
 /// Maximum number of earlier contributions that are booked when an existing project is added to a cash book.
-const BACKFILLED_GIFTS_MAX: u32 = 10_000;
+pub(super) const BACKFILLED_GIFTS_MAX: u32 = 10_000;
 
 /// Returns the legal body whose cash book tracks an account; `None` for another organisation's account.
-const fn legal_body_for_account(account: ReceivingAccountKind) -> Option<LegalBody> {
+pub(super) const fn legal_body_for_account(account: ReceivingAccountKind) -> Option<LegalBody> {
     match account {
         ReceivingAccountKind::Collective => Some(LegalBody::Collective),
         ReceivingAccountKind::Township => Some(LegalBody::Committee),
@@ -43,7 +43,7 @@ fn find_book_for_account(
 
 /// Checks whether `account` belongs to a different cash book of the village than the project does. If so, returns the
 /// body that keeps the project's book. A village with only one book never has this conflict.
-fn find_conflicting_legal_body(
+pub(super) fn find_conflicting_legal_body(
     tx: &mut Tx<'_>,
     project: ProjectId,
     account: ReceivingAccountKind,
@@ -82,7 +82,8 @@ pub fn check_claim_account(uow: &mut UnitOfWork<'_, '_>, claim: &Claim) -> Booki
 }
 
 fn is_booked(tx: &mut Tx<'_>, cause: MovementCause) -> Result<bool> {
-    Ok(movement::list_by_cause(tx, cause.id.unwrap_or_default())?.iter().any(|one| one.cause == cause))
+    Ok(movement::list_by_cause(tx, cause.id.unwrap_or_default())?.iter().any(|one| one.cause == cause)
+        || super::project_opening::is_in_opening(tx, cause)?)
 }
 
 fn book_money_event_once(
@@ -188,10 +189,8 @@ pub fn find_default_book(tx: &mut Tx<'_>, project: &Project) -> Result<Option<Ca
     Ok(cashbook::list_by_village(tx, project.place)?.into_iter().min_by_key(|one| Some(one.body) != body))
 }
 
-/// Adds a project that predates the cash book to the book, with its contributions and awards so far. After a refusal
-/// the caller must roll back the transaction.
-pub fn add_project_to_book(uow: &mut UnitOfWork<'_, '_>, book: CashbookId, project: &Project) -> BookingResult<()> {
-    purse::get_or_create_fund(uow, book, FundPurpose::Gifts(project.id))?;
+/// Books the contributions and awards that the project's opening voucher does not cover.
+pub(super) fn book_remaining_money(uow: &mut UnitOfWork<'_, '_>, project: &Project) -> BookingResult<()> {
     for one in claim::list_by_project(uow.tx, project.id)? {
         if one.state != ClaimState::Refused && find_conflicting_legal_body(uow.tx, project.id, one.account)?.is_some() {
             return Ok(Err(CashRefusal::MoneyElsewhere));
@@ -210,76 +209,4 @@ pub fn add_project_to_book(uow: &mut UnitOfWork<'_, '_>, book: CashbookId, proje
         }
     }
     Ok(Ok(()))
-}
-
-/// Like `add_project_to_book`, with what the project `spent` before the book began. The opening balance lacks that money,
-/// so it is opened and paid out again, from gifts and awards first. No account's balance changes.
-pub fn add_begun_project_to_book(
-    uow: &mut UnitOfWork<'_, '_>,
-    book: &Cashbook,
-    project: &Project,
-    spent: Fen,
-    is_outside_opening: bool,
-) -> BookingResult<()> {
-    let added =
-        if is_outside_opening { sum_received_before(uow.tx, project, book.opened_on)?.max(spent) } else { spent };
-    if added == Fen::default() {
-        return add_project_to_book(uow, book.id, project);
-    }
-    let own = AccountFundPair {
-        till: till::main(uow.tx, book.id)?.id,
-        purse: purse::get_or_create_fund(uow, book.id, FundPurpose::Own)?.id,
-    };
-    let cause = MovementCause::without_id(MovementCauseKind::Opening);
-    let opening = Voucher::from_single_movement(
-        book.id,
-        book.first_open_day(),
-        MovementDraft::new_incoming(own, added, CashCategory::Opening, cause),
-    );
-    if let Err(refusal) = book_voucher(uow, &opening)?.and(add_project_to_book(uow, book.id, project)?) {
-        return Ok(Err(refusal));
-    }
-    let (balances, mut rest, mut lines) = (balance::load_current_balances(uow.tx, book.id)?, spent, Vec::new());
-    for cell in purse::list_by_project(uow.tx, project.id)?
-        .iter()
-        .map(|one| AccountFundPair { purse: one.id, ..own })
-        .chain([own])
-    {
-        let part = if cell == own { rest } else { rest.min(balances.account_and_fund_balance(cell)) };
-        rest = Fen::new(rest.as_i64() - part.as_i64());
-        lines.extend((part > Fen::default()).then(|| MovementDraft {
-            project: Some(project.id),
-            ..MovementDraft::new_outgoing(cell, part, CashCategory::Works, cause)
-        }));
-    }
-    if lines.is_empty() { Ok(Ok(())) } else { Ok(book_voucher(uow, &Voucher { lines, ..opening })?.map(drop)) }
-}
-
-/// The gifts and awards that lay in the village's accounts, or were spent from them, before a day.
-fn sum_received_before(tx: &mut Tx<'_>, project: &Project, day: civic::time::Day) -> Result<Fen> {
-    let mut sum = 0;
-    for gift in
-        contribution::list_by_project(tx, project.id, BACKFILLED_GIFTS_MAX)?.into_iter().map(|one| one.contribution)
-    {
-        if let (
-            ContributionState::Confirmed | ContributionState::Returned,
-            ContributionContent::Cash(amount),
-            Some((account, _)),
-        ) = (gift.state, gift.contributed, gift.account)
-            && legal_body_for_account(account).is_some()
-            && gift.given_on.is_some_and(|on| on < day)
-            && gift.ended_on.is_none_or(|on| on >= day)
-        {
-            sum += amount.as_i64();
-        }
-    }
-    for one in claim::list_project_payments(tx, project.id)? {
-        if one.state == PaymentState::Confirmed
-            && one.paid_on < day
-            && legal_body_for_account(tx.get(one.claim)?.account).is_some()
-        {
-            sum += if one.kind == PaymentKind::Back { -one.amount.as_i64() } else { one.amount.as_i64() };
-        }
-    }
-    Ok(Fen::new(sum))
 }

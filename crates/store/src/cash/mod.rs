@@ -16,6 +16,7 @@ pub mod holding;
 pub mod levy;
 pub mod month_end;
 pub mod movement;
+mod project_opening;
 pub mod purse;
 pub mod report;
 pub mod sums;

@@ -19,15 +19,20 @@ impl FromRow for MovementGroupSum {
     }
 }
 
-/// The sums of all movements of a project.
+/// The sums of all movements of a project. What it received and spent before the book began counts here as its gifts,
+/// award and works.
 pub fn sum_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<MovementSums> {
     tx.fetch_all(
         sql!(
-            "SELECT m.item, m.cause, f.kind, t.kind, CAST(SUM(m.amount_fen) AS BIGINT), COUNT(*) FROM movement m
+            "SELECT CASE WHEN m.item <> 'opening' THEN m.item
+                     WHEN m.cause_id IS NOT NULL AND COALESCE(f.kind, t.kind) = 'gifts' THEN 'gift'
+                     WHEN m.cause_id IS NOT NULL AND COALESCE(f.kind, t.kind) = 'award' THEN 'award'
+                     WHEN m.cause = 'opening' AND (m.to_purse_id IS NULL) = (m.reverses_id IS NULL) THEN 'works' ELSE m.item END,
+                 m.cause, f.kind, t.kind, CAST(SUM(m.amount_fen) AS BIGINT), COUNT(*) FROM movement m
              LEFT JOIN purse f ON f.county_id = m.county_id AND f.id = m.from_purse_id
              LEFT JOIN purse t ON t.county_id = m.county_id AND t.id = m.to_purse_id
              WHERE m.county_id = $1 AND m.project_id = $2
-             GROUP BY m.item, m.cause, f.kind, t.kind LIMIT 20000"
+             GROUP BY 1, m.cause, f.kind, t.kind LIMIT 20000"
         ),
         args![project],
     )

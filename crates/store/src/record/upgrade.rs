@@ -52,7 +52,7 @@ pub(crate) fn is_upgrade_due(tx: &mut Tx<'_>) -> Result<bool> {
 pub(crate) fn list_counties_to_upgrade(db: &Db) -> Result<Vec<CountyId>> {
     let mut due = Vec::new();
     for county in db.run_on_shared_tables_blocking(false, crate::people::county::list_ids)? {
-        if db.read_blocking(county, is_upgrade_due)? {
+        if db.is_county_reachable(county) && db.read_blocking(county, is_upgrade_due)? {
             due.push(county);
         }
     }

@@ -140,9 +140,10 @@ pub fn rebuild_pending_tasks(db: &Db, county: CountyId) -> Result<()> {
 pub(crate) fn list_counties_to_rebuild(db: &Db) -> Result<Vec<CountyId>> {
     let mut due = Vec::new();
     for county in db.run_on_shared_tables_blocking(false, crate::people::county::list_ids)? {
-        if db.read_blocking(county, |tx| {
-            tx.fetch_number(sql!("SELECT COUNT(*) FROM wait_unfilled WHERE county_id = $1"), &[])
-        })? > 0
+        if db.is_county_reachable(county)
+            && db.read_blocking(county, |tx| {
+                tx.fetch_number(sql!("SELECT COUNT(*) FROM wait_unfilled WHERE county_id = $1"), &[])
+            })? > 0
         {
             due.push(county);
         }

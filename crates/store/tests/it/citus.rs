@@ -2,8 +2,11 @@
 //! None of this runs Citus. The stories do, where `WUGONG_TEST_CITUS` names a cluster.
 
 use crate::ground::{self, Ground, NOW, on_postgres};
+use civic::id::CountyId;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
+use store::NodeAccess;
+use store::agenda::BackgroundWork;
 use store::migrate::{self, Migration};
 use store::{Error, UnauditedWriteReason};
 
@@ -136,4 +139,121 @@ fn a_lost_race_is_run_again_and_a_commit_of_unknown_outcome_never() {
         let expected = (usize::from(answer.is_ok()), answer, runs);
         assert_eq!((rows, written, ran.load(Ordering::SeqCst)), expected, "{when} {first} {code}");
     }
+}
+
+fn insert_numbers(
+    db: &store::Db,
+    county: CountyId,
+    numbers: impl Fn() -> Vec<i64> + Send + 'static,
+) -> store::Result<()> {
+    db.write_blocking(county, move |tx| {
+        for n in numbers() {
+            tx.execute("INSERT INTO x (county_id, n) VALUES ($1, $2)", store::args![n])?;
+        }
+        Ok(tx.commit_unaudited(UnauditedWriteReason::Nothing, ()))
+    })
+}
+
+#[test]
+fn inserts_share_a_round_trip_and_change_only_their_countys_version() {
+    let ground = on_postgres();
+    client(&ground).batch_execute("CREATE TABLE x (county_id UUID, n BIGINT PRIMARY KEY)").unwrap();
+    let db = store::Db::open(&store::DbOptions { url: ground.db.url().to_owned(), threads: 1 }).unwrap();
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let version = || runtime.block_on(db.data_version(ground.county)).unwrap();
+    let before = version();
+    for n in [-1, -2] {
+        insert_numbers(&db, uuid::Uuid::max().into(), move || vec![n]).unwrap();
+    }
+    assert_eq!(insert_numbers(&db, ground.county, || vec![1, 2, 1, 3]), Err(Error::Clash));
+    assert_eq!(version(), before);
+    let trips = db.round_trip_count();
+    insert_numbers(&db, ground.county, || (0..100).collect()).unwrap();
+    // Begin, rows and commit. The locks of this write and the last are released after their answers.
+    assert!((3..=5).contains(&(db.round_trip_count() - trips)));
+    assert_ne!(version(), before);
+    assert_eq!(texts(&mut client(&ground), "SELECT COUNT(*)::text FROM x"), ["102"]);
+}
+
+/// While a shard moves, two servers can hold a county's lock on two nodes.
+#[test]
+fn a_write_runs_again_if_another_passed_the_lock_and_then_meets_its_fence() {
+    let ground = on_postgres();
+    client(&ground).batch_execute("CREATE TABLE x (county_id UUID, n BIGINT PRIMARY KEY)").unwrap();
+    let pause = "INSERT INTO custody (county_id, state, version) SELECT id, 'paused', 1 FROM county";
+    for (meanwhile, answer) in [("", Ok(())), (pause, Err(Error::Busy))] {
+        let (url, runs) = (ground.db.url().to_owned(), AtomicU32::new(0));
+        let written = insert_numbers(&ground.db, ground.county, move || {
+            let run = runs.fetch_add(1, Ordering::SeqCst);
+            if run == 0 {
+                ground::postgres(&url)
+                    .batch_execute(&format!("UPDATE county_version SET stamp = gen_random_uuid(); {meanwhile}"))
+                    .unwrap();
+            }
+            vec![run.into()]
+        });
+        assert_eq!((written, texts(&mut client(&ground), "SELECT n::text FROM x")), (answer, vec!["1".to_owned()]));
+    }
+}
+
+#[test]
+fn a_county_on_a_lost_node_is_refused_and_left_out_of_every_statement_over_all_counties() {
+    let ground = on_postgres();
+    let other = uuid::Uuid::max();
+    let cluster = format!(
+        "INSERT INTO county (id, name, division_code, zone, demo, created_at) VALUES ('{other}', 'b', '1', 'UTC', FALSE, 0);
+         CREATE VIEW pg_dist_partition AS SELECT 'entry'::regclass AS logicalrelid, 'h' AS partmethod;
+         CREATE VIEW pg_dist_placement (shardid, groupid) AS VALUES (1, 1), (2, 2);
+         CREATE VIEW pg_dist_node (groupid, nodename, nodeport, hasmetadata, metadatasynced, isactive, noderole) AS
+             VALUES (1, 'lost.invalid', 1, FALSE, FALSE, TRUE, 'primary'), (2, 'hidden.invalid', 2, FALSE, FALSE, TRUE, 'primary');
+         CREATE FUNCTION get_shard_id_for_distribution_column(regclass, uuid) RETURNS int RETURN CASE $2 WHEN '{other}' THEN 2 ELSE 1 END;
+         CREATE FUNCTION master_run_on_worker(text[], int[], text[], bool, OUT success bool, OUT result text) LANGUAGE sql AS 'SELECT $2[1] = 2, $1[1]'"
+    );
+    client(&ground).batch_execute(&cluster).unwrap();
+    let db = store::Db::open(&store::DbOptions { url: ground.db.url().to_owned(), threads: 1 }).unwrap();
+    let nodes: Vec<_> = db.list_cluster_nodes().into_iter().map(|node| (node.access, node.counties)).collect();
+    assert_eq!(nodes, [(NodeAccess::ThroughCoordinator, vec![other.into()]), (NodeAccess::Away, vec![ground.county])]);
+    assert_eq!(db.read_blocking(ground.county, store::custody::get_hosting_status), Err(Error::Busy));
+    assert_eq!(migrate::list_pending(&db), Ok(Vec::new()));
+    let hosted = db.run_on_shared_tables_blocking(false, store::custody::list_all).unwrap();
+    assert_eq!((hosted[0].county, hosted[0].state), (ground.county, store::custody::CountyHostingState::Paused));
+    let metrics = db.run_on_shared_tables_blocking(false, |tx| store::metrics::load_county_metrics(tx, NOW)).unwrap();
+    assert_eq!(metrics.into_keys().collect::<Vec<_>>(), [other.into()]);
+    let survey = |db: &store::Db, work| {
+        db.run_on_shared_tables_blocking(false, move |tx| store::agenda::list_counties_with_pending_work(tx, work))
+            .unwrap()
+            .len()
+    };
+    assert_eq!(survey(&ground.db, BackgroundWork::Seal), 1);
+    assert_eq!(
+        [BackgroundWork::Seal, BackgroundWork::Jobs, BackgroundWork::Alerts, BackgroundWork::Exchange]
+            .map(|work| survey(&db, work)),
+        [0; 4]
+    );
+    for one in crate::source::statements()
+        .iter()
+        .filter(|one| one.text.starts_with("SELECT county_id") && !one.text.contains("county_id = $1"))
+    {
+        assert!(one.text.contains("/* reachable: "), "{} would fail while a node is away", one.place);
+    }
+}
+
+#[test]
+fn of_two_counties_that_are_created_at_once_with_one_code_one_sees_the_other() {
+    let ground = on_postgres();
+    let both_began = Arc::new(std::sync::Barrier::new(2));
+    let threads = [7, 8].map(|n| {
+        let (db, both_began, first_run) = (ground.db.clone(), both_began.clone(), std::sync::Once::new());
+        std::thread::spawn(move || {
+            db.write_blocking(uuid::Uuid::from_u128(n << 20).into(), move |tx| {
+                store::custody::get_hosting_status(tx)?;
+                first_run.call_once(|| { both_began.wait(); });
+                let is_taken = store::people::county::is_code_or_host_taken(tx, "1", None)?;
+                tx.execute("INSERT INTO county (id, name, division_code, zone, demo, created_at) VALUES ($1, 'b', '1', 'UTC', FALSE, 0)", &[])?;
+                Ok::<_, Error>(tx.commit_unaudited(UnauditedWriteReason::Nothing, is_taken))
+            })
+        })
+    });
+    let [one, other] = threads.map(|thread| thread.join().unwrap().unwrap());
+    assert_ne!(one, other);
 }

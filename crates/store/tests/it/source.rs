@@ -171,11 +171,15 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         // So do the lists of waits and the figures of the year's report.
         let checked = checked || literal.file == "wait/text.rs" || literal.file == "programme/report_figures.rs";
         // The driver asks its own server what it is and in which line it stands, outside of any unit of work.
-        let driver = literal.file == "db/postgres.rs"
+        let driver = literal.file == "db/postgres/address.rs"
             && [".query_one(", ".simple_query(", "client.execute(", "client.prepare("]
                 .iter()
                 .any(|call| literal.before.ends_with(call));
-        let driver = driver || literal.file == "db/postgres/limits.rs";
+        let driver = driver
+            || matches!(
+                literal.file.as_str(),
+                "db/postgres/limits.rs" | "db/postgres/transaction.rs" | "db/postgres/cluster.rs"
+            );
         // Hints, stamps and the analysis have connections of their own.
         let driver = driver
             || matches!(literal.file.as_str(), "db/postgres/notify.rs" | "db/postgres/stamps.rs" | "db/analysis.rs");

@@ -17,8 +17,9 @@ const SHARED: &[(&str, &str)] = &[
     ),
     ("SELECT c.id FROM county c WHERE c.id = $1 AND NOT EXISTS", "the county itself"),
     ("SELECT COUNT(*) FROM county WHERE id <> $1 ", "no two counties have one code or one host name"),
+    ("INSERT INTO county_version ", "the same"),
     (
-        "SELECT county_id, state, host, address, note, wrapped_key, version FROM custody ORDER",
+        "SELECT county_id, state, host, address, note, wrapped_key, version FROM custody\n",
         "it goes with the list of counties",
     ),
     ("SELECT digest FROM schema_version ", "migrations belong to the database"),

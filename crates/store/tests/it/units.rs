@@ -476,7 +476,7 @@ fn the_stamp_of_the_data_changes_with_every_acknowledged_write_of_any_program() 
         let stamp = || {
             (0..100).find_map(|_| {
                 std::thread::sleep(Duration::from_millis(5));
-                runtime.block_on(ground.db.data_version())
+                runtime.block_on(ground.db.data_version(ground.county))
             })
         };
         let mut seen = vec![stamp().expect("a database at rest has a stamp")];
@@ -487,13 +487,13 @@ fn the_stamp_of_the_data_changes_with_every_acknowledged_write_of_any_program() 
             } else {
                 ground.db.write_blocking(ground.county, move |tx| keep(tx, number)).unwrap();
             }
-            let after = runtime.block_on(ground.db.data_version());
+            let after = runtime.block_on(ground.db.data_version(ground.county));
             assert!(!after.is_some_and(|after| seen.contains(&after)), "{} {number}", ground.name);
             if number % 10 == 0 {
                 seen.push(stamp().expect("it is at rest again"));
             }
         }
-        // Other tests write to other databases of the same server, which can change it once in a while.
+
         let stays = (0..50).any(|_| {
             let last = stamp();
             last.is_some() && last == stamp()

@@ -25,7 +25,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 /// The maximum number of projects loaded for one village.
 const VILLAGE_PROJECTS_MAX: u32 = 200;
 
-/// The published projects of the village that are in no book and have spent nothing yet.
+/// The running projects of the village that are in no book.
 pub(crate) fn list_projects_without_cashbook(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<Project>> {
     let (books, mut inside) = (cashbook::list_by_village(tx, book.village)?, Vec::new());
     for one in &books {

@@ -51,6 +51,7 @@ struct MonthData {
     year: MovementSums,
     status: ReconciliationStatus,
     debts: Vec<RetentionDebt>,
+    older_projects: Vec<civic::build::project::Project>,
     unchecked: Vec<Movement>,
 }
 
@@ -94,6 +95,7 @@ fn load_month_data(tx: &mut Tx<'_>, book: &Cashbook, month: Month, current: bool
             .find(|one| one.book == book.id)
             .ok_or(Error::NotFound)?,
         debts: if current { debt::list_by_book(tx, book)? } else { Vec::new() },
+        older_projects: if current { super::list_projects_without_cashbook(tx, book)? } else { Vec::new() },
         reporter: tx.get(book.reporter)?.name,
         other: cashbook::list_by_village(tx, book.village)?.into_iter().find(|one| one.id != book.id),
         spent,
@@ -134,6 +136,8 @@ pub(super) struct CashbookPage {
     status: String,
     has_warning: bool,
     debts: Vec<MovementRowView>,
+    /// URL and title of each running project whose money the book does not show.
+    older_projects: Vec<(String, String)>,
     cash: Option<String>,
     /// The drawn cash that this user can confirm.
     unseen: Option<String>,
@@ -306,6 +310,11 @@ fn build_book_page(
         f,
         year: describe_year(&read.year, month, &w),
         status: super::oversight::describe_status(&loaded.book, &read.status, &w, today),
+        older_projects: read
+            .older_projects
+            .iter()
+            .map(|one| (format!("/projects/{}", one.id), one.plan.title.clone()))
+            .collect(),
         has_warning: read.status.gap_since.is_some() || read.status.doubts > 0,
         debts: read.debts.iter().map(|one| build_debt_row(one, &w)).collect(),
         cash: read

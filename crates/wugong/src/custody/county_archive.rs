@@ -84,3 +84,29 @@ pub(super) fn write_county_archive(
     let path = if target.is_dir() { target.join(name) } else { target.to_owned() };
     Ok(backup::create_archive(settings, &path, now, Some(&excerpt))?)
 }
+
+/// While a Citus node is away, writes an archive of each other county into the backup's folder, and fails. A backup that
+/// lacked counties would look whole, and a prune would then delete their last one.
+pub(crate) fn back_up_singly_if_node_is_away(settings: &Settings, target: &Path) -> Result<(), CommandFailure> {
+    // The backup itself reports every other fault.
+    let is_postgres = installation::configured_engine(settings) == store::Engine::Postgres;
+    let Some(Ok(db)) = is_postgres.then(|| installation::connect_to_database(settings)) else { return Ok(()) };
+    let Some(node) = db.list_cluster_nodes().into_iter().find(|node| node.access == store::NodeAccess::Away) else {
+        return Ok(());
+    };
+    let mut faults = format!("the node {} is away, so there is no backup of the whole installation", node.name);
+    if !target.is_dir() {
+        return Err(anyhow!("{faults}. Name a folder to get an archive of each county that can be reached").into());
+    }
+    for county in installation::list_counties(&db)? {
+        match write_county_archive(settings, &db, &county, target)
+            .and_then(|made| super::print_archive_summary(&made, ""))
+        {
+            Ok(()) => {}
+            Err(failure) => {
+                faults += &format!("\n{} {} has no whole archive: {failure}", county.division_code, county.name)
+            }
+        }
+    }
+    Err(anyhow!("{faults}\nNo prune deletes the archives county-*. Delete them after the next whole backup").into())
+}

@@ -34,6 +34,9 @@ pub struct Arrival {
     /// Keep the county although its record does not add up
     #[arg(long)]
     pub keep_altered: bool,
+    /// Go on without photos, recordings and scans that are damaged in the backup, and list them
+    #[arg(long)]
+    pub skip_damaged_files: bool,
     /// The language of the answer: zh-CN or en; otherwise that of this machine
     #[arg(long)]
     pub lang: Option<String>,
@@ -43,12 +46,11 @@ fn usage_error<T>(why: String) -> Result<T, CommandFailure> {
     Err(CommandFailure::from_usage_error(anyhow!(why)))
 }
 
-/// Opens an archive or an incremental backup (night), and verifies every part.
+/// Opens an archive or an incremental backup (night), and verifies the parts that every county needs.
 pub(super) fn open_archive(settings: &Settings, file: &std::path::Path) -> Result<BackupReader, CommandFailure> {
     let mut reader = crate::nights::open_backup_reader(settings, file)?;
     restore::check_schema_known(&reader.manifest).map_err(CommandFailure::invalid_backup)?;
-    crate::progress::run_with_progress_spinner("Checking the archive", || reader.verify_parts())
-        .map_err(CommandFailure::invalid_backup)?;
+    reader.verify_parts_outside(&["tables/", "files/"]).map_err(CommandFailure::invalid_backup)?;
     Ok(reader)
 }
 
@@ -87,11 +89,15 @@ pub(super) fn restore_county(settings: &Settings, arrival: &Arrival) -> Result<S
         return usage_error(format!("{} has moved or closed; `wugong county move-in` brings it back", live.name));
     }
     let secret = county_archive::read_existing_secret(settings)?;
-    let mut stage = extract_county_for_import(settings, arrival, &mut reader, id)?;
-    set_staged_host(&stage, live.host.clone())?;
-    restore::record_restore(&stage.db, &stage.county, &mut reader, false)?;
-    stage.said += restore::RESTORE_IS_PUBLIC;
-    let said = install_staged_county(settings, arrival, &db, &mut stage, Some(live), &secret)?;
+    arrival.safety.as_deref().map(super::check_backup_target_usable).transpose()?;
+    // The pause comes first, because whatever the county accepted while its archive loads would be taken back too.
+    let said = with_county_paused(&db, id, || {
+        let mut stage = extract_county_for_import(settings, arrival, &mut reader, id)?;
+        set_staged_host(&stage, live.host.clone())?;
+        restore::record_restore(&stage.db, &stage.county, &mut reader, false)?;
+        stage.said += restore::RESTORE_IS_PUBLIC;
+        install_staged_county(settings, arrival, &db, &mut stage, Some(live), &secret)
+    })?;
     Ok(format!("{said}{} is restored and open. Everybody signs in again.\n", live.name))
 }
 
@@ -188,7 +194,7 @@ fn extract_county_for_import(
     let log = log.transpose().map_err(CommandFailure::from_usage_error)?;
     let w = Locale::new(Translations::load(), installation::settings::select_language(arrival.lang.as_deref()));
     let _progress = crate::progress::ProgressLine::start_spinner("Loading and verifying the county");
-    let mut stage = StagedCounty::from_archive(settings, reader, id, arrival.keep_altered, &w)?;
+    let mut stage = StagedCounty::from_archive(settings, reader, id, arrival, &w)?;
     stage.replay_erasures(&log.unwrap_or_default())?;
     Ok(stage)
 }
@@ -227,6 +233,9 @@ fn install_staged_county(
         // it left here.
         if !super::read_county_hosting_state(db, live.id)?.is_moved_or_closed() {
             stage.copy_settings_and_sent_reminders(db)?;
+            // An erasure is repeated, so it must not be listed as lost.
+            stage.merge_erasure_log(&settings.data.join(erase_again::ERASURE_LOG_FILE_NAME))?;
+            stage.said += &super::taken_back::write_list(db, &stage.db, live, &kept.path)?;
         }
         let said = replace_county_rows_with_staged(settings, db, stage, secret)?;
         Ok(format!("{said}What was replaced is in {}. Delete it when you no longer need it.\n", kept.path.display()))

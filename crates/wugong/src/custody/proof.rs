@@ -29,7 +29,10 @@ pub(super) fn check_archive_complete(
     if crate::nights::is_incremental_backup_index(archive)? {
         return refused("is a night, and a prune will delete it".to_owned());
     }
-    let manifest = import::open_archive(settings, archive)?.manifest;
+    let mut reader = import::open_archive(settings, archive)?;
+    crate::progress::run_with_progress_spinner("Checking the archive", || reader.verify_parts())
+        .map_err(CommandFailure::invalid_backup)?;
+    let manifest = reader.manifest;
     let stopped = match changes::find_time_writes_stopped(settings, custody)? {
         Some(stopped) => stopped,
         None => {

@@ -6,7 +6,6 @@ use crate::archive::BackupReader;
 use crate::{backup, erase_again, restore, verify};
 use anyhow::{Context, Result, anyhow, bail};
 use app::Locale;
-use civic::hex::encode_hex;
 use civic::id::{CountyId, JobId};
 use civic::intake::danger::AlertState;
 use civic::people::sign_in::CodeHashingKey;
@@ -58,9 +57,7 @@ pub(super) struct StagedCounty {
 /// A row source that yields only one county's rows from an archive.
 struct CountyRowFilter<'r> {
     reader: &'r mut BackupReader,
-    county: Value,
-    /// Rows read so far, of all counties.
-    seen: u64,
+    county: CountyId,
     /// Digests of the files that the county's rows reference.
     digests: BTreeSet<Vec<u8>>,
 }
@@ -71,14 +68,9 @@ impl RowSource for CountyRowFilter<'_> {
     }
 
     fn rows(&mut self, table: &TableSchema, take: RowCallback<'_>) -> CopyResult<()> {
-        let owner = copy::county::county_column_index(table);
         let digest = table.columns.iter().position(|(name, _)| table.name == "file" && name == "digest");
-        let Self { reader, county, seen, digests } = self;
-        reader.rows(table, &mut |row| {
-            *seen += 1;
-            if owner.and_then(|at| row.get(at)) != Some(&*county) {
-                return Ok(());
-            }
+        let Self { reader, county, digests } = self;
+        reader.read_county_rows(table, county.uuid(), &mut |row| {
             if let Some(Value::Bytes(bytes)) = digest.and_then(|at| row.get(at)) {
                 digests.insert(bytes.clone());
             }
@@ -107,13 +99,13 @@ fn list_unfinished_jobs(db: &Db, county: CountyId, kind: &'static str) -> store:
 }
 
 impl StagedCounty {
-    /// Extracts the county from a verified archive. Its files go into the installation's folder, where the worker
+    /// Extracts the county from an archive. Its files go into the installation's folder, where the worker
     /// deletes them if no row ends up referencing them. The caller holds the county's lock.
     pub(super) fn from_archive(
         settings: &Settings,
         reader: &mut BackupReader,
         id: CountyId,
-        keep_altered: bool,
+        options: &super::import::Arrival,
         w: &Locale,
     ) -> Result<Self, CommandFailure> {
         let folder = ScratchFolder(staging_folder(settings, id));
@@ -138,7 +130,7 @@ impl StagedCounty {
             verify::format_database_report(&county.name, &report, &Default::default(), w)
         );
         if !promised || !report.problems.is_empty() {
-            if !keep_altered {
+            if !options.keep_altered {
                 return Err(CommandFailure::altered_audit_log_in_backup(&said));
             }
             said.push_str("It was kept although its record does not add up.\n");
@@ -150,7 +142,16 @@ impl StagedCounty {
             .map_err(|_| CommandFailure::invalid_backup(anyhow!("the secret of the archive does not hold 32 bytes")))?;
         let wrapped = db.read_blocking(id, store::custody::get_hosting_status)?.wrapped_key;
         let key = secret.map(|secret| county_key(&secret, id, wrapped));
-        let missing = copy_county_files(settings, reader, &digests)?;
+        let mut files = reader.list_folder("files/");
+        files.retain(|name| backup::parse_digest(name).is_some_and(|digest| digests.contains(digest.as_slice())));
+        let store = FileStore::open(&settings.data.join("files")).context("the folder of files")?;
+        said += &restore::describe_damaged_files(&restore::restore_files(
+            reader,
+            &files,
+            &store,
+            options.skip_damaged_files,
+        )?);
+        let missing = digests.len().saturating_sub(files.len());
         if missing > 0 {
             said.push_str(&format!("{missing} files were not to be had when the backup was made.\n"));
         }
@@ -238,40 +239,12 @@ impl StagedCounty {
 /// Copies the county's rows under the archive's schema. Returns the digests of its files.
 fn copy_county_rows(db: &Db, reader: &mut BackupReader, county: CountyId) -> Result<BTreeSet<Vec<u8>>, CommandFailure> {
     let numbers: Vec<i64> = reader.manifest.schema.iter().map(|(number, _)| *number).collect();
-    let promised: u64 = reader.manifest.tables.iter().map(|table| table.rows).sum();
-    store::migrate::apply_selected_migrations(db, &numbers, installation::now()).context("the schema of the backup")?;
-    let mut only = CountyRowFilter { reader, county: Value::from(county), seen: 0, digests: BTreeSet::new() };
-    copy::import_all(db.url(), &mut only).map_err(restore::map_copy_error)?;
-    if only.seen != promised {
-        return Err(CommandFailure::invalid_backup(anyhow!(
-            "the backup holds {} rows, its manifest speaks of {promised}",
-            only.seen
-        )));
-    }
-    Ok(only.digests)
-}
 
-/// Copies the county's files into the installation's folder. Returns how many the archive lacks.
-fn copy_county_files(
-    settings: &Settings,
-    reader: &mut BackupReader,
-    digests: &BTreeSet<Vec<u8>>,
-) -> Result<usize, CommandFailure> {
-    let folder = FileStore::open(&settings.data.join("files")).context("the folder of files")?;
-    let mut missing = digests.len();
-    for name in reader.list_folder("files/") {
-        let Some(digest) = backup::parse_digest(&name).filter(|digest| digests.contains(digest.as_slice())) else {
-            continue;
-        };
-        if folder.save(&reader.read_part(&format!("files/{name}"))?).context("the folder of files")? != digest {
-            return Err(CommandFailure::invalid_backup(anyhow!(
-                "the file {} is not what its name says",
-                encode_hex(&digest)
-            )));
-        }
-        missing = missing.saturating_sub(1);
-    }
-    Ok(missing)
+    store::migrate::apply_selected_migrations(db, &numbers, installation::now()).context("the schema of the backup")?;
+    let mut only = CountyRowFilter { reader, county, digests: BTreeSet::new() };
+    copy::import_all(db.url(), &mut only).map_err(restore::map_copy_error)?;
+
+    Ok(only.digests)
 }
 
 /// Checks that this installation has the packs that the county activated. Without them, no server of any county could

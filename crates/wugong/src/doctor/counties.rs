@@ -6,10 +6,10 @@ use crate::region;
 use installation::http_client;
 use installation::settings::Settings;
 use std::collections::HashMap;
-use store::Db;
 use store::cipher::StoredSecretCipher;
 use store::people::county::County;
 use store::people::county_setting::{self, SmsGateway};
+use store::{Db, NodeAccess};
 
 /// How many counties are checked in parallel. One at a time, a hundred counties behind a closed firewall would take
 /// minutes.
@@ -17,10 +17,11 @@ const COUNTIES_CHECKED_IN_PARALLEL: usize = 32;
 
 pub(super) fn check_counties(f: &mut DoctorFindings, settings: &Settings, db: &Db) {
     let counties = installation::list_counties(db).unwrap_or_default();
+    check_cluster_nodes(f, db, &counties);
     // A server assigns a shared host name to the oldest county that has it.
     let mut first: HashMap<String, &County> = HashMap::new();
     let mut work = Vec::new();
-    for county in &counties {
+    for county in counties.iter().filter(|county| db.is_county_reachable(county.id)) {
         let (name, mut named) = (&county.name, false);
         let todo = format!("wugong county address ADDRESS --county {}", county.division_code);
         match county.host.as_deref() {
@@ -68,6 +69,30 @@ pub(super) fn check_counties(f: &mut DoctorFindings, settings: &Settings, db: &D
                 f.0.extend(thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)).0);
             }
         });
+    }
+}
+
+fn check_cluster_nodes(f: &mut DoctorFindings, db: &Db, counties: &[County]) {
+    for node in db.list_cluster_nodes() {
+        let own: Vec<String> = counties
+            .iter()
+            .filter(|one| node.counties.contains(&one.id))
+            .map(|one| format!("{} {}", one.division_code, one.name))
+            .collect();
+        let (name, held) = (node.name, if own.is_empty() { "no county".to_owned() } else { own.join(", ") });
+        match node.access {
+            NodeAccess::Direct => f.add_ok("node", format!("{name} holds {held}")),
+            NodeAccess::ThroughCoordinator => f.add_warning(
+                "node",
+                format!("{name} is reached only through the coordinator, which is slower; it holds {held}"),
+                "let this machine connect to it under that name, with the same user, password and root certificate",
+            ),
+            NodeAccess::Away => f.add_error(
+                "node",
+                format!("{name} is away; it holds {held}"),
+                "start it or promote its standby (docs/operating/growing.md)",
+            ),
+        }
     }
 }
 

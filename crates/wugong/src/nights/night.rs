@@ -9,7 +9,7 @@ use civic::hex::encode_hex;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{self, Read};
+use std::io::Read;
 use std::path::Path;
 
 /// The first line of an index.
@@ -68,12 +68,12 @@ impl IncrementalBackupContents {
         &self,
         folder: &IncrementalBackupFolder,
         part: &ManifestFileEntry,
-        take: &mut dyn FnMut(&[u8]) -> io::Result<()>,
+        take: &mut dyn FnMut(&[u8]) -> Result<()>,
     ) -> Result<()> {
         let altered = || DamagedBackupError(format!("the part {} does not match the manifest", part.name));
         let Some(tiers) = self.tiers.get(&part.name) else {
             let name = BackupChunkHash::parse(&part.sha256).ok_or_else(altered)?;
-            return Ok(take(&folder.read_chunk(name)?)?);
+            return take(&folder.read_chunk(name)?);
         };
         let (mut lines, mut hash) = (LayeredChunkReader::new(folder, tiers), Sha256::new());
         while let Some(line) = lines.next_line()? {

@@ -45,7 +45,7 @@ fn first_line(bytes: &[u8]) -> &[u8] {
 
 /// Parses a line of an upper tier into its position (a piece's short name, and how many of that piece's lines precede
 /// it) and the line itself.
-fn parse_line_with_insert_position(line: &[u8]) -> Option<(&[u8], usize, &[u8])> {
+pub(super) fn parse_line_with_insert_position(line: &[u8]) -> Option<(&[u8], usize, &[u8])> {
     let mut fields = line.splitn(3, |byte| *byte == b' ');
     Some((fields.next()?, std::str::from_utf8(fields.next()?).ok()?.parse().ok()?, fields.next()?))
 }

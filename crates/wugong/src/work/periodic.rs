@@ -96,7 +96,9 @@ impl Worker {
             more |= visited.attic != Some(state.day);
         }
         let today = CountyTimeZone::china().local_day_of(now);
-        if last.files != Some(today) {
+        // A file may belong to a county that cannot be asked.
+        let is_node_away = self.db().list_cluster_nodes().iter().any(|node| node.access == store::NodeAccess::Away);
+        if last.files != Some(today) && !is_node_away {
             let files = self.delete_orphan_files()?;
             tracing::info!(files, "swept");
             // Deleting a county leaves more files than one pass removes. The next check continues.

@@ -106,7 +106,13 @@ fn a_closed_matter_reads_the_same_from_the_attic_and_from_a_backup_of_it() {
         let data = town.data.join("restored");
         std::fs::create_dir(&data).unwrap();
         let url = data.join("wugong.db").display().to_string();
-        let options = wugong::restore::Restore { file: made.path, erased: None, keep_altered: false, lang: None };
+        let options = wugong::restore::Restore {
+            file: made.path,
+            erased: None,
+            keep_altered: false,
+            skip_damaged_files: false,
+            lang: None,
+        };
         wugong::restore::restore_archive(&settings(&data, &url), &options, &town.app.locale(app::Lang::En)).unwrap();
         let db = Db::open(&DbOptions { url, threads: 1 }).unwrap();
         let there = |sql: &'static str| db.read_blocking(town.county, move |tx| tx.fetch_number(sql, &[])).unwrap();

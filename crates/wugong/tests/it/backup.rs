@@ -246,8 +246,13 @@ fn every_row_and_file_goes_over_to_the_other_engine_and_who_was_erased_since_sta
         let into = settings(&data, &url);
         let words = app::Locale::new(app::locale::Translations::load(), app::Lang::En);
         // First without the list: everything is as it was.
-        let options =
-            wugong::restore::Restore { file: made.path.clone(), erased: None, keep_altered: false, lang: None };
+        let options = wugong::restore::Restore {
+            file: made.path.clone(),
+            erased: None,
+            keep_altered: false,
+            skip_damaged_files: false,
+            lang: None,
+        };
         let said = wugong::restore::restore_archive(&into, &options, &words).unwrap();
         assert!(said.contains("1 files were not to be had") && said.contains("Nothing was changed."), "{said}");
         let back = rows(&url);
@@ -275,8 +280,13 @@ fn every_row_and_file_goes_over_to_the_other_engine_and_who_was_erased_since_sta
 
         let data = empty_place(&format!("restored-again-{}", town.engine));
         let url = if town.engine == "sqlite" { on_postgres() } else { data.join("wugong.db").display().to_string() };
-        let options =
-            wugong::restore::Restore { file: made.path, erased: Some(erased), keep_altered: false, lang: None };
+        let options = wugong::restore::Restore {
+            file: made.path,
+            erased: Some(erased),
+            keep_altered: false,
+            skip_damaged_files: false,
+            lang: None,
+        };
         let said = wugong::restore::restore_archive(&settings(&data, &url), &options, &words).unwrap();
         assert!(said.contains("erased again"), "{said}");
         let db = Db::open(&DbOptions { url, threads: 1 }).unwrap();

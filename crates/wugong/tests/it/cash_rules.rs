@@ -5,9 +5,13 @@ use crate::contribution::{confirm, paper, receipted};
 use crate::levy::{confirm_caps, drafted, form_of, keep, plan};
 use crate::resolution::committee;
 use crate::town::on_both;
+use civic::cash::movement::CategoryGroup;
 use civic::cash::movement::{AccountFundPair, CashCategory, MovementCause, MovementCauseKind, MovementDraft, Voucher};
 use civic::cash::purse::FundPurpose;
+use civic::cash::sums::MovementSums;
 use civic::id::ResidentId;
+use civic::people::standing::StaffRole;
+use store::cash::sums;
 use store::cash::{month_end, purse};
 
 #[test]
@@ -103,4 +107,43 @@ fn an_award_follows_a_typed_cost_only_as_far_as_the_book_and_the_gifts_outside_i
         town.visitor().get(&format!("{project}/award")).ok().says("造价35,000元 − 别的钱25,000元，最多奖10,000元");
         assert_eq!(town.verify().problems, []);
     });
+}
+
+#[test]
+fn an_older_project_is_named_and_comes_in_with_one_voucher_that_is_no_income() {
+    for (is_apart, spent, total, left, lines) in
+        [(true, "0", "68000", "8000", 1), (false, "3000", "60000", "5000", 3), (true, "9000", "60000", "0", 4)]
+    {
+        on_both(move |town| {
+            let (who, supervision, _, project) = crate::acceptance::finished(town);
+            let id = project_id(&project);
+            for amount in ["5000", "3000"] {
+                let gift = receipted(paper(&who, &project, "cash")).set("amount", amount).set("receipt", amount);
+                confirm(&supervision, gift.send().is(303).location());
+            }
+            town.wait_minutes(24 * 60);
+            let (book, who) = (cash::opened(town, "60000"), town.staff(StaffRole::Committee, town.village));
+            town.visitor().get(&book.path()).ok().says("比账本早");
+            let form = who.get(&format!("{}/keep", book.path())).form_ending("/projects").set("amount", spent);
+            if is_apart { form.tick("apart", "1") } else { form }.send().is(303);
+            town.visitor().get(&book.path()).ok().hides("比账本早");
+            // Saving a gift again must not book it again.
+            town.deed(move |deed| {
+                let gifts = store::build::contribution::list_by_project(deed.tx, id, 100)?;
+                deed.update(&gifts[0].contribution, civic::record::AuditVerb::Change)
+            });
+            let month = civic::cash::Month::from_day(town.today());
+            let sides = |sums: MovementSums| {
+                [CategoryGroup::Income, CategoryGroup::Spending].map(|side| sums.category_group_total(side))
+            };
+            assert_eq!(
+                sides(town.read(move |tx| sums::sum_by_months(tx, book.id, month, month))),
+                ["0", "0"].map(yuan)
+            );
+            assert_eq!(sides(town.read(move |tx| sums::sum_by_project(tx, id))), ["8000", spent].map(yuan));
+            assert_eq!([book.balances(town).total(), book.free(town, FundPurpose::Gifts(id))], [total, left].map(yuan));
+            assert_eq!(town.read(move |tx| store::cash::movement::list_by_voucher(tx, book.id, 2)).len(), lines);
+            assert_eq!(town.verify().problems, []);
+        });
+    }
 }

@@ -152,7 +152,8 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     let read_settings = || crate::backup::rows(&program.database).remove("county_setting").unwrap();
     let settings = read_settings();
     run(program, 2, &["county", "backup", &archive, "--county", code]);
-    assert_eq!(ask(program, &need(host, &village, 2)).0, 303);
+    let (status, lost_slip, _) = ask(program, &need(host, &village, 2));
+    assert_eq!(status, 303);
     installation::write_as_operator(&db, &county, move |deed| {
         let need = deed.get(first)?;
         assert!(need.erase_personal_data() != need);
@@ -168,8 +169,13 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
 
     meanwhile();
     let safety = file(program, "safety.zip");
-    run(program, 0, &["county", "restore", &source, "--county", &code[..6], "--safety", &safety]);
-    assert!(!program.data.join("night.restoring").exists());
+    let said = run(program, 0, &["county", "restore", &source, "--county", &code[..6], "--safety", &safety]);
+    assert!(said.contains("Taken back: needs 1, complaints 0, other listed records 0."), "{said}");
+    let list = std::fs::read_to_string(format!("{safety}.taken-back.csv")).unwrap();
+    assert!(list.lines().count() == 2 && list.contains("竹溪村,反映,") && !list.contains("路灯"), "{list}");
+    let (status, _, page) = ask(program, &build_get_request(&lost_slip, host));
+    assert!(status == 404 && page.contains("恢复"), "{page}");
+
     assert_eq!(db.read_blocking(county.id, county_setting::find_sms_gateway).unwrap().unwrap().url, GATEWAY);
     assert!(settings.concat().contains("accounts"));
     assert_eq!(read_settings(), settings, "every column comes from the live county");
@@ -410,4 +416,61 @@ fn a_county_closes_after_its_notice_and_hands_everything_over() {
         scope.spawn(|| closes("custody-close-sqlite", None));
         closes("custody-close-postgres", Some(postgres("close", false)));
     });
+}
+
+#[test]
+fn damage_in_a_night_blocks_only_the_county_that_it_belongs_to_and_files_can_be_left_out() {
+    let program = Program::install("custody-damage", Some(postgres("damage", true)));
+    installation::load_or_create_secret(&program.data.join("secret")).unwrap();
+    run(&program, 0, &["county", "host", "127.0.0.1"]);
+    let (db, first) = open(&program, FIRST);
+    let other = bench::province::counties::create_county(&db, 0, 1, &mut Vec::new()).unwrap();
+    let files = FileStore::open(&program.data.join("files")).unwrap();
+    let digest = files.save(b"a picture").unwrap();
+    installation::write_as_operator(&db, &other, move |deed| {
+        let row = FileRow {
+            id: deed.new_id(),
+            digest,
+            media_type: "image/png".into(),
+            bytes_len: 9,
+            kind: FileKind::Scan,
+            created_at: deed.now,
+        };
+        store::files::insert(deed.tx, &row)
+    })
+    .unwrap();
+    let folder = crate::program::Place::new();
+    // Rows that come later and fall between the others make upper tiers.
+    for numbers in [0..3000, 3000..3100, 3100..3120] {
+        [&first, &other].iter().for_each(|county| crate::nights::scatter_in(&db, county.id, numbers.clone()));
+        run(&program, 0, &["backup", &folder.file(""), "--pieces"]);
+    }
+    let night = std::fs::read_dir(folder.0.join("nights"))
+        .unwrap()
+        .map(|one| one.unwrap().path().display().to_string())
+        .max()
+        .unwrap();
+    let with_rows = crate::nights::holding(&folder, &format!("[\"{}\",\"80", other.id));
+    std::fs::write(crate::nights::holding(&folder, "a picture").remove(0), "cut").unwrap();
+    std::fs::remove_dir_all(program.data.join("files")).unwrap();
+
+    let listed = format!("damaged in the backup: files/{:02x}/", digest[0]);
+    let empty = crate::program::Place::new();
+    let refused = empty.run(&["restore", &night]);
+    assert!(refused.code == 5 && refused.err.contains("--skip-damaged-files"), "{refused:?}");
+    let done = empty.run(&["restore", &night, "--skip-damaged-files"]);
+    assert!(done.code == 0 && done.out.contains(&listed), "{done:?}");
+    let restore_other = ["county", "restore", &night, "--county", &other.division_code, "--skip-damaged-files"];
+    assert!(run(&program, 0, &restore_other).contains(&listed));
+
+    for piece in with_rows {
+        let text = std::io::read_to_string(flate2::read::GzDecoder::new(std::fs::File::open(&piece).unwrap())).unwrap();
+        if text.starts_with('[') && text.lines().count() > 20 && !text.contains(&first.id.to_string()) {
+            std::fs::remove_file(piece).unwrap();
+        }
+    }
+    assert!(run(&program, 5, &restore_other).contains("is missing"));
+    assert_eq!(wugong::custody::read_county_hosting_state(&db, other.id), Ok(CountyHostingState::Open));
+    run(&program, 0, &["county", "restore", &night, "--county", FIRST]);
+    assert_eq!(count(&db, &first, "SELECT COUNT(*) FROM backup WHERE county_id = $1"), 3122);
 }

@@ -131,7 +131,7 @@ fn only_a_page_that_asked_and_is_for_everybody_is_kept() {
         }
         assert_ne!(visitor.get("/cookie").ok().text(), visitor.get("/cookie").ok().text());
         // Where nothing tells that nobody wrote in between, nothing is kept.
-        let kept = town.runtime.block_on(town.db.data_version()).is_some();
+        let kept = town.runtime.block_on(town.db.data_version(town.county)).is_some();
         assert_eq!(visitor.get("/public").ok().text() == visitor.get("/public").ok().text(), kept);
     });
 }

@@ -37,7 +37,7 @@ impl Server {
         let [front, routes] =
             [front, site::build_router(app.clone())].map(|router| Visitor::new(router, town.runtime.clone(), HOST));
         rest();
-        town.runtime.block_on(town.db.data_version()).map(|_| Self { app, front, routes, draws })
+        town.runtime.block_on(town.db.data_version(town.county)).map(|_| Self { app, front, routes, draws })
     }
 
     /// The answer through the front, and whether the front gave it itself.

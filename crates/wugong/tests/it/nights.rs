@@ -30,7 +30,7 @@ fn bytes(folder: &Path) -> u64 {
 }
 
 /// The pieces that hold this text.
-fn holding(folder: &Place, wanted: &str) -> Vec<PathBuf> {
+pub fn holding(folder: &Place, wanted: &str) -> Vec<PathBuf> {
     let holds = |path: &PathBuf| {
         let mut content = Vec::new();
         flate2::read::GzDecoder::new(fs::File::open(path).unwrap()).read_to_end(&mut content).unwrap();
@@ -76,7 +76,11 @@ fn county_with_nights(ages: &[i64]) -> (Place, Place, Vec<PathBuf>) {
 
 /// Adds rows whose ids fall anywhere in their table's order.
 fn scatter(town: &Town, numbers: std::ops::Range<u32>) {
-    town.write(move |tx| {
+    scatter_in(&town.db, town.county, numbers);
+}
+
+pub fn scatter_in(db: &store::Db, county: civic::id::CountyId, numbers: std::ops::Range<u32>) {
+    db.write_blocking(county, move |tx| {
         for n in numbers.clone() {
             let chance: [u8; 32] = Sha256::digest(n.to_be_bytes()).into();
             let number = |at: usize| i64::from_be_bytes(chance[at..at + 8].try_into().unwrap()) & i64::MAX;
@@ -89,8 +93,9 @@ fn scatter(town: &Town, numbers: std::ops::Range<u32>) {
             };
             store::backup::insert(tx, &row)?;
         }
-        Ok(tx.commit_unaudited(store::UnauditedWriteReason::Nothing, ()))
-    });
+        Ok::<_, store::Error>(tx.commit_unaudited(store::UnauditedWriteReason::Nothing, ()))
+    })
+    .unwrap();
 }
 
 #[test]

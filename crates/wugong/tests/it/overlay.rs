@@ -178,7 +178,13 @@ fn the_text_reaches_another_server_a_restart_and_a_backup() {
         let made = wugong::backup::create_backup(&from, &town.data.join("copy.zip"), town.now()).unwrap();
         std::fs::create_dir(&data).unwrap();
         let url = data.join("wugong.db").display().to_string();
-        let options = wugong::restore::Restore { file: made.path, erased: None, keep_altered: false, lang: None };
+        let options = wugong::restore::Restore {
+            file: made.path,
+            erased: None,
+            keep_altered: false,
+            skip_damaged_files: false,
+            lang: None,
+        };
         wugong::restore::restore_archive(
             &crate::backup::settings(&data, &url),
             &options,

@@ -20,6 +20,7 @@ fn the_bench_grows_a_province_on_both_engines_and_fills_no_other_database_in_the
         assert!(part.contains(" 0 of 168 ") && part.contains("<= 1.25") && part.contains("each county"), "{out}");
     }
     assert!(postgres.contains("idle CPU ms/s, database") && !sqlite.contains(", database"), "{out}");
+    assert!(postgres.contains("hits lost to another county") && !postgres.contains("not measured"), "{out}");
     assert!(citus.contains("not measured: the database lacks Citus"), "{out}");
     let other = Db::open(&DbOptions { url: other, threads: 1 }).unwrap();
     assert_eq!(store::migrate::list_pending(&other).unwrap().len(), store::migrate::migration_count());

@@ -264,3 +264,7 @@ cash-year-held = { $money } of what came in is held for others
 cash-take-in-apart = The opening balance left this project's money out
 cash-take-in-apart-note = If ticked, what the project has left is added. Otherwise it is taken out of the own money.
 refusal-cash-refunded = Movement { $number } refunds a part of this payment. Reverse the refund first.
+cash-older-projects = These projects are older than the book, which does not yet show what they received and spent:
+cash-opening-received = Received before the book began
+cash-opening-spent = Paid before the book began
+cash-opening-set-apart = A project's part of the opening balance

@@ -251,3 +251,7 @@ cash-year-held = 进的钱里有{ $money }是押金和代管款
 cash-take-in-apart = 建账时写的余额，没有算这个项目的钱
 cash-take-in-apart-note = 勾上，项目剩下的钱另外加进账。不勾，就从平常用的钱里划出来。
 refusal-cash-refunded = 这笔付款有退款（第{ $number }笔）。请先冲掉那笔退款，再撤回付款。
+cash-older-projects = 这些项目比账本早，它们收的钱、花的钱还没有记进来：
+cash-opening-received = 建账以前收到的
+cash-opening-spent = 建账以前付掉的
+cash-opening-set-apart = 建账时的余额里，属于项目的钱

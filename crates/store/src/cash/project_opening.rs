@@ -1,0 +1,153 @@
+//! Takes a project into a cash book that opened after it. What it received and spent before is part of the opening
+//! balance, and so of no month's income or spending.
+
+use super::follow::{BACKFILLED_GIFTS_MAX, book_remaining_money, find_conflicting_legal_body, legal_body_for_account};
+use super::{BookingResult, book_voucher, purse, till};
+use crate::build::{claim, contribution};
+use crate::{Result, Tx, UnitOfWork, args, sql};
+use civic::build::claim::{PaymentKind, PaymentState};
+use civic::build::contribution::{ContributionContent, ContributionState, ReceivingAccountKind};
+use civic::build::project::Project;
+use civic::cash::cashbook::Cashbook;
+use civic::cash::follow::find_account_by_typed_name;
+use civic::cash::movement::{AccountFundPair, CashCategory, MovementCause, MovementCauseKind, MovementDraft, Voucher};
+use civic::cash::purse::FundPurpose;
+use civic::id::{CashbookId, ProjectId};
+use civic::money::Fen;
+use civic::time::Day;
+use civic::token::StrEnum;
+use std::collections::BTreeMap;
+
+/// A confirmed gift or award payment, or its return with a negative amount.
+struct ProjectReceipt {
+    cause: MovementCause,
+    earmark: FundPurpose,
+    account: (ReceivingAccountKind, String),
+    day: Day,
+    fen: i64,
+}
+
+pub(super) fn is_in_opening(tx: &mut Tx<'_>, cause: MovementCause) -> Result<bool> {
+    let count = sql!("SELECT COUNT(*) FROM opening_cause WHERE county_id = $1 AND cause_id = $2 AND cause = $3");
+    Ok(tx.fetch_number(count, args![cause.id, cause.kind.as_str()])? > 0)
+}
+
+/// Like `add_begun_project_to_book`, for a project that has spent nothing and whose money the opening balance includes.
+pub fn add_project_to_book(uow: &mut UnitOfWork<'_, '_>, book: CashbookId, project: &Project) -> BookingResult<()> {
+    let book = uow.get(book)?;
+    add_begun_project_to_book(uow, &book, project, Fen::default(), false)
+}
+
+/// Books one opening voucher for the time before the book, and later gifts and awards singly. After a refusal the caller
+/// must roll back the transaction.
+pub fn add_begun_project_to_book(
+    uow: &mut UnitOfWork<'_, '_>,
+    book: &Cashbook,
+    project: &Project,
+    spent: Fen,
+    is_outside_opening: bool,
+) -> BookingResult<()> {
+    purse::get_or_create_fund(uow, book.id, FundPurpose::Gifts(project.id))?;
+    let own = AccountFundPair {
+        till: till::main(uow.tx, book.id)?.id,
+        purse: purse::get_or_create_fund(uow, book.id, FundPurpose::Own)?.id,
+    };
+    let (tills, mut received) = (till::list_by_book(uow.tx, book.id)?, BTreeMap::new());
+    for one in list_receipts(uow.tx, project.id)?.into_iter().filter(|one| one.day < book.opened_on) {
+        let (kind, name) = one.account;
+        if legal_body_for_account(kind).is_none() || find_conflicting_legal_body(uow.tx, project.id, kind)?.is_some() {
+            continue;
+        }
+        uow.tx.execute(
+            sql!("INSERT INTO opening_cause (county_id, cause_id, cause) VALUES ($1, $2, $3)"),
+            args![one.cause.id, one.cause.kind.as_str()],
+        )?;
+        let till = find_account_by_typed_name(&name, &tills).map_or(own.till, |till| till.id);
+        *received
+            .entry(AccountFundPair { till, purse: purse::get_or_create_fund(uow, book.id, one.earmark)?.id })
+            .or_default() += one.fen;
+    }
+    let lines = draft_opening_lines(project.id, own, &received, spent.as_i64(), is_outside_opening);
+    if !lines.is_empty()
+        && let Err(refusal) =
+            book_voucher(uow, &Voucher { cashbook: book.id, day: book.first_open_day(), lines, hold: None })?
+    {
+        return Ok(Err(refusal));
+    }
+    book_remaining_money(uow, project)
+}
+
+/// The spending comes from gifts and awards first. The own money gives up what is left of those, unless the opening
+/// balance never included it.
+fn draft_opening_lines(
+    project: ProjectId,
+    own: AccountFundPair,
+    received: &BTreeMap<AccountFundPair, i64>,
+    spent: i64,
+    is_outside_opening: bool,
+) -> Vec<MovementDraft> {
+    // A person typed the spending, so the lines that depend on it name no cause and can be reversed by hand.
+    let typed = MovementCause::without_id(MovementCauseKind::Opening);
+    let take_out = |cell, fen| MovementDraft::new_outgoing(cell, Fen::new(fen), CashCategory::Opening, typed);
+    let (mut lines, mut rest) = (Vec::new(), spent);
+    for (&cell, &fen) in received {
+        let part = rest.min(fen.max(0));
+        rest -= part;
+        lines.push(MovementDraft::new_incoming(
+            cell,
+            Fen::new(fen),
+            CashCategory::Opening,
+            MovementCause::with_id(MovementCauseKind::Opening, project),
+        ));
+        lines.push(take_out(cell, part));
+        lines.extend((!is_outside_opening).then(|| take_out(AccountFundPair { purse: own.purse, ..cell }, fen - part)));
+    }
+    lines.push(MovementDraft::new_incoming(own, Fen::new(rest), CashCategory::Opening, typed));
+    lines.push(MovementDraft { project: Some(project), ..take_out(own, rest) });
+    lines.retain(|line| line.amount > Fen::default());
+    lines
+}
+
+fn list_receipts(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<ProjectReceipt>> {
+    let mut all = Vec::new();
+    for gift in
+        contribution::list_by_project(tx, project, BACKFILLED_GIFTS_MAX)?.into_iter().map(|one| one.contribution)
+    {
+        if let (
+            ContributionState::Confirmed | ContributionState::Returned,
+            ContributionContent::Cash(amount),
+            Some(account),
+            Some(given),
+        ) = (gift.state, gift.contributed, gift.account, gift.given_on)
+        {
+            let receipt = |kind, day, fen| ProjectReceipt {
+                cause: MovementCause::with_id(kind, gift.id),
+                earmark: FundPurpose::Gifts(project),
+                account: account.clone(),
+                day,
+                fen,
+            };
+            all.push(receipt(MovementCauseKind::Gift, given, amount.as_i64()));
+            all.extend(
+                gift.ended_on.map(|ended| receipt(MovementCauseKind::GiftReturned, ended.max(given), -amount.as_i64())),
+            );
+        }
+    }
+    for one in claim::list_project_payments(tx, project)?.into_iter().filter(|one| one.state == PaymentState::Confirmed)
+    {
+        let (kind, sign) = if one.kind == PaymentKind::Back {
+            (MovementCauseKind::AwardTakenBack, -1)
+        } else {
+            (MovementCauseKind::AwardPayment, 1)
+        };
+        let claim = tx.get(one.claim)?;
+        all.push(ProjectReceipt {
+            cause: MovementCause::with_id(kind, one.id),
+            earmark: FundPurpose::Award(project),
+            account: (claim.account, claim.account_name),
+            day: one.paid_on,
+            fen: sign * one.amount.as_i64(),
+        });
+    }
+    Ok(all)
+}
