@@ -40,10 +40,8 @@ pub fn movement_title(w: &Locale, movement: &Movement) -> String {
         (CashCategory::Opening, MovementCauseKind::Opening) if movement.to.is_none() == movement.reverses.is_none() => {
             w.t(if movement.project.is_some() { "cash-opening-spent" } else { "cash-opening-set-apart" })
         }
-        (CashCategory::Opening, _)
-            if movement.cause.id.is_some() && movement.project.is_some() && movement.to.is_some() =>
-        {
-            w.t("cash-opening-received")
+        (CashCategory::Opening, _) if movement.cause.is_project_opening() => {
+            w.t(if movement.project.is_some() { "cash-opening-received" } else { "cash-opening-own-part" })
         }
         (item, _) => w.enum_label(item),
     })

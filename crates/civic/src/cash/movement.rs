@@ -201,6 +201,11 @@ impl MovementCause {
         ) || matches!((self.kind, self.id), (MovementCauseKind::Opening, None))
     }
 
+    /// Whether the movement brings an older project into the book. The id is then the project's.
+    pub const fn is_project_opening(self) -> bool {
+        matches!((self.kind, self.id), (MovementCauseKind::Opening, Some(_)))
+    }
+
     pub(super) fn write_audit_fields(self, sheet: &mut AuditFieldWriter<'_>) {
         sheet.write_enum("cause", self.kind);
         let Some(id) = self.id.map(|id| id.to_string()) else { return };

@@ -81,9 +81,12 @@ pub fn check_claim_account(uow: &mut UnitOfWork<'_, '_>, claim: &Claim) -> Booki
     Ok(Ok(()))
 }
 
+pub(super) fn is_booked_singly(tx: &mut Tx<'_>, cause: MovementCause) -> Result<bool> {
+    Ok(movement::list_by_cause(tx, cause.id.unwrap_or_default())?.iter().any(|one| one.cause == cause))
+}
+
 fn is_booked(tx: &mut Tx<'_>, cause: MovementCause) -> Result<bool> {
-    Ok(movement::list_by_cause(tx, cause.id.unwrap_or_default())?.iter().any(|one| one.cause == cause)
-        || super::project_opening::is_in_opening(tx, cause)?)
+    Ok(is_booked_singly(tx, cause)? || super::project_opening::is_in_opening(tx, cause)?)
 }
 
 fn book_money_event_once(

@@ -1,8 +1,10 @@
 //! Takes a project into a cash book that opened after it. What it received and spent before is part of the opening
 //! balance, and so of no month's income or spending.
 
-use super::follow::{BACKFILLED_GIFTS_MAX, book_remaining_money, find_conflicting_legal_body, legal_body_for_account};
-use super::{BookingResult, book_voucher, purse, till};
+use super::follow::{
+    BACKFILLED_GIFTS_MAX, book_remaining_money, find_conflicting_legal_body, is_booked_singly, legal_body_for_account,
+};
+use super::{BookingResult, book_voucher, movement, purse, till, unchecked};
 use crate::build::{claim, contribution};
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::build::claim::{PaymentKind, PaymentState};
@@ -10,9 +12,11 @@ use civic::build::contribution::{ContributionContent, ContributionState, Receivi
 use civic::build::project::Project;
 use civic::cash::cashbook::Cashbook;
 use civic::cash::follow::find_account_by_typed_name;
-use civic::cash::movement::{AccountFundPair, CashCategory, MovementCause, MovementCauseKind, MovementDraft, Voucher};
+use civic::cash::movement::{
+    AccountFundPair, CashCategory, Movement, MovementCause, MovementCauseKind, MovementDraft, Voucher,
+};
 use civic::cash::purse::FundPurpose;
-use civic::id::{CashbookId, ProjectId};
+use civic::id::{CashbookId, PlaceId, ProjectId};
 use civic::money::Fen;
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -32,14 +36,33 @@ pub(super) fn is_in_opening(tx: &mut Tx<'_>, cause: MovementCause) -> Result<boo
     Ok(tx.fetch_number(count, args![cause.id, cause.kind.as_str()])? > 0)
 }
 
+/// The confirmed cash gifts of a village's projects that are neither accepted nor in a book.
+pub fn sum_gifts_outside_books(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<(ProjectId, Fen)>> {
+    tx.fetch_all(
+        sql!("SELECT p.id, CAST(SUM(c.amount_fen) AS BIGINT) FROM place l JOIN project p ON p.county_id = l.county_id AND p.place_id = l.id
+             JOIN contribution c ON c.county_id = p.county_id AND c.project_id = p.id AND c.kind = 'cash' AND c.state = 'confirmed'
+             WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2) AND p.state <> 'accepted'
+                 AND NOT EXISTS (SELECT 1 FROM purse f WHERE f.county_id = $1 AND f.subject = p.id) GROUP BY p.id LIMIT 1000"),
+        args![village],
+    )
+}
+
+/// The opposites of the project's opening lines that still stand.
+fn draft_reversals(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<MovementDraft>> {
+    let mut all = movement::list_by_cause(tx, project.uuid())?;
+    let reversed: Vec<_> = all.iter().filter_map(|one| one.reverses).collect();
+    all.retain(|one| one.cause.is_project_opening() && one.reverses.is_none() && !reversed.contains(&one.id));
+    Ok(all.iter().map(Movement::draft_reversal).collect())
+}
+
 /// Like `add_begun_project_to_book`, for a project that has spent nothing and whose money the opening balance includes.
 pub fn add_project_to_book(uow: &mut UnitOfWork<'_, '_>, book: CashbookId, project: &Project) -> BookingResult<()> {
     let book = uow.get(book)?;
     add_begun_project_to_book(uow, &book, project, Fen::default(), false)
 }
 
-/// Books one opening voucher for the time before the book, and later gifts and awards singly. After a refusal the caller
-/// must roll back the transaction.
+/// Books one opening voucher for the time before the book, and later gifts and awards singly. The voucher replaces
+/// an earlier one, so a correction never leaves earmarked money free. After a refusal the caller must roll back.
 pub fn add_begun_project_to_book(
     uow: &mut UnitOfWork<'_, '_>,
     book: &Cashbook,
@@ -55,11 +78,14 @@ pub fn add_begun_project_to_book(
     let (tills, mut received) = (till::list_by_book(uow.tx, book.id)?, BTreeMap::new());
     for one in list_receipts(uow.tx, project.id)?.into_iter().filter(|one| one.day < book.opened_on) {
         let (kind, name) = one.account;
-        if legal_body_for_account(kind).is_none() || find_conflicting_legal_body(uow.tx, project.id, kind)?.is_some() {
+        if legal_body_for_account(kind).is_none()
+            || find_conflicting_legal_body(uow.tx, project.id, kind)?.is_some()
+            || is_booked_singly(uow.tx, one.cause)?
+        {
             continue;
         }
         uow.tx.execute(
-            sql!("INSERT INTO opening_cause (county_id, cause_id, cause) VALUES ($1, $2, $3)"),
+            sql!("INSERT INTO opening_cause (county_id, cause_id, cause) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING"),
             args![one.cause.id, one.cause.kind.as_str()],
         )?;
         let till = find_account_by_typed_name(&name, &tills).map_or(own.till, |till| till.id);
@@ -67,12 +93,15 @@ pub fn add_begun_project_to_book(
             .entry(AccountFundPair { till, purse: purse::get_or_create_fund(uow, book.id, one.earmark)?.id })
             .or_default() += one.fen;
     }
-    let lines = draft_opening_lines(project.id, own, &received, spent.as_i64(), is_outside_opening);
-    if !lines.is_empty()
-        && let Err(refusal) =
-            book_voucher(uow, &Voucher { cashbook: book.id, day: book.first_open_day(), lines, hold: None })?
-    {
-        return Ok(Err(refusal));
+    let mut lines = draft_reversals(uow.tx, project.id)?;
+    lines.extend(draft_opening_lines(project.id, own, &received, spent.as_i64(), is_outside_opening));
+    // Money comes in first, so that only the final balances can refuse the voucher.
+    lines.sort_by_key(|line| line.to.is_none());
+    if !lines.is_empty() {
+        match book_voucher(uow, &Voucher { cashbook: book.id, day: book.first_open_day(), lines, hold: None })? {
+            Ok(booked) => unchecked::note_booked(uow, &booked)?,
+            Err(refusal) => return Ok(Err(refusal)),
+        }
     }
     book_remaining_money(uow, project)
 }
@@ -86,23 +115,17 @@ fn draft_opening_lines(
     spent: i64,
     is_outside_opening: bool,
 ) -> Vec<MovementDraft> {
-    // A person typed the spending, so the lines that depend on it name no cause and can be reversed by hand.
-    let typed = MovementCause::without_id(MovementCauseKind::Opening);
-    let take_out = |cell, fen| MovementDraft::new_outgoing(cell, Fen::new(fen), CashCategory::Opening, typed);
+    let cause = MovementCause::with_id(MovementCauseKind::Opening, project);
+    let take_out = |cell, fen| MovementDraft::new_outgoing(cell, Fen::new(fen), CashCategory::Opening, cause);
     let (mut lines, mut rest) = (Vec::new(), spent);
     for (&cell, &fen) in received {
         let part = rest.min(fen.max(0));
         rest -= part;
-        lines.push(MovementDraft::new_incoming(
-            cell,
-            Fen::new(fen),
-            CashCategory::Opening,
-            MovementCause::with_id(MovementCauseKind::Opening, project),
-        ));
+        lines.push(MovementDraft::new_incoming(cell, Fen::new(fen), CashCategory::Opening, cause));
         lines.push(take_out(cell, part));
         lines.extend((!is_outside_opening).then(|| take_out(AccountFundPair { purse: own.purse, ..cell }, fen - part)));
     }
-    lines.push(MovementDraft::new_incoming(own, Fen::new(rest), CashCategory::Opening, typed));
+    lines.push(MovementDraft::new_incoming(own, Fen::new(rest), CashCategory::Opening, cause));
     lines.push(MovementDraft { project: Some(project), ..take_out(own, rest) });
     lines.retain(|line| line.amount > Fen::default());
     lines

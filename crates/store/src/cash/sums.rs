@@ -25,9 +25,9 @@ pub fn sum_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<MovementSum
     tx.fetch_all(
         sql!(
             "SELECT CASE WHEN m.item <> 'opening' THEN m.item
+                     WHEN m.cause = 'opening' AND (m.to_purse_id IS NULL) = (m.reverses_id IS NULL) THEN 'works'
                      WHEN m.cause_id IS NOT NULL AND COALESCE(f.kind, t.kind) = 'gifts' THEN 'gift'
-                     WHEN m.cause_id IS NOT NULL AND COALESCE(f.kind, t.kind) = 'award' THEN 'award'
-                     WHEN m.cause = 'opening' AND (m.to_purse_id IS NULL) = (m.reverses_id IS NULL) THEN 'works' ELSE m.item END,
+                     WHEN m.cause_id IS NOT NULL AND COALESCE(f.kind, t.kind) = 'award' THEN 'award' ELSE m.item END,
                  m.cause, f.kind, t.kind, CAST(SUM(m.amount_fen) AS BIGINT), COUNT(*) FROM movement m
              LEFT JOIN purse f ON f.county_id = m.county_id AND f.id = m.from_purse_id
              LEFT JOIN purse t ON t.county_id = m.county_id AND t.id = m.to_purse_id

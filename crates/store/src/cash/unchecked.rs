@@ -1,4 +1,5 @@
-//! Typed movements that wait for a second person: they lift an earmark, or move money to another bank account.
+//! Typed movements that wait for a second person: they lift an earmark, state what a project paid before the book, or
+//! move money to another bank account.
 
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::cash::cashbook::Cashbook;
@@ -12,6 +13,7 @@ fn list_from_number(tx: &mut Tx<'_>, book: CashbookId, first: i64) -> Result<Vec
         sql!(Movement, "SELECT {m} FROM movement m CROSS JOIN purse p WHERE m.county_id = $1 AND m.cashbook_id = $2 AND m.number >= $3
              AND m.cause IN ('typed', 'opening', 'correction', 'statement', 'refund') AND p.county_id = $1 AND p.id = m.from_purse_id
              AND (p.kind <> 'own' AND (m.reverses_id IS NOT NULL OR m.cause = 'correction')
+             OR m.cause = 'opening' AND m.cause_id IS NOT NULL AND m.project_id IS NOT NULL
              OR 2 = (SELECT COUNT(*) FROM till t WHERE t.county_id = $1 AND t.id IN (m.from_till_id, m.to_till_id) AND t.kind = 'bank'))
              ORDER BY m.number LIMIT 5"),
         args![book, first],

@@ -189,9 +189,8 @@ pub(super) async fn show_new_bill_form(
     }
     if let BillChargeTarget::Project(project) = parse_bill_target(&asked)? {
         let book = loaded.book.clone();
-        let outside =
-            ctx.read_transaction(move |tx| crate::cashbook::list_projects_without_cashbook(tx, &book)).await?;
-        if outside.iter().any(|one| one.id == project) {
+        let older = ctx.read_transaction(move |tx| crate::cashbook::list_older_projects(tx, &book)).await?;
+        if older.iter().any(|one| one.id == project && !one.is_in_book) {
             return Err(Error::invalid("bill-project-outside", None));
         }
     }

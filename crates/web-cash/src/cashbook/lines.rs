@@ -96,6 +96,8 @@ impl MovementDisplayData {
             (true, _) => {
                 let key = match (one.reverses, one.to) {
                     (Some(_), _) => "cash-amount-reversed",
+                    (_, None) if one.cause.is_project_opening() => "cash-amount-less",
+                    (_, Some(_)) if one.cause.is_project_opening() => "cash-amount-more",
                     (_, Some(_)) => "cash-amount-in",
                     _ => "cash-amount-out",
                 };

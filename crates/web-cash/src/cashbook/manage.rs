@@ -1,45 +1,26 @@
 //! The settings page of a cash book: its cash and bank accounts, its reporter (报账员, the village's bookkeeping
-//! clerk), and adding older projects.
+//! clerk), and the form for older projects.
 
 use super::open::{list_eligible_reporters, parse_reporter_field};
 use app::cash::load::CashbookWithPlace;
 use app::cash::names::{account_display_name, cashbook_href};
-use app::{Error, OrRefuse, Result};
+use app::{OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::project::{Project, ProjectState};
+
 use civic::cash::CashRefusal;
 use civic::cash::cashbook::Cashbook;
 use civic::cash::till::{self as law, CashOrBankKind};
-use civic::id::{ProjectId, TillId};
-use civic::money::Fen;
+use civic::id::TillId;
+
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
-use store::build::project;
-use store::cash::{balance, cashbook, purse, till};
-use store::{Tx, UnitOfWork};
+
+use store::UnitOfWork;
+use store::cash::{balance, cashbook, till};
 use web::parts::cashbook::load_authorised_cashbook;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
-
-/// The maximum number of projects loaded for one village.
-const VILLAGE_PROJECTS_MAX: u32 = 200;
-
-/// The running projects of the village that are in no book.
-pub(crate) fn list_projects_without_cashbook(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<Project>> {
-    let (books, mut inside) = (cashbook::list_by_village(tx, book.village)?, Vec::new());
-    for one in &books {
-        inside.extend(purse::list_by_book(tx, one.id)?.iter().filter_map(|named| named.purse.earmark.project()));
-    }
-    let planned = project::list_by_place(tx, book.village, None, None, None, VILLAGE_PROJECTS_MAX)?;
-    let planned = planned
-        .into_iter()
-        .map(|row| row.project)
-        .filter(|one| matches!(one.state, ProjectState::Planned | ProjectState::Building | ProjectState::Built));
-    Ok(planned
-        .filter(|one| !inside.contains(&one.id) && !books.iter().any(|book| book.was_created_before_project(one)))
-        .collect())
-}
 
 struct TillView {
     id: String,
@@ -59,6 +40,7 @@ struct SettingsPage {
     kinds: Vec<(String, String)>,
     reporters: Vec<(String, String)>,
     projects: Vec<(String, String)>,
+    opening_answers: Vec<(String, String)>,
     /// URL of the form that opens the village's second cash book (the committee's or the collective's).
     other: Option<String>,
     done: bool,
@@ -79,7 +61,7 @@ async fn build_settings_page(
                 tills,
                 balances,
                 list_eligible_reporters(tx, book.village, today)?,
-                list_projects_without_cashbook(tx, &book)?,
+                super::list_older_projects(tx, &book)?,
                 books,
             ))
         })
@@ -101,7 +83,10 @@ async fn build_settings_page(
         tills: tills.iter().map(view).collect(),
         kinds: CashOrBankKind::ALL.iter().map(|kind| (kind.as_str().to_owned(), w.enum_label(*kind))).collect(),
         reporters,
-        projects: projects.into_iter().map(|one| (one.id.to_string(), one.plan.title)).collect(),
+        projects: projects.into_iter().map(|one| (one.id.to_string(), one.describe(&w))).collect(),
+        opening_answers: [("1", "cash-take-in-apart"), ("0", "cash-take-in-included")]
+            .map(|(value, key)| (value.to_owned(), w.t(key)))
+            .to_vec(),
         other: loaded.line.first().filter(|_| books < 2).map(|own| format!("/p/{}/cashbook", own.code)),
         done,
         v: PageLayout::for_place(ctx, &loaded.line),
@@ -115,7 +100,7 @@ pub(super) async fn show_settings(ctx: RequestContext, Path(id): Path<String>, a
 
 type SettingsChangeFn = fn(&mut UnitOfWork<'_, '_>, &Cashbook, &FormState) -> Result<()>;
 
-async fn apply_settings_change(
+pub(super) async fn apply_settings_change(
     ctx: RequestContext,
     id: &str,
     f: FormState,
@@ -164,37 +149,6 @@ pub(super) async fn set_reporter(ctx: RequestContext, Path(id): Path<String>, f:
         let reporter = parse_reporter_field(uow.tx, book.village, uow.today, f)?;
         uow.update(&Cashbook { reporter, ..book.clone() }, AuditVerb::Change)?;
         Ok(())
-    })
-    .await
-}
-
-/// Adds an older project to the book.
-pub(super) async fn add_project_to_cashbook(
-    ctx: RequestContext,
-    Path(id): Path<String>,
-    f: FormState,
-) -> Result<Response> {
-    apply_settings_change(ctx, &id, f, "project", |uow, book, f| {
-        let id = ProjectId::parse(f.value("project"));
-        let found = list_projects_without_cashbook(uow.tx, book)?.into_iter().find(|one| Some(one.id) == id);
-        // The list has no budgets.
-        let one = uow.get(found.ok_or(CashRefusal::TakenIn).refuse()?.id)?;
-        let typed = if one.begun_on.is_none() && f.value("amount").trim().is_empty() { "0" } else { f.value("amount") };
-        let spent = Fen::parse_yuan(typed)
-            .filter(|sum| *sum <= one.begun_on.map_or(Fen::default(), |_| one.budget.total_money()));
-        cashbook::add_begun_project_to_book(
-            uow,
-            book,
-            &one,
-            spent.ok_or_else(|| Error::invalid("cash-take-in-amount", Some("amount")))?,
-            f.has_value("apart", "1"),
-        )?
-        .map_err(|refusal| match refusal {
-            CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } => {
-                Error::refused(&CashRefusal::NotInOpening)
-            }
-            other => Error::refused(&other),
-        })
     })
     .await
 }

@@ -6,12 +6,13 @@ mod lines;
 mod list;
 mod manage;
 mod movement;
+mod older_projects;
 mod open;
 mod oversight;
 mod page;
 
 use civic::people::standing::Action;
-pub(crate) use manage::list_projects_without_cashbook;
+pub(crate) use older_projects::list_older_projects;
 use web::{MenuEntry, Route};
 
 pub(super) fn routes() -> Vec<Route> {
@@ -28,7 +29,7 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/cashbooks/{id}/tills", Action::KeepCash, manage::add_till),
         Route::post("/cashbooks/{id}/tills/close", Action::KeepCash, manage::close_till),
         Route::post("/cashbooks/{id}/reporter", Action::KeepCash, manage::set_reporter),
-        Route::post("/cashbooks/{id}/projects", Action::KeepCash, manage::add_project_to_cashbook),
+        Route::post("/cashbooks/{id}/projects", Action::KeepCash, older_projects::add_project_to_cashbook),
         Route::get("/movements/{id}", Action::ReadPublic, MenuEntry::Cash, movement::show_movement).with_page_caching(),
         Route::post("/movements/{id}/reverse", Action::KeepCash, movement::reverse_movement),
         Route::post("/cashbooks/{id}/cash-seen", Action::CheckAccount, oversight::confirm_as_second_person),

@@ -124,7 +124,9 @@ fn build_movement_page(ctx: &RequestContext, found: &MovementData, f: FormState,
     let mut links: Vec<(String, String)> = paper.map(|href| (href, w.t("cash-paper"))).into_iter().collect();
     links.extend(slots::list_movement_links(ctx, loaded, one));
     let stands = one.reverses.is_none() && !found.is_reversed();
-    if keeps
+    if keeps && stands && one.cause.is_project_opening() {
+        links.push((format!("{book}/keep#take-in"), w.t("cash-opening-correct")));
+    } else if keeps
         && stands
         && (one.direction() == MovementDirection::Out
             || (one.direction() == MovementDirection::In && one.cause.is_manually_reversible()))

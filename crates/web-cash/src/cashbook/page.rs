@@ -51,7 +51,7 @@ struct MonthData {
     year: MovementSums,
     status: ReconciliationStatus,
     debts: Vec<RetentionDebt>,
-    older_projects: Vec<civic::build::project::Project>,
+    older_projects: Vec<super::older_projects::OlderProject>,
     unchecked: Vec<Movement>,
 }
 
@@ -95,7 +95,7 @@ fn load_month_data(tx: &mut Tx<'_>, book: &Cashbook, month: Month, current: bool
             .find(|one| one.book == book.id)
             .ok_or(Error::NotFound)?,
         debts: if current { debt::list_by_book(tx, book)? } else { Vec::new() },
-        older_projects: if current { super::list_projects_without_cashbook(tx, book)? } else { Vec::new() },
+        older_projects: if current { super::list_older_projects(tx, book)? } else { Vec::new() },
         reporter: tx.get(book.reporter)?.name,
         other: cashbook::list_by_village(tx, book.village)?.into_iter().find(|one| one.id != book.id),
         spent,
@@ -136,7 +136,7 @@ pub(super) struct CashbookPage {
     status: String,
     has_warning: bool,
     debts: Vec<MovementRowView>,
-    /// URL and title of each running project whose money the book does not show.
+    /// URL and title of each project whose money the book does not show.
     older_projects: Vec<(String, String)>,
     cash: Option<String>,
     /// The drawn cash that this user can confirm.
@@ -298,9 +298,11 @@ fn build_book_page(
         w.t(if current { "cash-left-now" } else { "cash-left-then" }),
     ];
     let opening = Some(read.sums.category_group_total(CategoryGroup::Opening)).filter(|sum| *sum != Fen::default());
+    let opening_key =
+        if month == Month::from_day(loaded.book.opened_on) { "cash-opened-with" } else { "cash-opening-added" };
     let meta = [
         w.t1("cash-until", "day", w.format_day(&month.last_day().min(today), &today)),
-        opening.map(|sum| w.t1("cash-opened-with", "money", w.format_money(&sum))).unwrap_or_default(),
+        opening.map(|sum| w.t1(opening_key, "money", w.format_money(&sum))).unwrap_or_default(),
         read.reporter.as_ref().map(|name| w.t1("cash-reporter-is", "name", name)).unwrap_or_default(),
     ];
     let (journal, at) = (format!("{book}/journal?month={month}"), |month: Month| format!("{book}?month={month}"));
@@ -313,7 +315,8 @@ fn build_book_page(
         older_projects: read
             .older_projects
             .iter()
-            .map(|one| (format!("/projects/{}", one.id), one.plan.title.clone()))
+            .filter(|one| !one.is_in_book)
+            .map(|one| (format!("/projects/{}", one.id), one.describe(&w)))
             .collect(),
         has_warning: read.status.gap_since.is_some() || read.status.doubts > 0,
         debts: read.debts.iter().map(|one| build_debt_row(one, &w)).collect(),

@@ -124,8 +124,17 @@ fn an_older_project_is_named_and_comes_in_with_one_voucher_that_is_no_income() {
             town.wait_minutes(24 * 60);
             let (book, who) = (cash::opened(town, "60000"), town.staff(StaffRole::Committee, town.village));
             town.visitor().get(&book.path()).ok().says("比账本早");
-            let form = who.get(&format!("{}/keep", book.path())).form_ending("/projects").set("amount", spent);
-            if is_apart { form.tick("apart", "1") } else { form }.send().is(303);
+            let form = |spent| who.get(&format!("{}/keep", book.path())).form_ending("/projects").set("amount", spent);
+            form(spent).send().is(422);
+            let take_in = |spent, is_apart| form(spent).set("apart", if is_apart { "1" } else { "0" }).send().is(303);
+            take_in(spent, is_apart);
+            assert_eq!(town.read(move |tx| tx.get(book.id)).unchecked.is_some(), spent != "0");
+            let opening = town.read(move |tx| store::cash::movement::list_by_voucher(tx, book.id, 2));
+            assert_eq!(opening.len(), lines);
+            assert!(opening.iter().all(|one| !one.cause.is_manually_reversible()), "a reversal would free the gifts");
+            // A wrong correction and a right one leave the sums as they were.
+            take_in("8500", !is_apart);
+            take_in(spent, is_apart);
             town.visitor().get(&book.path()).ok().hides("比账本早");
             // Saving a gift again must not book it again.
             town.deed(move |deed| {
@@ -142,7 +151,7 @@ fn an_older_project_is_named_and_comes_in_with_one_voucher_that_is_no_income() {
             );
             assert_eq!(sides(town.read(move |tx| sums::sum_by_project(tx, id))), ["8000", spent].map(yuan));
             assert_eq!([book.balances(town).total(), book.free(town, FundPurpose::Gifts(id))], [total, left].map(yuan));
-            assert_eq!(town.read(move |tx| store::cash::movement::list_by_voucher(tx, book.id, 2)).len(), lines);
+
             assert_eq!(town.verify().problems, []);
         });
     }

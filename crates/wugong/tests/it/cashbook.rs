@@ -115,7 +115,7 @@ fn gifts_and_awards_book_themselves_and_a_closed_month_is_corrected_in_the_open_
         let (book, id) = (cash.path(), project_id(&project));
         let (gifts, levy) = (FundPurpose::Gifts(id), FundPurpose::Levy(id));
         anybody.get(&project).ok().hides("看每一笔");
-        who.get(&format!("{book}/keep")).ok().form_ending("/projects").send().is(303);
+        who.get(&format!("{book}/keep")).ok().form_ending("/projects").set("apart", "0").send().is(303);
         assert_eq!([cash.free(town, gifts), cash.balances(town).total()], [yuan("5000"), yuan("6000")]);
         let late = give("15000", "0002");
 

@@ -16,6 +16,7 @@ pub fn build_row(one: &Movement, labels: &CashbookExportLabels) -> [SheetCell; C
     let cause = w.enum_label(one.cause.kind);
     let cause = if one.reverses.is_some() { w.t1("export-reversed", "cause", cause) } else { cause };
     let (words, reference, project) = (one.words.clone(), one.reference.clone(), labels.project_title(one.project));
+    let words = words.or_else(|| one.cause.is_project_opening().then(|| crate::cash::names::movement_title(w, one)));
     cells![
         one.number,
         one.day,

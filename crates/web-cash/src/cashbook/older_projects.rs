@@ -1,0 +1,100 @@
+//! Lists the projects that are older than a cash book, and takes them in.
+
+use super::manage::apply_settings_change;
+use app::{Error, Locale, OrRefuse, Result};
+use axum::extract::Path;
+use axum::response::Response;
+use civic::build::project::ProjectState;
+use civic::cash::CashRefusal;
+use civic::cash::cashbook::Cashbook;
+use civic::id::ProjectId;
+use civic::money::Fen;
+use store::Tx;
+use store::build::project;
+use store::cash::{cashbook, purse};
+use web::{FormState, RequestContext};
+
+const VILLAGE_PROJECTS_MAX: u32 = 200;
+
+pub(crate) struct OlderProject {
+    pub id: ProjectId,
+    /// Taking it in again then corrects its opening voucher.
+    pub is_in_book: bool,
+    title: String,
+    gifts: Option<Fen>,
+}
+
+impl OlderProject {
+    pub(super) fn describe(&self, w: &Locale) -> String {
+        match self.gifts {
+            _ if self.is_in_book => w.t1("cash-older-project-inside", "title", &self.title),
+            Some(sum) => w.t2("cash-older-project-gifts", "title", &self.title, "money", w.format_money(&sum)),
+            None => self.title.clone(),
+        }
+    }
+}
+
+/// Leaves out accepted projects, whose final account is typed, and stopped ones without money.
+pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<OlderProject>> {
+    let mut older = project::list_by_place(tx, book.village, None, None, None, VILLAGE_PROJECTS_MAX)?;
+    older.retain(|row| row.project.state != ProjectState::Accepted && !book.was_created_before_project(&row.project));
+    if older.is_empty() {
+        return Ok(Vec::new());
+    }
+    let mut inside = Vec::new();
+    for one in cashbook::list_by_village(tx, book.village)? {
+        let funded: Vec<_> =
+            purse::list_by_book(tx, one.id)?.iter().filter_map(|named| named.purse.earmark.project()).collect();
+        if one.id == book.id {
+            inside = funded;
+        } else {
+            older.retain(|row| !funded.contains(&row.project.id) && !one.was_created_before_project(&row.project));
+        }
+    }
+    let sums = cashbook::sum_gifts_outside_books(tx, book.village)?;
+    let listed = older.into_iter().map(|row| row.project).filter_map(|one| {
+        let (is_in_book, gifts) =
+            (inside.contains(&one.id), sums.iter().find(|(id, _)| *id == one.id).map(|(_, sum)| *sum));
+        (one.state != ProjectState::Stopped || is_in_book || gifts.is_some()).then_some(OlderProject {
+            id: one.id,
+            is_in_book,
+            title: one.plan.title,
+            gifts,
+        })
+    });
+    Ok(listed.collect())
+}
+
+pub(super) async fn add_project_to_cashbook(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    f: FormState,
+) -> Result<Response> {
+    apply_settings_change(ctx, &id, f, "project", |uow, book, f| {
+        let id = ProjectId::parse(f.value("project")).ok_or(CashRefusal::Choose { field: "project" }).refuse()?;
+        // The released form neither asks about the opening balance nor corrects.
+        let asks = f.has_value("asks", "apart");
+        let listed =
+            list_older_projects(uow.tx, book)?.into_iter().find(|one| one.id == id && (asks || !one.is_in_book));
+        let (is_in_book, one) = (listed.ok_or(CashRefusal::TakenIn).refuse()?.is_in_book, uow.get(id)?);
+        let typed = if one.begun_on.is_none() && f.value("amount").trim().is_empty() { "0" } else { f.value("amount") };
+        let spent = Fen::parse_yuan(typed)
+            .filter(|sum| *sum <= one.begun_on.map_or(Fen::default(), |_| one.budget.total_money()))
+            .ok_or_else(|| Error::invalid("cash-take-in-amount", Some("amount")))?;
+        if asks && !matches!(f.value("apart"), "0" | "1") {
+            return Err(Error::refused(&CashRefusal::Choose { field: "apart" }));
+        }
+        cashbook::add_begun_project_to_book(uow, book, &one, spent, f.has_value("apart", "1"))?.map_err(|refusal| {
+            match refusal {
+                CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } if is_in_book => {
+                    Error::invalid("cash-take-in-used", Some("amount"))
+                }
+                CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } => {
+                    Error::refused(&CashRefusal::NotInOpening)
+                }
+                other => Error::refused(&other),
+            }
+        })
+    })
+    .await
+}
