@@ -391,6 +391,7 @@ pub fn clear_all_tables(url: &str, skipped: SkippedTables<'_>) -> CopyResult<()>
     let mut conn = connect(url)?;
     let tables = conn.list_tables_except(skipped)?;
     match &mut conn {
+        _ if tables.is_empty() => {}
         DatabaseConnection::Postgres(client) => {
             let every = join_identifiers(tables.iter().map(|keyed| &keyed.table.name));
             client.batch_execute(&format!("TRUNCATE {every} CASCADE"))?;

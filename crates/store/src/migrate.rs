@@ -207,7 +207,8 @@ pub fn migrate_with_extra_migrations(db: &Db, later: &[Migration], now: Timestam
     for county in crate::wait::list_counties_to_rebuild(db)? {
         retry_on_conflict(|| crate::wait::rebuild_pending_tasks(db, county))?;
     }
-    Ok(applied)
+    // Distributing alone is a step too.
+    Ok(applied.max(usize::from(distributes)))
 }
 
 /// Opens the migrating connection on PostgreSQL; `None` on SQLite.

@@ -6,6 +6,7 @@ use anyhow::{Context, anyhow};
 use civic::id::{AccountId, CountyId, FileId, NeedId, PlaceId, QuestionId, RemovalId, ResidentId};
 use installation::CommandFailure;
 use std::path::Path;
+use store::intake::escalation::LoggedEscalation;
 use store::people::county::County;
 use store::people::erasure;
 use store::{Db, Error, UnitOfWork};
@@ -28,6 +29,8 @@ enum ErasureTarget {
     Need(NeedId),
     Question(QuestionId),
     Photo(FileId),
+    /// A need that was taken away from a lower office.
+    Escalation(LoggedEscalation),
     /// Sentences that were removed from the texts of one place, such as a village, identified by their hashes.
     Sentences(PlaceId, RemovalId, Vec<String>),
 }
@@ -76,6 +79,7 @@ fn parse_erasure_line(line: &str) -> Option<(CountyId, Vec<ErasureTarget>)> {
     named.extend(id("need").and_then(NeedId::parse).map(ErasureTarget::Need));
     named.extend(id("question").and_then(QuestionId::parse).map(ErasureTarget::Question));
     named.extend(id("photo").and_then(FileId::parse).map(ErasureTarget::Photo));
+    named.extend(LoggedEscalation::parse(&payload).map(ErasureTarget::Escalation));
     if let Some(removal) = id("removal").and_then(RemovalId::parse) {
         let marks = serde_json::from_value(payload.get("sentences")?.clone()).ok()?;
         named.push(ErasureTarget::Sentences(PlaceId::parse(id("place")?)?, removal, marks));
@@ -98,6 +102,7 @@ fn erase_if_present(db: &Db, county: &County, whom: ErasureTarget) -> Result<boo
 
 fn erase_target(uow: &mut UnitOfWork<'_, '_>, whom: ErasureTarget) -> store::Result<()> {
     match whom {
+        ErasureTarget::Escalation(logged) => logged.replay(uow),
         ErasureTarget::Resident(id) => erasure::erase_resident(uow, id),
         ErasureTarget::Account(id) => erasure::close_account(uow, id),
         ErasureTarget::Photo(id) => store::revision::withdraw_photo_after_backup_restore(uow, id),

@@ -279,7 +279,12 @@ pub(crate) fn restore_files(
         progress.increment_counter();
         let digest = backup::parse_digest(name);
         // A running installation may still have the file. Saving it again keeps the sweep of unused files away from it.
-        let read_own_copy = |error| digest.and_then(|digest| folder.read(&digest).ok()).ok_or(error);
+        let read_own_copy = |error| {
+            let own = digest.and_then(|digest| folder.read(&digest).ok()).ok_or(error);
+            own.inspect(|_| {
+                tracing::warn!("files/{name} is damaged in the backup; this installation's copy is whole and stays")
+            })
+        };
         match reader.read_part(&format!("files/{name}")).or_else(read_own_copy) {
             Ok(bytes) if Some(folder.save(&bytes).context("the folder of files cannot be written")?) == digest => {}
             Ok(_) => return Err(CommandFailure::invalid_backup(anyhow!("the file {name} is not what its name says"))),

@@ -18,7 +18,7 @@ const LISTED_KINDS: [(EntityKind, &str); 7] = [
         sql!("SELECT x.id, x.version, x.raised_on, v.name, m.number FROM need x JOIN matter m ON m.county_id = x.county_id AND m.id = x.matter_id
              LEFT JOIN place p ON p.county_id = x.county_id AND p.id = x.place_id
              LEFT JOIN place v ON v.county_id = p.county_id AND v.id = COALESCE(p.village_id, p.id)
-             WHERE x.county_id = $1 AND x.id > $2 AND x.desk = 'village' ORDER BY x.id LIMIT 1000"),
+             WHERE x.county_id = $1 AND x.id > $2 AND x.desk = 'village' AND x.state <> 'withdrawn' ORDER BY x.id LIMIT 1000"),
     ),
     (
         EntityKind::Inspection,
@@ -85,7 +85,7 @@ pub fn list_rows(live: &Db, staged: &Db, county: CountyId) -> Result<Vec<TakenBa
 pub fn count_lost_complaints(live: &Db, staged: &Db, county: CountyId) -> Result<usize> {
     let sql = sql!(
         "SELECT id, version, raised_on, CAST(NULL AS TEXT), CAST(NULL AS TEXT) FROM need
-         WHERE county_id = $1 AND id > $2 AND desk <> 'village' ORDER BY id LIMIT 1000"
+         WHERE county_id = $1 AND id > $2 AND desk <> 'village' AND state <> 'withdrawn' ORDER BY id LIMIT 1000"
     );
     Ok(compare_rows(live, staged, county, EntityKind::Need, sql)?.iter().filter(|row| row.is_gone).count())
 }

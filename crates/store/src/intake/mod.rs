@@ -5,6 +5,7 @@ pub mod answer;
 pub mod complaint;
 pub mod danger;
 pub mod duty_phone;
+pub mod escalation;
 pub mod follow_up;
 pub mod heard;
 pub mod idea;

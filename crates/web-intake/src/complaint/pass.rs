@@ -5,7 +5,7 @@ use app::{Error, Locale, OrRefuse, Result};
 use civic::intake::complaint::{GovernmentLevel, escalate_need};
 use civic::intake::need::{Need, NeedRefusal};
 use civic::people::place::Place;
-use civic::record::AuditVerb;
+
 use civic::rules::Rules;
 use civic::token::StrEnum;
 use store::UnitOfWork;
@@ -52,6 +52,5 @@ pub(crate) fn save_escalation(
     app::intake::proposal::check_need_may_move(uow.tx, old)?;
     let path = place::ancestor_ids(uow.tx, old.place)?;
     let new = escalate_need(old, to, compute_reply_deadline(rules, &path, uow.today), uow.today).refuse()?;
-    uow.update(&new, AuditVerb::Change)?;
-    Ok(())
+    Ok(store::intake::escalation::save_and_log(uow, &new)?)
 }

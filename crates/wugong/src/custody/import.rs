@@ -90,6 +90,7 @@ pub(super) fn restore_county(settings: &Settings, arrival: &Arrival) -> Result<S
     }
     let secret = county_archive::read_existing_secret(settings)?;
     arrival.safety.as_deref().map(super::check_backup_target_usable).transpose()?;
+    crate::backup_key::BackupKey::load_for_writing(settings)?;
     // The pause comes first, because whatever the county accepted while its archive loads would be taken back too.
     let said = with_county_paused(&db, id, || {
         let mut stage = extract_county_for_import(settings, arrival, &mut reader, id)?;

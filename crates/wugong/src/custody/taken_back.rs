@@ -17,6 +17,10 @@ pub(super) fn write_list(live: &Db, staged: &Db, county: &County, safety: &Path)
     rows.sort_by(|a, b| a.place_name.cmp(&b.place_name));
     let needs = rows.iter().filter(|row| row.kind == EntityKind::Need && row.is_gone).count();
     let (complaints, others) = (taken_back::count_lost_complaints(live, staged, county.id)?, rows.len() - needs);
+    let counts = format!("Taken back: needs {needs}, complaints {complaints}, other listed records {others}.\n");
+    if rows.is_empty() {
+        return Ok(counts);
+    }
     let header = ["noun-place", "taken-back-kind", "taken-back-day", "taken-back-number", "taken-back-step"]
         .map(|key| w.t(key).into_cell());
     let mut text = format!("\u{feff}{}\n", format_csv_line(&header));
@@ -34,8 +38,7 @@ pub(super) fn write_list(live: &Db, staged: &Db, county: &County, safety: &Path)
     let path = PathBuf::from(format!("{}.taken-back.csv", safety.display()));
     crate::restore::write_private_file(&path, text.as_bytes())?;
     Ok(format!(
-        "Taken back: needs {needs}, complaints {complaints}, other listed records {others}.\n\
-         Give {} to the offices. It leaves out the complaints; tell only the county's office their number.\n",
+        "{counts}Give {} to the offices. It leaves out the complaints; tell only the county's office their number.\n",
         path.display()
     ))
 }

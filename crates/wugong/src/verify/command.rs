@@ -96,7 +96,9 @@ fn verify_database(
         installation::select_county(&db, county)?;
     }
     let mut whole = true;
-    for county in cli::one_or_all(&db, county)? {
+    let (reachable, away): (Vec<_>, Vec<_>) =
+        cli::one_or_all(&db, county)?.into_iter().partition(|one| db.is_county_reachable(one.id));
+    for county in reachable {
         let label = format!("Verifying the record of county {}", county.division_code);
         let report = run_with_progress_spinner(&label, || store::record::verify::verify_county(&db, county.id))?;
         let more =
@@ -104,7 +106,12 @@ fn verify_database(
         say(&verify::format_database_report(&county.name, &report, &more, words))?;
         whole &= report.problems.is_empty() && !more.has_fault;
     }
-    fail_unless(whole)
+    fail_unless(whole)?;
+    if away.is_empty() {
+        return Ok(());
+    }
+    let names: Vec<_> = away.into_iter().map(|one| one.name).collect();
+    Err(anyhow::anyhow!("not verified, because their node is away: {}", names.join(", ")).into())
 }
 
 /// Checks a file of the record or a dossier; the latter also against a file of the record.

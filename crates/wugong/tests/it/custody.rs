@@ -142,6 +142,7 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     assert_eq!(status, 303);
     let (first,): (NeedId,) =
         db.read_blocking(county.id, |tx| tx.fetch_one("SELECT id FROM need WHERE county_id = $1", &[])).unwrap();
+    let passed_slip = ask(program, &need(host, &village, 4)).1;
     messages_to_come(&db, &county);
     run(program, 0, &[backup, &[archive.as_str()]].concat());
     let source = if backup == ["backup"] { night(program) } else { archive.clone() };
@@ -154,6 +155,9 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     run(program, 2, &["county", "backup", &archive, "--county", code]);
     let (status, lost_slip, _) = ask(program, &need(host, &village, 2));
     assert_eq!(status, 303);
+    let pass = format!("{}/pass", passed_slip.split('?').next().unwrap());
+    let fields = [("desk", "township"), ("form", "0198c0de-0000-4000-8000-000000000001")];
+    assert_eq!(ask(program, &bench::http::build_form_post_request(&pass, host, "192.0.2.1", &fields)).0, 303);
     installation::write_as_operator(&db, &county, move |deed| {
         let need = deed.get(first)?;
         assert!(need.erase_personal_data() != need);
@@ -165,7 +169,7 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     std::fs::write(&cut, &bytes[..bytes.len() / 2]).unwrap();
     run(program, 5, &["county", "restore", &cut, "--county", code]);
     run(program, 2, &["county", "move-in", &archive, "--county", code]);
-    assert_eq!(count(&db, &county, NEEDS), 2);
+    assert_eq!(count(&db, &county, NEEDS), 3);
 
     meanwhile();
     let safety = file(program, "safety.zip");
@@ -180,18 +184,19 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     assert!(settings.concat().contains("accounts"));
     assert_eq!(read_settings(), settings, "every column comes from the live county");
     for sent in [
+        "SELECT COUNT(*) FROM need WHERE county_id = $1 AND desk = 'township'",
         "SELECT COUNT(*) FROM subscription WHERE county_id = $1 AND next_on = '2099-01-04'",
         "SELECT COUNT(*) FROM job WHERE county_id = $1 AND kind = 'roster.remind' AND state = 'done'",
     ] {
         assert_eq!(count(&db, &county, sent), 1, "{sent}");
     }
-    assert_eq!(count(&db, &county, NEEDS), 1);
+    assert_eq!(count(&db, &county, NEEDS), 2);
     let back = db.read_blocking(county.id, move |tx| tx.get(first)).unwrap();
     assert!(back.erase_personal_data() == back, "the erasure was repeated");
     assert_eq!(ask(program, &need(host, &village, 1)).1, slip, "the key is the same");
     assert_eq!(ask(program, &need(host, &village, 3)).0, 303, "it takes writes at once");
     let mut kept = BackupReader::open(Path::new(&safety)).unwrap();
-    assert_eq!((kept.manifest.counties.len(), rows(&kept, "county"), rows(&kept, "need")), (1, 1, 2));
+    assert_eq!((kept.manifest.counties.len(), rows(&kept, "county"), rows(&kept, "need")), (1, 1, 3));
     assert_ne!(kept.read_part("beside/secret").unwrap(), std::fs::read(file(program, "secret")).unwrap());
 }
 
