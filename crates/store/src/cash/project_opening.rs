@@ -36,13 +36,14 @@ pub(super) fn is_in_opening(tx: &mut Tx<'_>, cause: MovementCause) -> Result<boo
     Ok(tx.fetch_number(count, args![cause.id, cause.kind.as_str()])? > 0)
 }
 
-/// The confirmed cash gifts of a village's projects that are neither accepted nor in a book.
-pub fn sum_gifts_outside_books(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<(ProjectId, Fen)>> {
+/// The published projects of a village that have no final account yet, each with its confirmed cash gifts.
+pub fn sum_gifts_of_unsettled_projects(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<(ProjectId, Option<Fen>)>> {
     tx.fetch_all(
-        sql!("SELECT p.id, CAST(SUM(c.amount_fen) AS BIGINT) FROM place l JOIN project p ON p.county_id = l.county_id AND p.place_id = l.id
-             JOIN contribution c ON c.county_id = p.county_id AND c.project_id = p.id AND c.kind = 'cash' AND c.state = 'confirmed'
-             WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2) AND p.state <> 'accepted'
-                 AND NOT EXISTS (SELECT 1 FROM purse f WHERE f.county_id = $1 AND f.subject = p.id) GROUP BY p.id LIMIT 1000"),
+        sql!("SELECT p.id, (SELECT CAST(SUM(c.amount_fen) AS BIGINT) FROM contribution c
+                 WHERE c.county_id = $1 AND c.project_id = p.id AND c.kind = 'cash' AND c.state = 'confirmed')
+             FROM place l JOIN project p ON p.county_id = l.county_id AND p.place_id = l.id
+             WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2) AND p.state <> 'draft'
+                 AND NOT EXISTS (SELECT 1 FROM final_account f WHERE f.county_id = $1 AND f.project_id = p.id AND f.state <> 'refused') LIMIT 1000"),
         args![village],
     )
 }
@@ -94,10 +95,15 @@ pub fn add_begun_project_to_book(
             .or_default() += one.fen;
     }
     let mut lines = draft_reversals(uow.tx, project.id)?;
-    lines.extend(draft_opening_lines(project.id, own, &received, spent.as_i64(), is_outside_opening));
+    let new = draft_opening_lines(project.id, own, &received, spent.as_i64(), is_outside_opening);
+    let is_unchanged = lines.len() == new.len()
+        && new
+            .iter()
+            .all(|one| lines.iter().any(|old| (old.to, old.from, old.amount) == (one.from, one.to, one.amount)));
+    lines.extend(new);
     // Money comes in first, so that only the final balances can refuse the voucher.
     lines.sort_by_key(|line| line.to.is_none());
-    if !lines.is_empty() {
+    if !is_unchanged {
         match book_voucher(uow, &Voucher { cashbook: book.id, day: book.first_open_day(), lines, hold: None })? {
             Ok(booked) => unchecked::note_booked(uow, &booked)?,
             Err(refusal) => return Ok(Err(refusal)),

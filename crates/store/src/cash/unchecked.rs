@@ -12,9 +12,10 @@ fn list_from_number(tx: &mut Tx<'_>, book: CashbookId, first: i64) -> Result<Vec
     tx.fetch_all(
         sql!(Movement, "SELECT {m} FROM movement m CROSS JOIN purse p WHERE m.county_id = $1 AND m.cashbook_id = $2 AND m.number >= $3
              AND m.cause IN ('typed', 'opening', 'correction', 'statement', 'refund') AND p.county_id = $1 AND p.id = m.from_purse_id
-             AND (p.kind <> 'own' AND (m.reverses_id IS NOT NULL OR m.cause = 'correction')
-             OR m.cause = 'opening' AND m.cause_id IS NOT NULL AND m.project_id IS NOT NULL
-             OR 2 = (SELECT COUNT(*) FROM till t WHERE t.county_id = $1 AND t.id IN (m.from_till_id, m.to_till_id) AND t.kind = 'bank'))
+             AND CASE WHEN m.cause = 'opening' AND m.cause_id IS NOT NULL THEN m.project_id IS NOT NULL AND m.reverses_id IS NULL
+                 AND NOT EXISTS (SELECT 1 FROM movement r WHERE r.county_id = $1 AND r.reverses_id = m.id)
+             ELSE p.kind <> 'own' AND (m.reverses_id IS NOT NULL OR m.cause = 'correction')
+             OR 2 = (SELECT COUNT(*) FROM till t WHERE t.county_id = $1 AND t.id IN (m.from_till_id, m.to_till_id) AND t.kind = 'bank') END
              ORDER BY m.number LIMIT 5"),
         args![book, first],
     )
@@ -32,6 +33,9 @@ pub fn note_booked(uow: &mut UnitOfWork<'_, '_>, booked: &[Movement]) -> Result<
         && let Some(one) = list_from_number(uow.tx, book.id, first.number)?.first()
     {
         uow.update(&Cashbook { unchecked: Some((one.number, uow.today)), ..book }, AuditVerb::Change)?;
+    } else if book.unchecked.is_some() && list_by_book(uow.tx, &book)?.is_empty() {
+        // A corrected opening voucher can leave nothing to check.
+        uow.update(&Cashbook { unchecked: None, ..book }, AuditVerb::Change)?;
     }
     Ok(())
 }

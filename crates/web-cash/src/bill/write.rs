@@ -189,10 +189,7 @@ pub(super) async fn show_new_bill_form(
     }
     if let BillChargeTarget::Project(project) = parse_bill_target(&asked)? {
         let book = loaded.book.clone();
-        let older = ctx.read_transaction(move |tx| crate::cashbook::list_older_projects(tx, &book)).await?;
-        if older.iter().any(|one| one.id == project && !one.is_in_book) {
-            return Err(Error::invalid("bill-project-outside", None));
-        }
+        ctx.read_transaction(move |tx| crate::cashbook::refuse_project_outside_books(tx, &book, project)).await?;
     }
     build_form_page(&ctx, &loaded, parse_bill_target(&asked)?, None, f).await?.render_ok()
 }

@@ -40,6 +40,7 @@ struct SettingsPage {
     kinds: Vec<(String, String)>,
     reporters: Vec<(String, String)>,
     projects: Vec<(String, String)>,
+    spent_label: String,
     opening_answers: Vec<(String, String)>,
     /// URL of the form that opens the village's second cash book (the committee's or the collective's).
     other: Option<String>,
@@ -75,6 +76,7 @@ async fn build_settings_page(
         },
         closes: one.close(balances.account_balance(one.id), &tills, today).is_ok(),
     };
+    let no_choice = (projects.len() > 1).then(|| (String::new(), w.t("field-choose")));
     Ok(Page(SettingsPage {
         // A submitted `reporter` value takes precedence over this default.
         f: f.with_value("reporter", loaded.book.reporter.to_string()),
@@ -83,7 +85,11 @@ async fn build_settings_page(
         tills: tills.iter().map(view).collect(),
         kinds: CashOrBankKind::ALL.iter().map(|kind| (kind.as_str().to_owned(), w.enum_label(*kind))).collect(),
         reporters,
-        projects: projects.into_iter().map(|one| (one.id.to_string(), one.describe(&w))).collect(),
+        projects: no_choice
+            .into_iter()
+            .chain(projects.iter().map(|one| (one.id.to_string(), one.describe(&w))))
+            .collect(),
+        spent_label: w.t1("cash-take-in-spent", "day", w.format_day(&loaded.book.opened_on, &today)),
         opening_answers: [("1", "cash-take-in-apart"), ("0", "cash-take-in-included")]
             .map(|(value, key)| (value.to_owned(), w.t(key)))
             .to_vec(),

@@ -12,7 +12,8 @@ mod oversight;
 mod page;
 
 use civic::people::standing::Action;
-pub(crate) use older_projects::list_older_projects;
+use older_projects::list_older_projects;
+pub(crate) use older_projects::refuse_project_outside_books;
 use web::{MenuEntry, Route};
 
 pub(super) fn routes() -> Vec<Route> {

@@ -24,6 +24,8 @@ const SHOWN_QUESTIONS_MAX: u32 = 30;
 
 /// A movement with its book, related movements and questions.
 struct MovementData {
+    /// Whether it is a line of a project's opening voucher that can still be replaced.
+    can_be_retyped: bool,
     one: Movement,
     loaded: CashbookWithPlace,
     /// The movement that this one corrects or reverses, and those that correct or reverse this one.
@@ -55,6 +57,10 @@ async fn load_authorised_movement(ctx: &RequestContext, id: &str) -> Result<(Mov
             let entered_by = one.entered_by.map(|id| tx.get(id)).transpose()?.and_then(|account| account.name);
             let questions = question::list_by_movement(tx, id, SHOWN_QUESTIONS_MAX + 1)?;
             Ok(MovementData {
+                can_be_retyped: one.cause.is_project_opening() && {
+                    let book = tx.get(one.cashbook)?;
+                    super::list_older_projects(tx, &book)?.iter().any(|older| Some(older.id.uuid()) == one.cause.id)
+                },
                 loaded: load_cashbook_with_place(tx, one.cashbook)?,
                 one,
                 related,
@@ -124,8 +130,11 @@ fn build_movement_page(ctx: &RequestContext, found: &MovementData, f: FormState,
     let mut links: Vec<(String, String)> = paper.map(|href| (href, w.t("cash-paper"))).into_iter().collect();
     links.extend(slots::list_movement_links(ctx, loaded, one));
     let stands = one.reverses.is_none() && !found.is_reversed();
-    if keeps && stands && one.cause.is_project_opening() {
-        links.push((format!("{book}/keep#take-in"), w.t("cash-opening-correct")));
+    if one.cause.is_project_opening() {
+        links.extend(
+            (keeps && stands && found.can_be_retyped)
+                .then(|| (format!("{book}/keep#take-in"), w.t("cash-opening-correct"))),
+        );
     } else if keeps
         && stands
         && (one.direction() == MovementDirection::Out

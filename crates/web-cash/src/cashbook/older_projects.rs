@@ -34,10 +34,10 @@ impl OlderProject {
     }
 }
 
-/// Leaves out accepted projects, whose final account is typed, and stopped ones without money.
+/// Leaves out projects with a final account, and ended ones without money.
 pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<OlderProject>> {
     let mut older = project::list_by_place(tx, book.village, None, None, None, VILLAGE_PROJECTS_MAX)?;
-    older.retain(|row| row.project.state != ProjectState::Accepted && !book.was_created_before_project(&row.project));
+    older.retain(|row| !book.was_created_before_project(&row.project));
     if older.is_empty() {
         return Ok(Vec::new());
     }
@@ -51,18 +51,26 @@ pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Ve
             older.retain(|row| !funded.contains(&row.project.id) && !one.was_created_before_project(&row.project));
         }
     }
-    let sums = cashbook::sum_gifts_outside_books(tx, book.village)?;
+    let sums = cashbook::sum_gifts_of_unsettled_projects(tx, book.village)?;
     let listed = older.into_iter().map(|row| row.project).filter_map(|one| {
-        let (is_in_book, gifts) =
-            (inside.contains(&one.id), sums.iter().find(|(id, _)| *id == one.id).map(|(_, sum)| *sum));
-        (one.state != ProjectState::Stopped || is_in_book || gifts.is_some()).then_some(OlderProject {
-            id: one.id,
-            is_in_book,
-            title: one.plan.title,
-            gifts,
-        })
+        let (is_in_book, gifts) = (inside.contains(&one.id), sums.iter().find(|(id, _)| *id == one.id)?.1);
+        (!matches!(one.state, ProjectState::Stopped | ProjectState::Accepted) || is_in_book || gifts.is_some())
+            .then_some(OlderProject { id: one.id, is_in_book, title: one.plan.title, gifts })
     });
     Ok(listed.collect())
+}
+
+/// Says why a project of the book's village takes no bills.
+pub(crate) fn refuse_project_outside_books(tx: &mut Tx<'_>, book: &Cashbook, id: ProjectId) -> Result<()> {
+    let one = tx.get(id)?;
+    if one.state == ProjectState::Draft
+        || cashbook::find_by_project(tx, &one)?.is_some()
+        || cashbook::list_by_village(tx, one.place)?.iter().all(|own| own.id != book.id)
+    {
+        return Ok(());
+    }
+    let can_come_in = list_older_projects(tx, book)?.iter().any(|older| older.id == id);
+    Err(Error::invalid(if can_come_in { "bill-project-outside" } else { "bill-project-ended-outside" }, None))
 }
 
 pub(super) async fn add_project_to_cashbook(
@@ -77,17 +85,21 @@ pub(super) async fn add_project_to_cashbook(
         let listed =
             list_older_projects(uow.tx, book)?.into_iter().find(|one| one.id == id && (asks || !one.is_in_book));
         let (is_in_book, one) = (listed.ok_or(CashRefusal::TakenIn).refuse()?.is_in_book, uow.get(id)?);
-        let typed = if one.begun_on.is_none() && f.value("amount").trim().is_empty() { "0" } else { f.value("amount") };
-        let spent = Fen::parse_yuan(typed)
-            .filter(|sum| *sum <= one.begun_on.map_or(Fen::default(), |_| one.budget.total_money()))
-            .ok_or_else(|| Error::invalid("cash-take-in-amount", Some("amount")))?;
+        let had_begun = one.begun_on.is_some_and(|day| day <= book.opened_on);
+        let typed = if !had_begun && f.value("amount").trim().is_empty() { "0" } else { f.value("amount") };
+        let refuse = |key| Error::invalid(key, Some("amount"));
+        let spent = match Fen::parse_yuan(typed).ok_or_else(|| refuse("cash-open-amount-wrong"))? {
+            sum if !had_begun && sum > Fen::default() => return Err(refuse("cash-take-in-not-begun")),
+            sum if sum > one.budget.total_money() => return Err(refuse("cash-take-in-over-budget")),
+            sum => sum,
+        };
         if asks && !matches!(f.value("apart"), "0" | "1") {
             return Err(Error::refused(&CashRefusal::Choose { field: "apart" }));
         }
         cashbook::add_begun_project_to_book(uow, book, &one, spent, f.has_value("apart", "1"))?.map_err(|refusal| {
             match refusal {
                 CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } if is_in_book => {
-                    Error::invalid("cash-take-in-used", Some("amount"))
+                    refuse("cash-take-in-used")
                 }
                 CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } => {
                     Error::refused(&CashRefusal::NotInOpening)

@@ -91,10 +91,22 @@ fn build_sheet_view(ctx: &RequestContext, sheet: &MonthlyStatementData) -> Month
     let year: Vec<MonthEndTotals> = year.filter_map(|it| Some(it.closing?.totals)).collect();
     let so_far =
         |of: fn(&MonthEndTotals) -> Fen| w.format_money(&Fen::new(year.iter().map(|it| of(it).as_i64()).sum()));
-    let sums = [
+    let mut sums = vec![
         w.t2("month-sums", "came", w.format_money(&totals.came), "went", w.format_money(&totals.went)),
         w.t2("month-year", "came", so_far(|it| it.came), "went", so_far(|it| it.went)),
     ];
+    // An older project's money joins the opening balance of the month in which it comes in.
+    let before =
+        sheet.months.iter().filter(|it| it.month < end.month).max_by_key(|it| it.month).and_then(|it| it.closing);
+    sums.extend(before.map(|it| it.totals.closing).filter(|last| *last != totals.opening).map(|last| {
+        w.t2(
+            "month-opening-changed",
+            "last",
+            w.format_money(&last),
+            "change",
+            w.format_money(&Fen::new(totals.opening.as_i64() - last.as_i64())),
+        )
+    }));
     let differences = end.differences.iter().map(|one| {
         let hidden = one.movement.is_some_and(|id| sheet.withheld.contains(&id));
         w.join_list(&[

@@ -135,6 +135,20 @@ fn an_older_project_is_named_and_comes_in_with_one_voucher_that_is_no_income() {
             // A wrong correction and a right one leave the sums as they were.
             take_in("8500", !is_apart);
             take_in(spent, is_apart);
+            let read_unchecked = || {
+                town.read(move |tx| {
+                    let own = tx.get(book.id)?;
+                    Ok((own.unchecked.is_some(), store::cash::unchecked::list_by_book(tx, &own)?))
+                })
+            };
+            let (has_task, listed) = read_unchecked();
+            assert_eq!(
+                (has_task, listed.iter().map(|one| one.amount.as_i64()).sum()),
+                (spent != "0", yuan(spent).as_i64()),
+                "only the figure in force"
+            );
+            take_in(spent, is_apart);
+            assert_eq!(read_unchecked().1, listed, "the same sums book nothing");
             town.visitor().get(&book.path()).ok().hides("比账本早");
             // Saving a gift again must not book it again.
             town.deed(move |deed| {

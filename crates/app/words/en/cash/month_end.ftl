@@ -175,3 +175,4 @@ refusal-month-nothing-to-review = No doubt or difference of this month awaits an
 month-alarm-stays = The statement has a serial number with two amounts, so a typed balance cannot replace it.
 month-ready-with-alarm = The balances agree, but a serial number has two amounts. The supervision committee should look.
 month-alarm-missing = The earlier statement has a serial number with another amount than the book. A statement that replaces it must have that serial number too.
+month-opening-changed = Last month ended with { $last }. This one begins with a change of { $change } from before the book.

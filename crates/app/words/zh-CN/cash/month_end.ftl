@@ -175,3 +175,4 @@ refusal-month-nothing-to-review = 这个月没有等着查的疑问或差额。
 month-alarm-stays = 交过的流水里有流水号一样、钱数不一样的，不能改成只填余额。
 month-ready-with-alarm = 余额一样，但有流水号一样、钱数不一样的，请监委会查看。
 month-alarm-missing = 以前交的流水里，有一笔流水号相同、金额不同。新交的流水里也要有这个流水号，才能换掉它。
+month-opening-changed = 上月底是{ $last }，月初的数里补记了建账以前的钱{ $change }。
