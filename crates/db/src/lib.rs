@@ -16,7 +16,9 @@ mod migration;
 mod migrator;
 mod postgres;
 mod presence;
+mod query_cache;
 mod row;
+mod shared_read;
 mod sqlite;
 mod tx;
 mod value;
@@ -31,6 +33,7 @@ pub use migration::{ADDITIVE_MIGRATION_HEADER, BREAKING_MIGRATION_HEADER, Migrat
 pub use migrator::Migrator;
 pub use presence::ServerOrMigrationLock;
 pub use row::{NativeColumn, Row};
+pub use shared_read::share_read_transaction;
 pub use sqlite::{SCAN_CACHE_PRAGMA, cache_size_pragma};
 pub use tx::Transaction;
 pub use value::Value;
@@ -39,12 +42,12 @@ use crate::tx::Tx;
 use civic::id::CountyId;
 use crossbeam_channel::Sender;
 use std::any::Any;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::pin::Pin;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::sync::oneshot;
 use uuid::Uuid;
@@ -113,11 +116,17 @@ struct QueuedUnitOfWork {
     left: hints::PendingWakeUpHints,
     hints: Arc<hints::WakeUpHintRouter>,
     reply: oneshot::Sender<Result<TypeErasedOutcome>>,
+    counters: Arc<DbCounters>,
+    /// The reads of a request, which run in place of `run`.
+    joined: Option<crossbeam_channel::Receiver<shared_read::JoinedRead>>,
 }
 
 impl QueuedUnitOfWork {
     /// Runs the unit in a transaction, and counts its statements.
     fn run(&mut self, tx: &mut Tx<'_>, counters: &DbCounters) -> group::UnitOfWorkOutcome {
+        if let Some(reads) = self.joined.take() {
+            return shared_read::run_joined_reads(&reads, tx, counters);
+        }
         let run = &self.run;
         let result = catch_unwind(AssertUnwindSafe(|| run(tx)))
             .map_err(|_| Error::Engine { code: "panic".to_owned(), message: "a unit of work panicked".to_owned() });
@@ -131,7 +140,7 @@ impl QueuedUnitOfWork {
         // After a failed statement PostgreSQL discards the whole transaction, even if the closure handled the error.
         // Refuse such a unit on SQLite too, so that both engines behave the same.
         let changed = tx.changed || tx.broken.is_some();
-        let result = match (result, tx.broken.take()) {
+        let result = match (result, tx.broken.clone()) {
             (Ok(Ok(_)), Some(error)) => Err(error),
             (result, _) => result,
         };
@@ -140,6 +149,13 @@ impl QueuedUnitOfWork {
         self.left = tx.left;
         counters.add_statement_counts(tx);
         group::UnitOfWorkOutcome { keep, changed, statements: tx.statements }
+    }
+    /// A full queue means that the disk cannot keep up, so the unit fails at once.
+    fn enqueue_or_refuse(self, queue: &Sender<Self>) {
+        self.counters.read_transactions.fetch_add(u64::from(!self.writes), Ordering::Relaxed);
+        if let Err(refused) = queue.try_send(self) {
+            refused.into_inner().send_reply(Err(Error::Busy));
+        }
     }
     /// Fails the unit without running it.
     fn fail_without_running(&mut self, error: Error) -> group::UnitOfWorkOutcome {
@@ -164,6 +180,15 @@ impl QueuedUnitOfWork {
             (Err(error), _) => Err(error),
             (Ok(()), None) => Err(Error::Busy),
         };
+        if self.writes {
+            *self
+                .counters
+                .writes_by_county
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+                .entry(self.county)
+                .or_default() += 1;
+        }
         if let (Ok(Ok(_)), Some(county), true) = (&result, self.county, self.writes) {
             self.hints.deliver_after_commit(CountyId::from(county), self.left);
         }
@@ -192,11 +217,19 @@ struct DbCounters {
     repeated: Mutex<BTreeSet<&'static str>>,
     commits: AtomicU64,
     round_trips: AtomicU64,
+    read_transactions: AtomicU64,
+    writes_by_county: Mutex<BTreeMap<Option<Uuid>, u64>>,
     /// Incremented by every commit that wrote something, before any of its callers gets a reply.
     generation: AtomicU64,
 }
 
 impl DbCounters {
+    /// Includes the writes to the tables that all counties share.
+    fn count_acknowledged_writes(&self, county: Option<Uuid>) -> u64 {
+        let counts = self.writes_by_county.lock().unwrap_or_else(PoisonError::into_inner);
+        [county, None].iter().filter_map(|key| counts.get(key)).sum()
+    }
+
     /// Adds a unit's statements to the counters.
     fn add_statement_counts(&self, tx: &Tx<'_>) {
         self.statements.fetch_add(tx.statements, Ordering::SeqCst);
@@ -298,6 +331,10 @@ impl Db {
         self.0.counters.statements.load(Ordering::SeqCst)
     }
 
+    pub fn read_transaction_count(&self) -> u64 {
+        self.0.counters.read_transactions.load(Ordering::Relaxed)
+    }
+
     /// How often the connection threads have waited for PostgreSQL.
     pub fn round_trip_count(&self) -> u64 {
         self.0.counters.round_trips.load(Ordering::Relaxed)
@@ -368,6 +405,8 @@ impl Db {
     /// determined: on SQLite just after a write, when the log's time cannot yet tell two writes apart; on PostgreSQL
     /// while the server is unreachable.
     pub async fn data_version(&self, county: CountyId) -> Option<DataVersion> {
+        // What the caller reads next must be no older than this version.
+        shared_read::end_transaction();
         match &self.0.stamps {
             Some(stamps) => {
                 stamps.read_stamp(county.uuid()).await.map(|stamp| DataVersion(DataVersionSource::Stamp(stamp)))
@@ -420,12 +459,23 @@ impl Db {
         writes: bool,
         run: TypeErasedUnitOfWork,
     ) -> oneshot::Receiver<Result<TypeErasedOutcome>> {
+        let (unit, answer) = self.build_unit(county.map(|id| id.uuid()), writes, run);
+        shared_read::dispatch_unit(self, unit);
+        answer
+    }
+
+    fn build_unit(
+        &self,
+        county: Option<Uuid>,
+        writes: bool,
+        run: TypeErasedUnitOfWork,
+    ) -> (QueuedUnitOfWork, oneshot::Receiver<Result<TypeErasedOutcome>>) {
         let (reply, answer) = oneshot::channel();
         let fenced = writes && self.1 == PausedCountyWritePolicy::Hold;
         let (left, hints) = (hints::PendingWakeUpHints::default(), self.0.hints.clone());
         let unit = QueuedUnitOfWork {
             run,
-            county: county.map(|c| c.uuid()),
+            county,
             writes,
             fenced,
             internal: 0,
@@ -433,13 +483,11 @@ impl Db {
             left,
             hints,
             reply,
+            counters: self.0.counters.clone(),
+            joined: None,
         };
-        let queue = if writes { &self.0.write } else { &self.0.read };
-        // A full queue means that the disk cannot keep up, so fail at once instead of queueing more.
-        if let Err(refused) = queue.try_send(unit) {
-            refused.into_inner().send_reply(Err(Error::Busy));
-        }
-        answer
+
+        (unit, answer)
     }
 }
 
@@ -480,7 +528,7 @@ fn await_outcome<T: 'static, E: From<Error> + 'static>(
 
 async fn receive_with_timeout(answer: oneshot::Receiver<Result<TypeErasedOutcome>>) -> Result<TypeErasedOutcome> {
     // If the caller times out, a unit of work that has not started is skipped, so a backlog clears quickly.
-    match tokio::time::timeout(REPLY_TIMEOUT, answer).await {
+    match tokio::time::timeout(REPLY_TIMEOUT, shared_read::await_reply(answer)).await {
         Ok(Ok(result)) => result,
         Ok(Err(_)) | Err(_) => Err(Error::Busy),
     }

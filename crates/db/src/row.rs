@@ -7,6 +7,7 @@ pub struct Row<'r>(pub(crate) DriverRow<'r>);
 
 pub(crate) enum DriverRow<'r> {
     Sqlite(&'r rusqlite::Row<'r>),
+    SqliteCopy(&'r [rusqlite::types::Value]),
     Postgres(&'r postgres::Row),
 }
 
@@ -15,6 +16,7 @@ impl Row<'_> {
     pub fn column_name(&self, at: usize) -> String {
         match &self.0 {
             DriverRow::Sqlite(row) => row.as_ref().column_name(at).map_or_else(|_| at.to_string(), str::to_owned),
+            DriverRow::SqliteCopy(_) => at.to_string(),
             DriverRow::Postgres(row) => row.columns().get(at).map_or_else(|| at.to_string(), |c| c.name().to_owned()),
         }
     }
@@ -34,6 +36,7 @@ macro_rules! columns {
             fn decode(row: &Row<'_>, at: usize) -> Option<Self> {
                 match &row.0 {
                     DriverRow::Sqlite(row) => row.get(at).ok(),
+                    DriverRow::SqliteCopy(values) => rusqlite::types::FromSql::column_result(values.get(at)?.into()).ok(),
                     DriverRow::Postgres(row) => row.try_get(at).ok(),
                 }
             }

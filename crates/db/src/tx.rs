@@ -2,6 +2,7 @@
 
 use crate::postgres::cluster::Outage;
 use crate::postgres::session::Session;
+use crate::query_cache::{CACHED_ROWS_MAX, CachedRow, QueryCache};
 use crate::row::DriverRow;
 use crate::{Engine, Error, PendingWakeUpHints, Result, Row, Value};
 use civic::id::CountyId;
@@ -23,6 +24,8 @@ pub trait Transaction {
     /// Executes a statement and returns the number of affected rows. On PostgreSQL, the error of a plain insert may come
     /// from a later statement, or fail the unit of work at its end.
     fn execute(&mut self, sql: &'static str, args: &[Value]) -> Result<u64>;
+    /// Like `execute`, but PostgreSQL's answer is not awaited, as for a plain insert.
+    fn execute_deferred(&mut self, sql: &'static str, args: &[Value]) -> Result<()>;
     /// Executes several statements without arguments.
     fn execute_batch(&mut self, sql: &str) -> Result<()>;
 }
@@ -55,6 +58,7 @@ pub(crate) struct Tx<'c> {
     /// The error of the first failed statement. If set, the transaction rolls back, whatever the closure returns.
     pub(crate) broken: Option<Error>,
     pub(crate) outage: Option<Outage>,
+    pub(crate) cache: Option<QueryCache>,
 }
 
 impl<'c> Tx<'c> {
@@ -70,6 +74,7 @@ impl<'c> Tx<'c> {
             retry: false,
             broken: None,
             outage: None,
+            cache: None,
         }
     }
 
@@ -82,8 +87,72 @@ impl<'c> Tx<'c> {
         }
     }
 
-    fn count_query_repetition(&mut self, sql: &'static str) {
+    fn run_query(&mut self, sql: &'static str, args: &[Value], take: RowHandler<'_>) -> Result<()> {
         self.statements += 1;
+
+        let county = self.county.map(Value::Id);
+        let args: Vec<&Value> = county.iter().chain(args).collect();
+        match &mut self.conn {
+            Conn::Sqlite(conn) => {
+                let mut read = || -> rusqlite::Result<Result<()>> {
+                    let mut statement = conn.prepare_cached(sql)?;
+                    bind_sqlite_args(&mut statement, &args)?;
+                    let mut rows = statement.raw_query();
+                    while let Some(row) = rows.next()? {
+                        if let Err(error) = take(Row(DriverRow::Sqlite(row))) {
+                            return Ok(Err(error));
+                        }
+                    }
+                    Ok(Ok(()))
+                };
+                read().map_err(|e| remember_first_error(&mut self.broken, Error::from_sqlite(&e)))?
+            }
+            Conn::Postgres(session) => {
+                let args = args.into_iter().cloned().collect();
+                let rows = match self.outage.as_ref().and_then(|outage| outage.restrict_to_reachable_counties(sql)) {
+                    Some(restricted) => session.fetch_rows_uncached(restricted, args),
+                    None => session.fetch_rows(sql, args),
+                }
+                .map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e)))?;
+                rows.iter().try_for_each(|row| take(Row(DriverRow::Postgres(row))))
+            }
+        }
+    }
+
+    fn run_statement(&mut self, sql: &'static str, args: &[Value], defers: bool) -> Result<u64> {
+        self.statements += 1;
+
+        self.changed = true;
+        let county = self.county.map(Value::Id);
+        let args: Vec<&Value> = county.iter().chain(args).collect();
+        let rows = match &mut self.conn {
+            Conn::Sqlite(conn) => {
+                let run = || -> rusqlite::Result<usize> {
+                    let mut statement = conn.prepare_cached(sql)?;
+                    bind_sqlite_args(&mut statement, &args)?;
+                    statement.raw_execute()
+                };
+                let rows = run().map_err(|e| remember_first_error(&mut self.broken, Error::from_sqlite(&e)))?;
+                u64::try_from(rows).unwrap_or(u64::MAX)
+            }
+            Conn::Postgres(session) => {
+                let run = || -> std::result::Result<u64, postgres::Error> {
+                    let statement = session.prepare_cached(sql)?;
+                    let reply = session.queue_statement(statement, args.into_iter().cloned().collect());
+                    if self.writes && defers { session.defer_reply(reply).map(|()| 1) } else { session.wait_for(reply) }
+                };
+                run().map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e)))?
+            }
+        };
+        Ok(rows)
+    }
+
+    pub(crate) fn reset_statement_counts(&mut self) {
+        self.statements = 0;
+        self.ran.clear();
+    }
+
+    fn count_query_repetition(&mut self, sql: &'static str) {
         // A statement that returns rows can also write (`RETURNING`).
         self.changed |= !sql.starts_with("SELECT");
         if cfg!(debug_assertions) && !self.writes {
@@ -122,64 +191,30 @@ impl Transaction for Tx<'_> {
 
     fn for_each_row(&mut self, sql: &'static str, args: &[Value], take: RowHandler<'_>) -> Result<()> {
         self.count_query_repetition(sql);
-        let county = self.county.map(Value::Id);
-        let args: Vec<&Value> = county.iter().chain(args).collect();
-        match &mut self.conn {
-            Conn::Sqlite(conn) => {
-                let mut read = || -> rusqlite::Result<Result<()>> {
-                    let mut statement = conn.prepare_cached(sql)?;
-                    bind_sqlite_args(&mut statement, &args)?;
-                    let mut rows = statement.raw_query();
-                    while let Some(row) = rows.next()? {
-                        if let Err(error) = take(Row(DriverRow::Sqlite(row))) {
-                            return Ok(Err(error));
-                        }
-                    }
-                    Ok(Ok(()))
-                };
-                read().map_err(|e| remember_first_error(&mut self.broken, Error::from_sqlite(&e)))?
-            }
-            Conn::Postgres(session) => {
-                let args = args.into_iter().cloned().collect();
-                let rows = match self.outage.as_ref().and_then(|outage| outage.restrict_to_reachable_counties(sql)) {
-                    Some(restricted) => session.fetch_rows_uncached(restricted, args),
-                    None => session.fetch_rows(sql, args),
-                }
-                .map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e)))?;
-                rows.iter().try_for_each(|row| take(Row(DriverRow::Postgres(row))))
-            }
+        let Some(cache) = &self.cache else { return self.run_query(sql, args, take) };
+        if let Some(rows) = cache.find_rows(sql, args) {
+            return rows.iter().try_for_each(|row| take(row.as_row()));
         }
+        let mut copies = Some(Vec::new());
+        self.run_query(sql, args, &mut |row| {
+            copies = copies.take().filter(|rows| rows.len() < CACHED_ROWS_MAX).and_then(|mut rows| {
+                rows.push(CachedRow::copy_from(&row)?);
+                Some(rows)
+            });
+            take(row)
+        })?;
+        if let Some((cache, rows)) = self.cache.as_mut().zip(copies) {
+            cache.insert_rows(sql, args, rows);
+        }
+        Ok(())
     }
 
     fn execute(&mut self, sql: &'static str, args: &[Value]) -> Result<u64> {
-        self.statements += 1;
-        self.changed = true;
-        let county = self.county.map(Value::Id);
-        let args: Vec<&Value> = county.iter().chain(args).collect();
-        let rows = match &mut self.conn {
-            Conn::Sqlite(conn) => {
-                let run = || -> rusqlite::Result<usize> {
-                    let mut statement = conn.prepare_cached(sql)?;
-                    bind_sqlite_args(&mut statement, &args)?;
-                    statement.raw_execute()
-                };
-                let rows = run().map_err(|e| remember_first_error(&mut self.broken, Error::from_sqlite(&e)))?;
-                u64::try_from(rows).unwrap_or(u64::MAX)
-            }
-            Conn::Postgres(session) => {
-                let run = || -> std::result::Result<u64, postgres::Error> {
-                    let statement = session.prepare_cached(sql)?;
-                    let reply = session.queue_statement(statement, args.into_iter().cloned().collect());
-                    if self.writes && inserts_one_row(sql) {
-                        session.defer_reply(reply).map(|()| 1)
-                    } else {
-                        session.wait_for(reply)
-                    }
-                };
-                run().map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e)))?
-            }
-        };
-        Ok(rows)
+        self.run_statement(sql, args, self.engine() == Engine::Postgres && inserts_one_row(sql))
+    }
+
+    fn execute_deferred(&mut self, sql: &'static str, args: &[Value]) -> Result<()> {
+        self.run_statement(sql, args, true).map(drop)
     }
 
     fn execute_batch(&mut self, sql: &str) -> Result<()> {

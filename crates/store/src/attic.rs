@@ -3,6 +3,7 @@
 //! Old hash-chained entries go to `attic_entry` and `attic_matter`. Closed matters leave the index for finding similar
 //! matters. No query may assume which table holds an entry: a batch can move between any two transactions.
 
+use crate::record::packed_facts::pack_facts;
 use crate::record::{export, salts, upgrade};
 use crate::{
     Db, Engine, Error, FromRow, Result, RowReader, Tx, UnauditedWriteReason, Value, WriteOutcome, args, search, sql,
@@ -65,10 +66,31 @@ pub fn archive_all_due(db: &Db, county: CountyId, now: Timestamp) -> Result<Arch
         sum.entries += moved.entries;
         sum.matters += moved.matters;
         if !moved.more {
-            return Ok(sum);
+            break;
         }
         std::thread::sleep(pause);
     }
+    let mut after = 0;
+    while let Some(last) = db.write_blocking(county, move |tx| pack_plain_entries(tx, after, entries_max))? {
+        after = last;
+        std::thread::sleep(pause);
+    }
+    Ok(sum)
+}
+
+/// Packs what an older release archived as plain text. Returns the number to go on after, unless it reached the end.
+fn pack_plain_entries(tx: &mut Tx<'_>, after: i64, entries_max: u32) -> Result<WriteOutcome<Option<i64>>> {
+    let rows: Vec<(i64, String)> = tx.fetch_all(
+        sql!("SELECT seq, facts FROM attic_entry WHERE county_id = $1 AND seq > $2 ORDER BY seq LIMIT $3"),
+        args![after, entries_max],
+    )?;
+    let last = rows.last().map(|(seq, _)| *seq).filter(|_| u32::try_from(rows.len()) == Ok(entries_max));
+    for (seq, facts) in rows.into_iter().filter(|(_, facts)| !facts.is_empty()) {
+        if let (_, Some(packed)) = pack_facts(facts) {
+            tx.execute_deferred(sql!("UPDATE attic_entry SET facts = '', packed_facts = $3 WHERE county_id = $1 AND seq = $2 AND packed_facts IS NULL"), args![seq, packed])?;
+        }
+    }
+    Ok(tx.commit_unaudited(UnauditedWriteReason::Attic, last))
 }
 
 /// An audit log entry being moved to the archive. Its values are not parsed, so a tampered entry arrives unchanged and
@@ -76,7 +98,8 @@ pub fn archive_all_due(db: &Db, county: CountyId, now: Timestamp) -> Result<Arch
 struct AuditRowToArchive {
     seq: i64,
     at: Timestamp,
-    /// All column values, in the order that the SQL statements list them.
+    facts: String,
+    /// The other column values, in the order that the SQL statements list them.
     values: Vec<Value>,
 }
 
@@ -94,11 +117,10 @@ impl FromRow for AuditRowToArchive {
             row.get::<Uuid>()?.into(),
             row.get::<Option<String>>()?.into(),
             row.get::<Option<Vec<u8>>>()?.into(),
-            row.get::<String>()?.into(),
             row.get::<Option<String>>()?.into(),
             row.get::<Option<Vec<u8>>>()?.into(),
         ];
-        Ok(Self { seq, at, values })
+        Ok(Self { seq, at, values, facts: row.get()? })
     }
 }
 
@@ -112,7 +134,7 @@ fn archive_entries(tx: &mut Tx<'_>, now: Timestamp, entries_max: u32) -> Result<
     )?;
     let mut rows: Vec<AuditRowToArchive> = tx.fetch_all(
         sql!(
-            "SELECT id, seq, at, turn, verb, noun, noun_id, post, actor, facts, hash_kind, hash FROM entry
+            "SELECT id, seq, at, turn, verb, noun, noun_id, post, actor, hash_kind, hash, facts FROM entry
              WHERE county_id = $1 AND seq > $2 AND seq < $3 ORDER BY seq LIMIT $4"
         ),
         args![after, head, entries_max],
@@ -127,12 +149,13 @@ fn archive_entries(tx: &mut Tx<'_>, now: Timestamp, entries_max: u32) -> Result<
     }
     let (moved, range) = (rows.len(), args![after, last]);
     let mut packed = load_packed_salts(tx, range)?;
-    for AuditRowToArchive { seq, mut values, .. } in rows {
-        values.push(packed.remove(&seq).unwrap_or_default().into());
+    for AuditRowToArchive { seq, mut values, facts, .. } in rows {
+        let (plain, packed_facts) = pack_facts(facts);
+        values.extend([packed.remove(&seq).unwrap_or_default().into(), plain.into(), packed_facts.into()]);
         tx.execute(
             sql!(
-                "INSERT INTO attic_entry (county_id, id, seq, at, turn, verb, noun, noun_id, post, actor, facts, hash_kind, hash, salts)
-                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)"
+                "INSERT INTO attic_entry (county_id, id, seq, at, turn, verb, noun, noun_id, post, actor, hash_kind, hash, salts, facts, packed_facts)
+                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)"
             ),
             &values,
         )?;

@@ -87,7 +87,7 @@ pub fn upsert_response_to_sent_text(
     answer: &str,
     now: Timestamp,
 ) -> Result<()> {
-    tx.execute(
+    tx.execute_deferred(
         sql!(
             "INSERT INTO form_key (county_id, owner, form, digest, answer, at) VALUES ($1, $2, $3, $4, $5, $6)
              ON CONFLICT (county_id, owner, form) DO UPDATE SET digest = $4, answer = $5, at = $6"

@@ -59,7 +59,7 @@ mod write_context;
 pub use database::{Db, refresh_planner_statistics};
 pub use db::{
     ClusterNode, DataVersion, DbOptions, Engine, Error, NodeAccess, ReceivedWakeUpHints, Value, WakeUpHintListener,
-    WorkerSignal, about,
+    WorkerSignal, about, share_read_transaction,
 };
 pub use entity::{Entity, EntityKey};
 pub use row::{Column, FromRow, RowReader, RowWithExtraColumn};

@@ -121,6 +121,10 @@ impl<'r> RowReader<'r> {
         self.corrupt_error_at(self.at)
     }
 
+    pub(crate) fn corrupt_error_at_last_column(&self) -> Error {
+        self.corrupt_error_at(self.at - 1)
+    }
+
     fn corrupt_error_at(&self, at: usize) -> Error {
         let column = self.row.column_name(at);
         Error::Corrupt { table: self.table, column, id: self.first_id.map_or_else(String::new, |id| id.to_string()) }

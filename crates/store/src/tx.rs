@@ -17,6 +17,8 @@ pub struct Tx<'c> {
     pub(crate) stale_hits: Option<BTreeSet<Uuid>>,
     /// The county's key for private columns.
     pub(crate) key: Option<CodeHashingKey>,
+    /// The cache of `place::get_lineage`.
+    pub(crate) last_lineage: Option<crate::people::place::PlaceLineage>,
 }
 
 /// The result of a write, and proof that the write was audited or declared unaudited. It can be created only by
@@ -89,7 +91,7 @@ pub enum UnauditedWriteReason {
 
 impl<'c> Tx<'c> {
     pub(crate) fn new(driver: &'c mut dyn Transaction) -> Self {
-        Self { driver, stale_hits: None, key: None }
+        Self { driver, stale_hits: None, key: None, last_lineage: None }
     }
 
     pub(crate) fn with_county_key(driver: &'c mut dyn Transaction, keys: &CountyKeys) -> Result<Self> {
@@ -146,6 +148,12 @@ impl<'c> Tx<'c> {
         let rows = self.driver.execute(sql, args)?;
         self.driver.pending_hints().record_statement(sql, rows, work_flag_for_table_write);
         Ok(rows)
+    }
+
+    /// Executes a statement whose count of rows nobody needs. On PostgreSQL it travels with the next one, which may get its error.
+    pub(crate) fn execute_deferred(&mut self, sql: &'static str, args: &[Value]) -> Result<()> {
+        self.driver.pending_hints().record_statement(sql, 1, work_flag_for_table_write);
+        self.driver.execute_deferred(sql, args)
     }
 
     /// Runs a compare-and-set that must touch exactly one row; [`Error::Clash`] when it touches none.

@@ -8,6 +8,7 @@ use civic::id::{Entropy, Id, MatterId};
 use civic::people::standing::StaffRole;
 use civic::record::{Actor, AuditEntry, AuditVerb, Auditable, EntityKind, WithActingOrganisation};
 use civic::time::{Day, Timestamp};
+use std::collections::BTreeSet;
 use uuid::Uuid;
 
 /// After this many audit entries a unit of work is a bulk write, and PostgreSQL needs fresh statistics.
@@ -26,16 +27,20 @@ pub struct UnitOfWork<'t, 'c> {
     /// The source of ids and salts.
     pub chance: &'t mut dyn Entropy,
     written: Vec<(EntityKind, AuditVerb, Uuid)>,
+    /// Ids from `new_id` that no audit entry names yet, so their first entry needs no lookup.
+    unused_ids: BTreeSet<Uuid>,
 }
 
 impl<'t, 'c> UnitOfWork<'t, 'c> {
     /// Begins a unit of work. Create it inside the transaction's closure, because the closure may run again.
     pub fn new(tx: &'t mut Tx<'c>, actor: Actor, now: Timestamp, today: Day, chance: &'t mut dyn Entropy) -> Self {
-        Self { tx, actor, now, today, chance, written: Vec::new() }
+        Self { tx, actor, now, today, chance, written: Vec::new(), unused_ids: BTreeSet::new() }
     }
 
     pub fn new_id<T>(&mut self) -> Id<T> {
-        Id::generate(self.now, self.chance)
+        let id = Id::generate(self.now, self.chance);
+        self.unused_ids.insert(id.uuid());
+        id
     }
 
     /// Loads an entity by id, like `Tx::get`.
@@ -117,7 +122,11 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
             ),
             None => AuditEntry::from_entity_write(one, verb, self.actor, self.now, self.chance),
         };
-        entry::insert(self.tx, &made)?;
+        if self.unused_ids.remove(&made.noun_id) {
+            entry::insert_as_turn(self.tx, &made, 1, made.at)?;
+        } else {
+            entry::insert(self.tx, &made)?;
+        }
         self.written.push((R::NOUN, verb, one.noun_id()));
         if self.written.len() == BULK_WRITE_MIN_ENTRIES { self.tx.analyse_tables() } else { Ok(()) }
     }

@@ -443,7 +443,7 @@ pub(super) async fn request_middleware(
     let outbox = request.headers().get(super::outbox::OUTBOX_HEADER).filter(|_| method == "POST").cloned();
     let (request, unread) = super::unread_body::track_unread_body(request);
     let mut county = None;
-    let mut response = handle_request(&app, &routes, request, next, &mut county).await;
+    let mut response = store::share_read_transaction(handle_request(&app, &routes, request, next, &mut county)).await;
     unread.drain().await;
     if let Some(has) = has {
         apply_if_none_match(&has, &mut response);

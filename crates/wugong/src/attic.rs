@@ -21,5 +21,17 @@ pub(crate) fn archive_old_audit_log_entries(settings: &Settings, named: Option<&
         let moved = store::attic::archive_all_due(&db, county.id, installation::now())?;
         say(&format!("{name}: {} entries and {} closed matters went to the attic.\n", moved.entries, moved.matters))?;
     }
-    Ok(())
+    if db.engine() == store::Engine::Postgres {
+        return Ok(());
+    }
+    // Rewriting the file takes minutes, in which no server could write.
+    let Some(_lock) = store::migrate::ServerOrMigrationLock::try_exclusive(&db) else {
+        return say(
+            "A server is running, so the file keeps its size. Run this again while it is stopped to give free space back.\n",
+        );
+    };
+    say(&match crate::progress::run_with_progress_spinner("Giving free space back", || db.vacuum_sqlite_file()) {
+        Ok(()) => "The file's free space is given back.\n".to_owned(),
+        Err(error) => format!("The file keeps its size: {error}. Shrinking it needs room for two copies.\n"),
+    })
 }

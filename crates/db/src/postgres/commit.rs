@@ -37,23 +37,19 @@ pub(super) fn record_notice(notice: DbError) {
     HEARD.set(HEARD.get().max(heard));
 }
 
-/// Commits. Returns `TransactionFailure::Nothing` only if it is certain that no write was committed. `mirrored` is
-/// whether the server has a synchronous standby.
-pub(super) fn commit_transaction(
+/// Returns `TransactionFailure::Nothing` only if it is certain that no write was committed.
+pub(super) fn wait_for_commit(
     session: &mut Session,
     stamped: Option<Reply<u64>>,
-    writes: bool,
-    mirrored: bool,
+    committed: Reply<()>,
 ) -> Result<(), TransactionFailure> {
     HEARD.set(CommitWarning::Nothing);
-    let committed =
-        session.queue_batch(if writes && mirrored { super::limits::COMMIT_WITH_SYNC_STANDBY_SQL } else { "COMMIT" });
+
     let (stamped, committed) = (stamped.map(|reply| session.wait_for(reply)), session.wait_for(committed));
     // After a failed statement, the server answers `COMMIT` with a rollback and no error.
     if let Some(Err(error)) = stamped
         && error.code().is_some()
     {
-        let _ = session.execute_batch("ROLLBACK");
         return Err(match Error::from_postgres(&error) {
             Error::Full => TransactionFailure::Unknown(Error::Full),
             _ => TransactionFailure::Nothing,
@@ -63,8 +59,6 @@ pub(super) fn commit_transaction(
         return Ok(());
     };
     Err(match error.code() {
-        // A read-only transaction is safe to repeat.
-        _ if !writes => TransactionFailure::Nothing,
         Some(state) if is_retryable_conflict(state) => TransactionFailure::Nothing,
         Some(state) if state.code() == "XX000" && HEARD.get() == CommitWarning::Race => TransactionFailure::Nothing,
         Some(state) if state.code() == "XX000" => {

@@ -82,6 +82,14 @@ impl Session {
         if self.deferred.len() < DEFERRED_REPLIES_MAX { Ok(()) } else { self.wait_for_deferred() }
     }
 
+    /// Sends a last request before the connection goes idle. If it fails, the connection is lost, and its next user sees that.
+    pub(super) fn send_without_waiting<T>(&mut self, reply: Reply<T>) {
+        drop(reply);
+        self.has_queued = false;
+        // Yielding lets the connection's task write.
+        self.runtime.block_on(tokio::task::yield_now());
+    }
+
     /// Waits for the server when the statement is new to this connection.
     pub(crate) fn prepare_cached(&mut self, sql: &'static str) -> DriverResult<Statement> {
         if let Some(statement) = self.statements.get(sql) {

@@ -49,6 +49,7 @@ impl OpenTransaction for PostgresTransaction<'_> {
 #[derive(Default)]
 struct WriteStart {
     is_fenced: bool,
+    unlock: Option<Statement>,
     replace_stamp: Option<(Statement, Vec<Value>)>,
 }
 
@@ -67,6 +68,7 @@ fn begin_write(connection: &mut Connection, county: Option<Uuid>) -> DriverResul
     let (replace, reads) =
         (prepare(REPLACE_STAMP_SQL)?, [prepare(READ_STAMP_SQL)?, prepare(fence::COUNTY_HOSTING_STATE_SQL)?]);
     let (lock, key) = (session.prepare_cached(limits::TAKE_WRITE_LOCK_SQL)?, advisory_lock_key(county));
+    let unlock = Some(session.prepare_cached(limits::RELEASE_WRITE_LOCK_SQL)?);
     // The lock comes before the snapshot, which then includes the previous write. The stamp comes before the fence, so
     // that a fence which is set later fails the commit.
     let locked = held.is_none().then(|| session.queue_query(lock, vec![key.into()]));
@@ -86,7 +88,7 @@ fn begin_write(connection: &mut Connection, county: Option<Uuid>) -> DriverResul
     session.wait_for(begun)?;
     let replace_stamp =
         replace.map(|statement| (statement, vec![county.into(), super::generate_stamp().into(), stamp.into()]));
-    Ok(Some(WriteStart { is_fenced, replace_stamp }))
+    Ok(Some(WriteStart { is_fenced, unlock, replace_stamp }))
 }
 
 pub(super) fn run_attempt(
@@ -116,9 +118,23 @@ pub(super) fn run_attempt(
         // If the rollback fails, the connection broke, and nothing was committed either.
         return ran.and(session.execute_batch("ROLLBACK").map_err(|_| TransactionFailure::Nothing));
     }
-    if writes {
-        pool.counters.commits.fetch_add(1, Ordering::SeqCst);
+    if !writes {
+        let ended = session.queue_batch("COMMIT");
+        session.send_without_waiting(ended);
+        return Ok(());
     }
+    pool.counters.commits.fetch_add(1, Ordering::SeqCst);
+    let unlock = start.unlock.zip(connection.held);
     let stamped = replace_stamp.map(|(statement, args)| session.queue_statement(statement, args));
-    commit::commit_transaction(session, stamped, writes, connection.server.mirrored)
+    let committed =
+        session.queue_batch(if connection.server.mirrored { limits::COMMIT_WITH_SYNC_STANDBY_SQL } else { "COMMIT" });
+    let unlocked = unlock.map(|(statement, key)| session.queue_query(statement, vec![key.into()]));
+    let outcome = commit::wait_for_commit(session, stamped, committed);
+    if unlocked.is_some_and(|reply| session.wait_for(reply).is_ok()) {
+        connection.held = None;
+    }
+    if outcome.is_err() {
+        let _ = session.execute_batch("ROLLBACK");
+    }
+    outcome
 }

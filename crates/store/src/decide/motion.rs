@@ -102,6 +102,9 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Motion>> 
         ),
         args![matter],
     )?;
+    if motions.is_empty() {
+        return Ok(motions);
+    }
     let recusals = tx.fetch_all(
         sql!(
             "SELECT u.motion_id, u.unit_id FROM motion_recusal u

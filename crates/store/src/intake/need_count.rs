@@ -63,7 +63,7 @@ fn ended_count_key(need: &Need) -> Option<(NeedState, bool)> {
 fn adjust_category_count(tx: &mut Tx<'_>, need: &Need, setting: NeedCountGroupKeys, more: i64) -> Result<()> {
     let Some(((door, guessed), village)) = category_count_key(need).zip(setting.village) else { return Ok(()) };
     let category = setting.category.or(guessed).unwrap_or(Category::Other);
-    tx.execute(
+    tx.execute_deferred(
         sql!(
             "INSERT INTO heard_count (county_id, year, village_id, door, category, n) VALUES ($1, $2, $3, $4, $5, $6)
              ON CONFLICT (county_id, year, village_id, door, category) DO UPDATE SET n = heard_count.n + excluded.n"

@@ -120,7 +120,7 @@ impl Entity for Matter {
 
 /// The ids of the township and village that contain a place, or are that place.
 pub fn get_township_and_village(tx: &mut Tx<'_>, place: PlaceId) -> Result<(Option<PlaceId>, Option<PlaceId>)> {
-    tx.fetch_one(sql!("SELECT township_id, village_id FROM place WHERE county_id = $1 AND id = $2"), args![place])
+    crate::people::place::get_lineage(tx, place).map(|one| (one.township, one.village))
 }
 
 /// Loads a matter, or its merge target if it was merged.

@@ -1,6 +1,8 @@
 //! Organisations: committees, councils, associations and their branches.
 
+use crate::RowWithExtraColumn;
 use crate::entity::{Entity, entity_table};
+use crate::record::packed_facts::FactsRow;
 use crate::{Error, FromRow, Result, RowReader, Tx, args, sql, wait};
 use civic::id::{OrganisationId, PlaceId};
 use civic::people::activity::Activity;
@@ -194,14 +196,14 @@ pub struct OrganisationStateChange {
 
 /// Lists the full state history of the associations at a place and below. Reads the audit log, which is tamper-evident.
 pub fn list_state_history(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<OrganisationStateChange>> {
-    let entries: Vec<(OrganisationId, String)> = tx.fetch_all(
+    let entries = tx.fetch_all(
         sql!(
-            "SELECT e.noun_id AS noun_id, e.facts, e.turn AS turn
+            "SELECT e.facts, NULL, e.noun_id AS noun_id, e.turn AS turn
              FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
                  JOIN entry e ON e.county_id = o.county_id AND e.noun = 'organisation' AND e.noun_id = o.id
              WHERE o.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
                  AND o.kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies')
-             UNION ALL SELECT e.noun_id, e.facts, e.turn
+             UNION ALL SELECT e.facts, e.packed_facts, e.noun_id, e.turn
              FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
                  JOIN attic_entry e ON e.county_id = o.county_id AND e.noun = 'organisation' AND e.noun_id = o.id
              WHERE o.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
@@ -210,7 +212,7 @@ pub fn list_state_history(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<Organis
         ),
         args![place],
     )?;
-    let read = |(organisation, facts): (OrganisationId, String)| {
+    let read = |RowWithExtraColumn(FactsRow(facts), organisation): RowWithExtraColumn<_, OrganisationId>| {
         let corrupt =
             |column: &str| Error::Corrupt { table: "entry", column: column.to_owned(), id: organisation.to_string() };
         let facts: serde_json::Value = serde_json::from_str(&facts).map_err(|_| corrupt("facts"))?;

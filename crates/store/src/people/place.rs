@@ -52,6 +52,11 @@ impl Entity for Place {
         entity::insert(tx, self, args![root, township, village])
     }
 
+    fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
+        tx.last_lineage = None;
+        entity::update(tx, self)
+    }
+
     fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
         if self.valid_until.is_some() { wait::move_tasks_to_successor_place(tx, self.id) } else { Ok(()) }
     }
@@ -113,6 +118,43 @@ pub fn ancestors(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<Place>> {
     )?;
     line.sort_by_key(|place| std::cmp::Reverse(place.kind.level()));
     Ok(line)
+}
+
+/// Like `ancestors`, for the place that has this code on `day`.
+pub fn get_with_ancestors_by_code(tx: &mut Tx<'_>, code: PlaceCode, day: Day) -> Result<Vec<Place>> {
+    let mut line: Vec<Place> = tx.fetch_all(
+        sql!(Place, "SELECT {a} FROM place p JOIN place a ON a.county_id = p.county_id AND a.id IN (p.id, p.village_id, p.township_id, p.root_id)
+             WHERE p.county_id = $1 AND p.id = (SELECT c.id FROM place c WHERE c.county_id = $1 AND c.code = $2 AND c.valid_from <= $3
+                 AND (c.valid_until IS NULL OR c.valid_until >= $3) ORDER BY c.valid_from DESC LIMIT 1) LIMIT 4"),
+        args![code.to_string(), day],
+    )?;
+    line.sort_by_key(|place| std::cmp::Reverse(place.kind.level()));
+    if line.is_empty() { Err(crate::Error::Missing) } else { Ok(line) }
+}
+
+/// A place with the township and village that contain it, or are that place.
+#[derive(Clone, Copy)]
+pub(crate) struct PlaceLineage {
+    pub place: PlaceId,
+    pub township: Option<PlaceId>,
+    pub village: Option<PlaceId>,
+    /// For a dissolved place: its successor, or else its parent.
+    pub successor: Option<PlaceId>,
+}
+
+/// The transaction keeps the last answer, because the rows of one write mostly share a place.
+pub(crate) fn get_lineage(tx: &mut Tx<'_>, place: PlaceId) -> Result<PlaceLineage> {
+    if let Some(last) = tx.last_lineage.filter(|last| last.place == place) {
+        return Ok(last);
+    }
+    let (township, village, successor) = tx.fetch_one(
+        sql!(
+            "SELECT township_id, village_id, CASE WHEN valid_until IS NOT NULL THEN COALESCE(became_id, parent_id) END
+             FROM place WHERE county_id = $1 AND id = $2"
+        ),
+        args![place],
+    )?;
+    Ok(*tx.last_lineage.insert(PlaceLineage { place, township, village, successor }))
 }
 
 /// Lists the child places valid on `day`, by code, after the code `after`.

@@ -1,10 +1,10 @@
 //! The signed-in user of a session, loaded once per request in one transaction.
 
 use super::sign_in_age::SignInMethodLinkedSince;
-use super::{account, consent, factor_rule, session, standing, term};
-use crate::{Error, FromRow, Result, RowReader, Tx, args, sql};
+use super::{consent, factor_rule, standing, term};
+use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::{AccountId, PlaceId, ResidentId};
-use civic::people::account::{AccountKind, AccountState};
+use civic::people::account::{Account, AccountKind, AccountState};
 use civic::people::consent::Consent;
 use civic::people::organisation::Organisation;
 use civic::people::place::PlaceCode;
@@ -76,17 +76,42 @@ impl FromRow for ResidentRow {
     }
 }
 
-/// Loads the resident if the account is linked to them today.
-fn load_own_resident(
-    tx: &mut Tx<'_>,
-    account: AccountId,
-    id: ResidentId,
-    today: Day,
-) -> Result<Option<ActingResident>> {
-    if !account::list_links_by_account(tx, account)?.iter().any(|link| link.resident == id && link.is_valid_on(today)) {
-        return Ok(None);
+/// A session and its account. The flags spare a request the statements that would find nothing.
+struct SessionRow {
+    account: Account,
+    session: Session,
+    account_place: PlaceCode,
+    has_appointments: bool,
+    is_linked_to_resident: bool,
+    has_factor_rule: bool,
+}
+
+impl FromRow for SessionRow {
+    const TABLE: &'static str = "account";
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self {
+            account: Account::from_row(row)?,
+            session: Session::from_row(row)?,
+            account_place: PlaceCode::parse(&row.get::<String>()?).ok_or_else(|| row.corrupt_error())?,
+            has_appointments: row.get()?,
+            is_linked_to_resident: row.get()?,
+            has_factor_rule: row.get()?,
+        })
     }
-    Ok(find_name_and_home(tx, id, today)?.map(|(name, home)| ActingResident { id, name, home, own: true }))
+}
+
+fn find_session_row(tx: &mut Tx<'_>, hash: [u8; 32], today: Day) -> Result<Option<SessionRow>> {
+    tx.fetch_optional(
+        sql!(Account, "SELECT {a}, s.hash, s.account_id, s.resident_id, s.helping_id, s.lasting, s.began_at, s.noted_at, p.code,
+                 EXISTS (SELECT 1 FROM standing t WHERE t.county_id = $1 AND t.account_id = a.id),
+                 EXISTS (SELECT 1 FROM account_resident l WHERE l.county_id = $1 AND l.account_id = a.id AND l.resident_id = s.resident_id
+                     AND l.from_day <= $3 AND COALESCE(l.until_day, $3) >= $3),
+                 EXISTS (SELECT 1 FROM factor_rule r WHERE r.county_id = $1)
+             FROM session s JOIN account a ON a.county_id = s.county_id AND a.id = s.account_id
+                 JOIN place p ON p.county_id = a.county_id AND p.id = a.place_id
+             WHERE s.county_id = $1 AND s.hash = $2 LIMIT 1"),
+        args![hash, today],
+    )
 }
 
 /// Loads the helped resident if a consent is valid and the helper's appointment covers the resident's place. The
@@ -138,36 +163,33 @@ pub fn find_name_and_home(tx: &mut Tx<'_>, id: ResidentId, day: Day) -> Result<O
 
 /// Loads the user of a session. Returns `None` if the session is unknown or expired, or the account is closed.
 pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timestamp) -> Result<Option<SignedInUser>> {
-    let Some(session) = session::find_by_hash(tx, hash)? else { return Ok(None) };
-    if !session.is_valid_at(now) {
+    let Some(row) = find_session_row(tx, hash, today)? else { return Ok(None) };
+    let (session, account) = (row.session, row.account);
+    if !session.is_valid_at(now) || account.state == AccountState::Closed {
         return Ok(None);
     }
-    let account = match tx.get(session.account) {
-        Ok(account) => account,
-        Err(Error::Missing) => return Ok(None),
-        Err(error) => return Err(error),
-    };
-    if account.state == AccountState::Closed {
-        return Ok(None);
-    }
-    let standings = standing::list_valid_by_account(tx, session.account, today)?;
+    let standings =
+        if row.has_appointments { standing::list_valid_by_account(tx, account.id, today)? } else { Vec::new() };
     let may_have_term = account.kind == AccountKind::Staff && standings.is_empty();
     let organisation = if may_have_term { term::find_organisation_of_account(tx, account.id, today)? } else { None };
     let posts = standings.iter().map(|one| one.post).chain(organisation.as_ref().map(|_| StaffRole::Organisation));
     let owes_factor = account.kind == AccountKind::Staff
+        && row.has_factor_rule
         && factor_rule::get_unmet_second_factor_requirement(tx, account.id)?.applies_to_roles(posts);
     let (standings, organisation) = if owes_factor { (Vec::new(), None) } else { (standings, organisation) };
     let (resident, helped) = match (session.helping, session.resident) {
         (Some(id), _) => (None, load_helped_resident(tx, (session.account, &standings), id, today, now)?),
-        (None, Some(id)) => (load_own_resident(tx, session.account, id, today)?, None),
-        (None, None) => (None, None),
+        (None, Some(id)) if row.is_linked_to_resident => {
+            (find_name_and_home(tx, id, today)?.map(|(name, home)| ActingResident { id, name, home, own: true }), None)
+        }
+        (None, _) => (None, None),
     };
     let workplace = standings.first().map(|one| one.place).or(organisation.as_ref().map(|one| one.place));
     let home = |one: &ActingResident| one.home.first().copied();
     let helped_home = helped.as_ref().and_then(|one| home(&one.resident));
     let own_place = helped_home.or(workplace).or(resident.as_ref().and_then(home)).unwrap_or(account.place);
     Ok(Some(SignedInUser {
-        own_place: tx.get(own_place)?.code,
+        own_place: if own_place == account.place { row.account_place } else { tx.get(own_place)?.code },
         account: session.account,
         session,
         account_kind: account.kind,

@@ -6,6 +6,7 @@ use civic::id::{AccountId, PlaceId, StandingId};
 use civic::people::standing::{Appointment, StaffRole};
 use civic::time::Day;
 use civic::token::StrEnum;
+use std::collections::BTreeMap;
 
 entity_table! {
     Appointment in "standing", |row, one| {
@@ -124,26 +125,73 @@ pub fn find_first_committee_account_day(tx: &mut Tx<'_>, village: PlaceId, today
 
 /// Lists the names of all who work for a village on `day`.
 pub fn list_village_staff_names(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> Result<Vec<String>> {
-    let rows: Vec<(String,)> = tx.fetch_all(
-        sql!(
-            "SELECT a.name FROM standing s JOIN account a ON a.county_id = s.county_id AND a.id = s.account_id
-             WHERE s.county_id = $1 AND s.place_id IN (SELECT p.id FROM place p WHERE p.county_id = $1 AND p.village_id = $2)
-                 AND s.from_day <= $3 AND COALESCE(s.until_day, $3) >= $3 AND a.name IS NOT NULL LIMIT 500"
-        ),
-        args![village, day],
-    )?;
-    Ok(rows.into_iter().map(|(name,)| name).collect())
+    Ok(list_staff_names(tx, Some(village), None, day)?.0)
 }
 
 /// Lists the names of all who hold a post at `place` itself on `day`.
 pub fn list_staff_names_at(tx: &mut Tx<'_>, place: PlaceId, day: Day) -> Result<Vec<String>> {
-    let rows: Vec<(String,)> = tx.fetch_all(
+    Ok(list_staff_names(tx, None, Some(place), day)?.1)
+}
+
+/// Lists the staff of a village with its hamlets, and that of one office outside it.
+pub fn list_staff_names(
+    tx: &mut Tx<'_>,
+    village: Option<PlaceId>,
+    office: Option<PlaceId>,
+    day: Day,
+) -> Result<(Vec<String>, Vec<String>)> {
+    let rows: Vec<(PlaceId, String)> = tx.fetch_all(
         sql!(
-            "SELECT a.name FROM standing s JOIN account a ON a.county_id = s.county_id AND a.id = s.account_id
-             WHERE s.county_id = $1 AND s.place_id = $2
-                 AND s.from_day <= $3 AND COALESCE(s.until_day, $3) >= $3 AND a.name IS NOT NULL LIMIT 500"
+            "SELECT s.place_id, a.name FROM standing s JOIN account a ON a.county_id = s.county_id AND a.id = s.account_id
+             WHERE s.county_id = $1 AND s.place_id IN (SELECT p.id FROM place p WHERE p.county_id = $1 AND p.village_id = $2
+                 UNION ALL SELECT o.id FROM place o WHERE o.county_id = $1 AND o.id = $3)
+             AND s.from_day <= $4 AND COALESCE(s.until_day, $4) >= $4 AND a.name IS NOT NULL LIMIT 1000"
         ),
-        args![place, day],
+        args![village, office, day],
     )?;
-    Ok(rows.into_iter().map(|(name,)| name).collect())
+    let pick = |is_office| {
+        rows.iter().filter(|(at, _)| (Some(*at) == office) == is_office).map(|(_, name)| name.clone()).collect()
+    };
+    Ok((pick(false), pick(true)))
+}
+
+pub struct PostWithPlace {
+    pub post: StaffRole,
+    pub place_name: String,
+    /// The place and its ancestors, innermost first.
+    pub path: Vec<PlaceId>,
+}
+
+impl crate::FromRow for PostWithPlace {
+    const TABLE: &'static str = "standing";
+    fn from_row(row: &mut crate::RowReader<'_>) -> Result<Self> {
+        let (post, place_name) = (row.get_enum()?, super::place::read_short_name(row)?);
+        let mut path: Vec<PlaceId> =
+            [Some(row.get()?), row.get()?, row.get()?, row.get()?].into_iter().flatten().collect();
+        path.dedup();
+        Ok(Self { post, place_name, path })
+    }
+}
+
+/// The current and coming posts, wherever they are, of everybody who has one in a village or township.
+pub fn list_posts_by_account(
+    tx: &mut Tx<'_>,
+    within: PlaceId,
+    today: Day,
+) -> Result<BTreeMap<AccountId, Vec<PostWithPlace>>> {
+    // The limit is never reached: a post that was left out would escape the caller's check of rights.
+    let rows = tx.fetch_all(
+        sql!("SELECT s.post, l.name, l.id, l.village_id, l.township_id, l.root_id, s.account_id
+             FROM standing s JOIN place l ON l.county_id = s.county_id AND l.id = s.place_id
+             WHERE s.county_id = $1 AND COALESCE(s.until_day, $3) >= $3 AND s.account_id IN (SELECT x.account_id
+                 FROM place p JOIN standing x ON x.county_id = p.county_id AND x.place_id = p.id
+                 WHERE p.county_id = $1 AND (p.id = $2 OR p.township_id = $2 OR p.village_id = $2) AND COALESCE(x.until_day, $3) >= $3)
+             ORDER BY s.from_day DESC, s.id DESC LIMIT 1000000"),
+        args![within, today],
+    )?;
+    let mut posts = BTreeMap::<_, Vec<_>>::new();
+    for crate::RowWithExtraColumn(post, account) in rows {
+        posts.entry(account).or_default().push(post);
+    }
+    Ok(posts)
 }

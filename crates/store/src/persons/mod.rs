@@ -27,7 +27,9 @@ pub fn all_person_referencing_columns() -> Vec<PersonalDataColumns> {
     // Archived audit log entries have the same retention rules.
     let record =
         all.iter().copied().find(|one| one.holding == PersonalDataKind::Record && one.fields.starts_with("entry."));
-    all.extend(record.map(|one| PersonalDataColumns { fields: "attic_entry.noun_id, facts, actor", ..one }));
+    all.extend(
+        record.map(|one| PersonalDataColumns { fields: "attic_entry.noun_id, facts, packed_facts, actor", ..one }),
+    );
     all.sort_by_key(|one| (one.holding, one.fields));
     all
 }

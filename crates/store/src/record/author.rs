@@ -1,6 +1,8 @@
 //! Reads from the audit log who made a write.
 
+use super::packed_facts::FactsRow;
 use super::salts;
+use crate::RowWithExtraColumn;
 use crate::{Result, Tx, args, sql};
 use civic::id::{OrganisationId, ProjectId, WorksId};
 use civic::record::{ACTING_ORGANISATION_FIELD, EntityKind};
@@ -16,15 +18,15 @@ pub(super) fn parse_author_organisation(facts: &str) -> Option<OrganisationId> {
 /// Returns the name of the organisation that last wrote the entity, or `None` if staff did. Only writes made in a staff
 /// or organisation role count.
 pub fn find_last_writing_organisation(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid) -> Result<Option<String>> {
-    let facts: Option<(String,)> = tx.fetch_optional(
+    let facts: Option<FactsRow> = tx.fetch_optional(
         sql!(
-            "SELECT facts, turn FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND post IS NOT NULL
-             UNION ALL SELECT facts, turn FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND post IS NOT NULL
+            "SELECT facts, NULL, turn FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND post IS NOT NULL
+             UNION ALL SELECT facts, packed_facts, turn FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND post IS NOT NULL
              ORDER BY turn DESC LIMIT 1"
         ),
         args![noun.as_str(), id],
     )?;
-    facts.and_then(|(facts,)| parse_author_organisation(&facts)).map(|id| Ok(tx.get(id)?.name)).transpose()
+    facts.and_then(|FactsRow(facts)| parse_author_organisation(&facts)).map(|id| Ok(tx.get(id)?.name)).transpose()
 }
 
 /// A write by staff: the role, the salted hash of the account, and its salt.
@@ -62,19 +64,22 @@ pub fn map_diary_notes_to_organisations(
 ) -> Result<BTreeMap<WorksId, String>> {
     // With a bare `w.id`, SQLite pushes the range condition down to the entries, and scans the entries of all projects
     // once per note.
-    let rows: Vec<(WorksId, String)> = tx.fetch_all(
+    let rows: Vec<RowWithExtraColumn<FactsRow, WorksId>> = tx.fetch_all(
         sql!(
-            "SELECT w.id, e.facts FROM works w CROSS JOIN attic_entry e
+            "SELECT e.facts, e.packed_facts, w.id FROM works w CROSS JOIN attic_entry e
              WHERE w.county_id = $1 AND w.project_id = $2 AND w.id >= $3 AND w.id <= $4
                  AND e.county_id = $1 AND e.noun = 'works' AND e.noun_id = COALESCE(w.id, w.id) AND e.post = 'organisation'
-             UNION ALL SELECT w.id, e.facts FROM works w CROSS JOIN entry e
+             UNION ALL SELECT e.facts, NULL, w.id FROM works w CROSS JOIN entry e
              WHERE w.county_id = $1 AND w.project_id = $2 AND w.id >= $3 AND w.id <= $4
                  AND e.county_id = $1 AND e.noun = 'works' AND e.noun_id = COALESCE(w.id, w.id) AND e.post = 'organisation' LIMIT 10000"
         ),
         args![project, oldest, newest],
     )?;
     let (mut names, mut authors) = (BTreeMap::<OrganisationId, String>::new(), BTreeMap::new());
-    for (note, id) in rows.into_iter().filter_map(|(note, facts)| Some((note, parse_author_organisation(&facts)?))) {
+    for (note, id) in rows
+        .into_iter()
+        .filter_map(|RowWithExtraColumn(FactsRow(facts), note)| Some((note, parse_author_organisation(&facts)?)))
+    {
         let name = names.get(&id).cloned().map_or_else(|| tx.get(id).map(|one| one.name), Ok)?;
         names.insert(id, name.clone());
         authors.insert(note, name);

@@ -71,10 +71,11 @@ fn load_entries(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<BTreeMap<Uuid, 
         loop {
             let page: Vec<LiveOrArchivedRow> = tx.fetch_all(
                 sql!(
-                    "SELECT e.id AS id, e.at, e.turn, e.verb, e.noun, e.noun_id, e.post, e.actor, e.facts, e.seq, e.hash_kind, e.hash, NULL
+                    "SELECT e.id AS id, e.at, e.turn, e.verb, e.noun, e.noun_id, e.post, e.actor, e.facts, e.seq, e.hash_kind, e.hash, NULL, NULL
                      FROM entry_matter m JOIN entry e ON e.county_id = m.county_id AND e.id = m.entry_id
                      WHERE m.county_id = $1 AND m.matter_id = $2 AND m.entry_id > $3
-                     UNION ALL SELECT e.id, e.at, e.turn, e.verb, e.noun, e.noun_id, e.post, e.actor, e.facts, e.seq, e.hash_kind, e.hash, e.salts
+                     UNION ALL SELECT e.id, e.at, e.turn, e.verb, e.noun, e.noun_id, e.post, e.actor, e.facts, e.seq, e.hash_kind, e.hash,
+                         e.salts, e.packed_facts
                      FROM attic_matter m JOIN attic_entry e ON e.county_id = m.county_id AND e.seq = m.seq
                      WHERE m.county_id = $1 AND m.matter_id = $2 AND e.id > $3 ORDER BY id LIMIT $4"
                 ),

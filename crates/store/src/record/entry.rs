@@ -26,6 +26,10 @@ pub(crate) fn insert(tx: &mut Tx<'_>, entry: &AuditEntry) -> Result<()> {
     )?;
     let last = lasts.into_iter().max();
     let (turn, at) = last.map_or((1, entry.at), |(turn, last)| (turn + 1, monotonic_timestamp(last, entry.at)));
+    insert_as_turn(tx, entry, turn, at)
+}
+
+pub(crate) fn insert_as_turn(tx: &mut Tx<'_>, entry: &AuditEntry, turn: i64, at: Timestamp) -> Result<()> {
     tx.execute(
         sql!(
             "INSERT INTO entry (county_id, id, at, turn, verb, noun, noun_id, post, actor, facts)
@@ -174,7 +178,7 @@ impl FromRow for StoredEntry {
     }
 }
 
-/// An entry from the live table or the archive. The last column holds the packed salts, or NULL for a live entry.
+/// An entry from the live table or the archive. The last columns hold the packed salts and facts, or NULL for a live entry.
 pub(super) struct LiveOrArchivedRow(pub(super) StoredEntry);
 
 impl FromRow for LiveOrArchivedRow {
@@ -182,6 +186,7 @@ impl FromRow for LiveOrArchivedRow {
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
         let mut stored = StoredEntry::from_row(row)?;
         stored.packed = row.get()?;
+        stored.entry.facts = super::packed_facts::read_packed_facts(row, stored.entry.facts)?;
         Ok(Self(stored))
     }
 }
@@ -263,9 +268,9 @@ pub fn find_oldest_unsealed_time(tx: &mut Tx<'_>) -> Result<Option<Timestamp>> {
 pub fn find_last_entry(tx: &mut Tx<'_>, noun: EntityKind, noun_id: Uuid) -> Result<Option<StoredEntry>> {
     let lasts: Vec<LiveOrArchivedRow> = tx.fetch_all(
         sql!(
-            "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL FROM (
+            "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL, NULL FROM (
                  SELECT * FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1) h
-             UNION ALL SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts FROM (
+             UNION ALL SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts, packed_facts FROM (
                  SELECT * FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1) a"
         ),
         args![noun.as_str(), noun_id],

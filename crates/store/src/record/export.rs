@@ -112,9 +112,9 @@ pub fn export_scoped_lines(tx: &mut Tx<'_>, scope: &ExportScope, after: i64, unt
     let to = until.min(after.saturating_add(EXPORT_BATCH_ENTRIES));
     let entries: Vec<LiveOrArchivedRow> = tx.fetch_all(
         sql!(
-            "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL
+            "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL, NULL
              FROM entry WHERE county_id = $1 AND seq > $2 AND seq <= $3
-             UNION ALL SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts
+             UNION ALL SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts, packed_facts
              FROM attic_entry WHERE county_id = $1 AND seq > $2 AND seq <= $3 ORDER BY seq LIMIT $4"
         ),
         args![after, to, EXPORT_BATCH_ENTRIES],

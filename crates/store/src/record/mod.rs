@@ -5,6 +5,7 @@ pub mod dossier;
 pub mod entry;
 pub mod export;
 pub mod log;
+pub(crate) mod packed_facts;
 pub mod proof;
 pub mod restore;
 pub(crate) mod salts;

@@ -1,5 +1,6 @@
 //! Restores and moves. Each is a public entry of the audit log, and has no row of its own.
 
+use super::packed_facts::FactsRow;
 use crate::{Result, Tx, WriteOutcome, args, sql};
 use civic::id::{Entropy, EntryId};
 use civic::record::{AuditEntry, AuditVerb, EntityKind};
@@ -39,14 +40,14 @@ pub fn insert(
 /// The newest first.
 pub fn list(tx: &mut Tx<'_>) -> Result<Vec<RestoreEntry>> {
     let county = tx.county();
-    let rows: Vec<(i64, String)> = tx.fetch_all(
+    let rows: Vec<FactsRow> = tx.fetch_all(
         sql!(
-            "SELECT turn, facts FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3
-             UNION ALL SELECT turn, facts FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1000"
+            "SELECT facts, NULL, turn FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3
+             UNION ALL SELECT facts, packed_facts, turn FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1000"
         ),
         args![EntityKind::Restore.as_str(), county],
     )?;
-    let parse = |(_, facts): (i64, String)| {
+    let parse = |FactsRow(facts)| {
         let facts: Json = serde_json::from_str(&facts).ok()?;
         let day = |field: &str| Day::parse(facts.get(field)?.as_str()?);
         Some(RestoreEntry { on: day("on")?, backup_on: day("backup_on")?, is_move: facts.get("moved")?.as_bool()? })

@@ -378,7 +378,11 @@ impl FromRow for ArchivedEntryRow {
         let mut found = RawEntryRow::from_row(row)?;
         found.stored = found.stored.and_then(|mut stored| {
             stored.packed = row.get::<Vec<u8>>().ok().filter(|packed| salts::unpack_salts(packed).is_some());
-            if stored.packed.is_some() { Ok(stored) } else { Err(stored.corrupt_salts_error()) }
+            if stored.packed.is_none() {
+                return Err(stored.corrupt_salts_error());
+            }
+            stored.entry.facts = super::packed_facts::read_packed_facts(row, stored.entry.facts)?;
+            Ok(stored)
         });
         Ok(Self(found))
     }
@@ -394,7 +398,7 @@ fn last_entry_if_page_full(page: &[RawEntryRow]) -> Option<&RawEntryRow> {
 pub(super) fn load_sealed_page(tx: &mut Tx<'_>, seq: i64) -> Result<Vec<RawEntryRow>> {
     let old: Vec<ArchivedEntryRow> = tx.fetch_all(
         sql!(
-            "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts
+            "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts, packed_facts
              FROM attic_entry WHERE county_id = $1 AND seq > $2 ORDER BY seq LIMIT $3"
         ),
         args![seq, VERIFY_BATCH_ENTRIES],
@@ -432,7 +436,8 @@ pub(super) fn load_sealed_page(tx: &mut Tx<'_>, seq: i64) -> Result<Vec<RawEntry
 fn load_latest_entry_per_row_page(tx: &mut Tx<'_>, noun: EntityKind, after: Uuid) -> Result<Vec<RawEntryRow>> {
     let old: Vec<ArchivedEntryRow> = tx.fetch_all(
         sql!(
-            "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts FROM attic_entry e
+            "SELECT seq, hash, id, noun_id, id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts, packed_facts
+             FROM attic_entry e
              WHERE county_id = $1 AND noun = $2 AND noun_id > $3 AND turn =
                  (SELECT MAX(turn) FROM attic_entry m WHERE m.county_id = $1 AND m.noun = $2 AND m.noun_id = e.noun_id)
              ORDER BY noun_id LIMIT $4"

@@ -2,6 +2,7 @@
 
 use super::{LoadWaitContext, MAX_DATE_SENTINEL, MIN_DATE_SENTINEL};
 use crate::entity::{self, Entity};
+use crate::people::place::{PlaceLineage, get_lineage};
 use crate::{EntityKey, Result, Tx, Value, args, sql};
 use civic::id::PlaceId;
 use civic::people::standing::StaffRole;
@@ -13,32 +14,11 @@ use uuid::Uuid;
 /// Maximum number of successor links that are followed from a dissolved place.
 const SUCCESSOR_DEPTH_MAX: usize = 16;
 
-/// The place under which a pending task is filed, with its village and township.
-#[derive(Clone, Copy)]
-struct PendingTaskPlace {
-    place: PlaceId,
-    township: Option<PlaceId>,
-    village: Option<PlaceId>,
-    /// For a dissolved place: its successor, or else its parent.
-    successor: Option<PlaceId>,
-}
-
-impl PendingTaskPlace {
-    fn load(tx: &mut Tx<'_>, place: PlaceId) -> Result<Self> {
-        let (township, village, successor) = tx.fetch_one(
-            sql!(
-                "SELECT township_id, village_id, CASE WHEN valid_until IS NOT NULL THEN COALESCE(became_id, parent_id) END
-                 FROM place WHERE county_id = $1 AND id = $2"
-            ),
-            args![place],
-        )?;
-        Ok(Self { place, township, village, successor })
-    }
-
+impl PlaceLineage {
     fn resolve_successor_place(mut self, tx: &mut Tx<'_>) -> Result<Self> {
         for _ in 0..SUCCESSOR_DEPTH_MAX {
             let Some(next) = self.successor else { break };
-            self = Self::load(tx, next)?;
+            self = get_lineage(tx, next)?;
         }
         Ok(self)
     }
@@ -53,7 +33,7 @@ impl PendingTaskPlace {
 }
 
 /// The values of the columns that say who a pending task is for: `post` (staff role) and `whom_id`.
-fn addressee_columns(wait: &PendingTask, own: PendingTaskPlace) -> (Option<StaffRole>, Option<Uuid>) {
+fn addressee_columns(wait: &PendingTask, own: PlaceLineage) -> (Option<StaffRole>, Option<Uuid>) {
     match wait.whom {
         PendingTaskAddressee::Post(post) => (Some(post), None),
         PendingTaskAddressee::Office => (Some(own.office_role()), None),
@@ -69,11 +49,9 @@ fn addressee_columns(wait: &PendingTask, own: PendingTaskPlace) -> (Option<Staff
 /// The `wait` table rows that an entity should have, with values in the table's column order.
 pub(super) fn derive_pending_task_rows<K: Entity>(tx: &mut Tx<'_>, one: &K) -> Result<Vec<Vec<Value>>> {
     let day = |day: Option<Day>, none: &str| day.map_or_else(|| none.to_owned(), |day| day.to_string());
-    let (mut rows, mut last) = (Vec::new(), None::<PendingTaskPlace>);
+    let mut rows = Vec::new();
     for (nth, wait) in (0_i64..).zip(one.waits(&K::Known::load(tx, one)?)) {
-        let mut own =
-            last.filter(|last| last.place == wait.place).map_or_else(|| PendingTaskPlace::load(tx, wait.place), Ok)?;
-        last = Some(own);
+        let mut own = get_lineage(tx, wait.place)?;
         let filed = match wait.audience {
             PendingTaskVisibility::Public | PendingTaskVisibility::Staff => own.resolve_successor_place(tx)?,
             // Keep the task at its own place even if that was dissolved: a successor place's committee must not learn
@@ -169,7 +147,7 @@ pub(crate) fn refresh_child_pending_tasks<K: Entity>(
 
 /// Moves the public and staff tasks of a dissolved place to its successor.
 pub(crate) fn move_tasks_to_successor_place(tx: &mut Tx<'_>, ended: PlaceId) -> Result<()> {
-    let to = PendingTaskPlace::load(tx, ended)?.resolve_successor_place(tx)?;
+    let to = get_lineage(tx, ended)?.resolve_successor_place(tx)?;
     tx.execute(
         sql!("UPDATE wait SET place_id = $3, township_id = $4, village_id = $5 WHERE county_id = $1 AND place_id = $2 AND audience IN ('public', 'staff')"),
         args![ended, to.place, to.township, to.village],

@@ -167,10 +167,12 @@ fn a_changed_a_missing_and_an_added_row_of_the_attic_are_named() {
             ),
             ("UPDATE attic_entry SET salts = SUBSTR(salts, 1, 9) WHERE county_id = $1 AND seq = 7", VerifyProblem::Chain { seq: 7 }),
             (
-                "INSERT INTO attic_entry SELECT county_id, id, at, turn, verb, noun, noun_id, post, actor, facts, -1, hash_kind, hash, SUBSTR(hash, 1, 0)
-                 FROM entry WHERE county_id = $1",
+                "INSERT INTO attic_entry SELECT county_id, id, at, turn, verb, noun, noun_id, post, actor, facts, -1, hash_kind, hash, SUBSTR(hash, 1, 0),
+                     NULL FROM entry WHERE county_id = $1",
                 VerifyProblem::Chain { seq: -1 },
             ),
+            ("UPDATE attic_entry SET packed_facts = SUBSTR(packed_facts, 1, 5) WHERE county_id = $1 AND seq = 8", VerifyProblem::Chain { seq: 8 }),
+            ("UPDATE attic_entry SET facts = '{}' WHERE county_id = $1 AND seq = 9", VerifyProblem::Chain { seq: 9 }),
             // The number of the hot entry, a second time.
             ("UPDATE attic_entry SET seq = 10 WHERE county_id = $1 AND seq = -1", VerifyProblem::Gap { seq: 11 }),
         ] {
@@ -178,5 +180,28 @@ fn a_changed_a_missing_and_an_added_row_of_the_attic_are_named() {
             by_hand(&ground, sql);
             assert!(problems(&ground).contains(&expected), "{}: {sql}", ground.name);
         }
+    }
+}
+
+#[test]
+fn plain_facts_of_an_older_attic_verify_and_are_packed_on_request() {
+    for ground in grounds() {
+        write(&ground, &[1, 2, 3]);
+        by_hand(&ground, "CREATE TABLE plain AS SELECT seq, facts FROM entry WHERE county_id = $1");
+        assert_eq!(moved(&ground, LATER, 100), 3);
+        let count_packed = || {
+            ground.db.read_blocking(ground.county, |tx| {
+                tx.fetch_number("SELECT COUNT(packed_facts) FROM attic_entry WHERE county_id = $1", &[])
+            })
+        };
+        assert_eq!(count_packed(), Ok(3));
+        let before = problems(&ground);
+        by_hand(
+            &ground,
+            "UPDATE attic_entry SET packed_facts = NULL, facts = (SELECT facts FROM plain WHERE seq = attic_entry.seq) WHERE county_id = $1",
+        );
+        assert_eq!((count_packed(), &problems(&ground)), (Ok(0), &before));
+        store::attic::archive_all_due(&ground.db, ground.county, LATER).unwrap();
+        assert_eq!((count_packed(), problems(&ground)), (Ok(3), before));
     }
 }

@@ -76,8 +76,8 @@ fn migrate_distributes_once_and_a_later_table_follows_before_a_key_leads_to_it()
     let refused = migrate::migrate(&ground.db, NOW).unwrap_err().to_string();
     assert!(refused.contains("distributing the tables cannot run beside a server"), "{refused}");
     drop(server);
-    for _ in 0..2 {
-        assert_eq!(migrate::migrate(&ground.db, NOW), Ok(0));
+    for steps in [1, 0] {
+        assert_eq!(migrate::migrate(&ground.db, NOW), Ok(steps));
     }
     assert_eq!(texts(&mut client, KEYS), keys);
     assert_eq!(texts(&mut client, spread), texts(&mut client, OF_COUNTIES));

@@ -27,6 +27,7 @@ mod record;
 mod rolling;
 mod schema;
 mod session;
+mod shared_read;
 mod source;
 mod statements;
 mod units;

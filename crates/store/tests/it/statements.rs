@@ -176,6 +176,10 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT r.id, r.kind, r.since, r.version FROM factor_rule ", "one row a county"),
     ("SELECT id FROM factor_rule ", "one row a county"),
     ("UPDATE factor_rule ", "one row a county"),
+    (
+        "SELECT a.id, a.kind, a.login, a.name, a.phone, a.password, a.place_id, a.state, a.created_on, a.closed_on, a.version, s.hash",
+        "`factor_rule`",
+    ),
     ("SELECT gateway, sealed_secret, signature FROM county_setting ", "one row a county"),
     ("SELECT quiet_from, quiet_until FROM county_setting ", "one row a county"),
     (

@@ -22,12 +22,7 @@ pub(super) struct NeedPlaceContext {
 
 pub(super) async fn load_need_context(ctx: &RequestContext, code: PlaceCode) -> Result<NeedPlaceContext> {
     let today = ctx.today;
-    let line = ctx
-        .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            Ok(place::ancestors(tx, own.id)?)
-        })
-        .await?;
+    let line = ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today)?)).await?;
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let due = compute_reply_deadline(&rules, &path, today);

@@ -9,7 +9,7 @@ use civic::id::{AccountId, PlaceId};
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::sign_in::PASSWORD_LINK_VALID_SECONDS;
 use civic::people::standing::{Action, StaffRole, can_grant_role};
-use store::people::{password_link, place, standing};
+use store::people::{password_link, standing};
 use store::{Tx, UnauditedWriteReason};
 use web::parts::place::requested_or_own_place_code;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, staff_role_label};
@@ -35,19 +35,14 @@ fn list_staff_needing_password_link(
     giver: StaffRole,
 ) -> Result<Vec<OfficerWithoutPassword>> {
     let (w, own) = (ctx.locale(), ctx.account()?);
-    let mut found = Vec::new();
+    let (mut held, mut found) = (standing::list_posts_by_account(tx, at, ctx.today)?, Vec::new());
     for (account, linked) in
         password_link::list_accounts_without_password(tx, at, ctx.today, ctx.now, ACCOUNTS_PER_SHEET_MAX)?
     {
         let (mut posts, mut allowed) = (Vec::new(), account != own);
-        for one in standing::list_all_by_account(tx, account)?
-            .iter()
-            .filter(|one| one.until.is_none_or(|until| ctx.today <= until))
-        {
-            let line = place::ancestors(tx, one.place)?;
-            let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-            allowed &= can_grant_role(giver, one.post) && ctx.is_allowed(Action::GrantStanding, &path);
-            posts.extend(line.first().map(|place| format!("{} {}", place.name, staff_role_label(&w, Some(one.post)))));
+        for one in held.remove(&account).ok_or(Error::NotFound)? {
+            allowed &= can_grant_role(giver, one.post) && ctx.is_allowed(Action::GrantStanding, &one.path);
+            posts.push(format!("{} {}", one.place_name, staff_role_label(&w, Some(one.post))));
         }
         if allowed {
             found.push(OfficerWithoutPassword { account, posts: posts.join(&w.t("comma")), linked });

@@ -20,14 +20,10 @@ pub struct StaffNames {
 impl StaffNames {
     /// `line` is a place and its ancestors.
     pub fn load(tx: &mut Tx<'_>, line: &[Place], today: Day) -> Result<Self> {
-        let mut staff = Self::default();
-        if let Some(village) = find_village(line) {
-            staff.village = standing::list_village_staff_names(tx, village.id, today)?;
-        }
-        if let Some(township) = line.iter().find(|place| place.kind.level() == PlaceLevel::Township) {
-            staff.township = standing::list_staff_names_at(tx, township.id, today)?;
-        }
-        Ok(staff)
+        let township = line.iter().find(|place| place.kind.level() == PlaceLevel::Township).map(|place| place.id);
+        let (village, township) =
+            standing::list_staff_names(tx, find_village(line).map(|place| place.id), township, today)?;
+        Ok(Self { village, township })
     }
 
     /// Returns the post or holder that `text` names, and the lowest office that they cannot read at.

@@ -230,6 +230,13 @@ fn the_command_moves_what_is_due_to_the_attic_and_counts_it() {
         let said = format!("{} entries and 1 closed matters", count(town, IN_ATTIC));
         assert!(first.code == 0 && first.out.contains(&said), "{first:?}");
         assert!(again.code == 0 && again.out.contains(": 0 entries and 0 closed matters"), "{again:?}");
+        if town.engine == "sqlite" {
+            assert!(first.out.contains("given back"), "{first:?}");
+            assert_eq!(
+                town.db.run_on_shared_tables_blocking(false, |tx| tx.fetch_number("PRAGMA freelist_count", &[])),
+                Ok(0)
+            );
+        }
         assert_eq!(town.verify().problems, []);
     });
 }

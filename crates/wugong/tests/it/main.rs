@@ -179,6 +179,7 @@ mod stage;
 mod stage_kind;
 mod stage_place;
 mod standby;
+mod statement_limits;
 mod story;
 mod survey;
 mod survey_forms;

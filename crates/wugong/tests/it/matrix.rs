@@ -2124,7 +2124,13 @@ fn everybody_gets_at_every_route_what_the_table_says() {
                     if !may(row, asking) && !in_turn(town, turn, at) {
                         continue;
                     }
-                    let page = ask(row, &path, &asking.visitor);
+                    let send = || ask(row, &path, &asking.visitor);
+                    let (page, excess) = if row.method == "GET" {
+                        crate::statement_limits::measure_page(town, row.path, send)
+                    } else {
+                        (send(), None)
+                    };
+                    wrong.extend(excess);
                     if let Some(expected) = breach(row, draft, asking, &page) {
                         wrong.push(format!(
                             "{} {path}{} by {}: {} {}, expected {expected}",

@@ -25,10 +25,12 @@ pub struct ResolutionTimelineRecords {
 
 /// Loads the data for a matter and the matters merged into it, with a fixed number of statements.
 pub fn load_timeline(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<ResolutionTimelineRecords> {
+    let resolutions = resolution::list_by_matter(tx, matter)?;
+    let postings = if resolutions.is_empty() { Vec::new() } else { posting::list_by_matter(tx, matter)? };
     Ok(ResolutionTimelineRecords {
-        resolutions: resolution::list_by_matter(tx, matter)?,
-        postings: posting::list_by_matter(tx, matter)?,
-        corrections: correction::list_by_matter(tx, matter)?,
+        corrections: if postings.is_empty() { Vec::new() } else { correction::list_by_matter(tx, matter)? },
+        resolutions,
+        postings,
         promises: promise::list_by_matter(tx, matter)?,
         objections: objection::list_by_matter(tx, matter)?,
     })

@@ -124,16 +124,24 @@ pub async fn load_matter_page_data(
             let line = place::ancestors(tx, matter.place)?;
             let under = matter::list_merged_into(tx, matter.id)?;
             let needs = need::list_by_matter(tx, matter.id)?;
-            let topics = filter_public_entities(topic::list_by_matter(tx, matter.id)?);
-            let options = filter_public_entities(option::list_by_matter(tx, matter.id)?);
+            let topics = topic::list_by_matter(tx, matter.id)?;
+            let options = if topics.is_empty() {
+                Vec::new()
+            } else {
+                filter_public_entities(option::list_by_matter(tx, matter.id)?)
+            };
             let steps = filter_public_entities(prior_step::list_by_matter(tx, matter.id)?);
             let rounds = filter_public_entities(store::decide::competence::list_by_matter(tx, matter.id)?);
-            let meetings = filter_public_entities(meeting::list_by_matter(tx, matter.id)?);
+            let meetings = meeting::list_by_matter(tx, matter.id)?;
             let points = filter_public_entities(point::list_by_matter(tx, matter.id)?);
             let conversations = filter_public_entities(conversation::list_by_matter(tx, matter.id)?);
             let polls = filter_public_entities(poll::list_by_matter(tx, matter.id)?);
             let panels = filter_public_entities(panel::list_by_matter(tx, matter.id)?);
-            let hung = formal::load_meeting_history(tx, matter.id)?;
+            let hung = if meetings.is_empty() {
+                MeetingHistory::default()
+            } else {
+                formal::load_meeting_history(tx, matter.id)?
+            };
             let after = resolved::load_timeline(tx, matter.id)?;
             let waivers = filter_public_entities(store::stage::list_waivers_by_matter(tx, matter.id)?);
             let built = crate::build::timeline::load_build_stage_records(tx, matter.id)?;
@@ -147,11 +155,11 @@ pub async fn load_matter_page_data(
                 line,
                 under,
                 needs,
-                topics,
+                topics: filter_public_entities(topics),
                 options,
                 rounds,
                 steps,
-                meetings,
+                meetings: filter_public_entities(meetings),
                 points,
                 conversations,
                 polls,

@@ -71,7 +71,8 @@ impl Entity for ReferralStep {
 
 impl LoadWaitContext<Need> for Option<ReferralStep> {
     fn load(tx: &mut Tx<'_>, one: &Need) -> Result<Self> {
-        if !one.is_open() || one.is_private() {
+        // A referral sorts its need.
+        if !one.is_open() || one.is_private() || one.state == civic::intake::need::NeedState::Raised {
             return Ok(None);
         }
         // Read the matter only for a merged need. If a new need read it, needs submitted concurrently would conflict

@@ -1,0 +1,47 @@
+//! Keeps the small results of one read transaction. Its snapshot is fixed, so they cannot go stale.
+
+use crate::row::DriverRow;
+use crate::{Row, Value};
+
+const RESULTS_MAX: usize = 128;
+/// Pages repeat lookups, not lists, and a copy of a long list would double its memory.
+pub(crate) const CACHED_ROWS_MAX: usize = 16;
+
+pub(crate) enum CachedRow {
+    Sqlite(Vec<rusqlite::types::Value>),
+    Postgres(postgres::Row),
+}
+
+impl CachedRow {
+    pub(crate) fn copy_from(row: &Row<'_>) -> Option<Self> {
+        match row.0 {
+            DriverRow::Sqlite(row) => {
+                (0..row.as_ref().column_count()).map(|at| row.get(at).ok()).collect::<Option<_>>().map(Self::Sqlite)
+            }
+            DriverRow::Postgres(row) => Some(Self::Postgres(row.clone())),
+            DriverRow::SqliteCopy(_) => None,
+        }
+    }
+
+    pub(crate) fn as_row(&self) -> Row<'_> {
+        Row(match self {
+            Self::Sqlite(values) => DriverRow::SqliteCopy(values),
+            Self::Postgres(row) => DriverRow::Postgres(row),
+        })
+    }
+}
+
+#[derive(Default)]
+pub(crate) struct QueryCache(Vec<(&'static str, Vec<Value>, Vec<CachedRow>)>);
+
+impl QueryCache {
+    pub(crate) fn find_rows(&self, sql: &str, args: &[Value]) -> Option<&[CachedRow]> {
+        self.0.iter().find(|(text, values, _)| *text == sql && values == args).map(|(_, _, rows)| rows.as_slice())
+    }
+
+    pub(crate) fn insert_rows(&mut self, sql: &'static str, args: &[Value], rows: Vec<CachedRow>) {
+        if self.0.len() < RESULTS_MAX {
+            self.0.push((sql, args.to_vec(), rows));
+        }
+    }
+}
