@@ -109,7 +109,7 @@ struct QueuedUnitOfWork {
     writes: bool,
     /// Whether this is a write that is refused in a paused, moved or closed county.
     fenced: bool,
-    /// Number of runs that ended with an internal error of the database server.
+    /// Number of runs whose failure Citus may have caused.
     internal: u8,
     result: Option<Result<TypeErasedOutcome>>,
     /// The background work that the last run triggered; `hints` announces it after the commit.
@@ -331,6 +331,7 @@ impl Db {
         self.0.counters.statements.load(Ordering::SeqCst)
     }
 
+    #[doc(hidden)]
     pub fn read_transaction_count(&self) -> u64 {
         self.0.counters.read_transactions.load(Ordering::Relaxed)
     }

@@ -87,7 +87,10 @@ fn pack_plain_entries(tx: &mut Tx<'_>, after: i64, entries_max: u32) -> Result<W
     let last = rows.last().map(|(seq, _)| *seq).filter(|_| u32::try_from(rows.len()) == Ok(entries_max));
     for (seq, facts) in rows.into_iter().filter(|(_, facts)| !facts.is_empty()) {
         if let (_, Some(packed)) = pack_facts(facts) {
-            tx.execute_deferred(sql!("UPDATE attic_entry SET facts = '', packed_facts = $3 WHERE county_id = $1 AND seq = $2 AND packed_facts IS NULL"), args![seq, packed])?;
+            tx.execute_deferred(
+                sql!("UPDATE attic_entry SET facts = '', packed_facts = $3 WHERE county_id = $1 AND seq = $2 AND packed_facts IS NULL"),
+                args![seq, packed],
+            )?;
         }
     }
     Ok(tx.commit_unaudited(UnauditedWriteReason::Attic, last))

@@ -37,7 +37,12 @@ refusals! {
 /// The amount that a project's award must repay to the organisation's own fund, including own money that was used to
 /// return an award.
 pub fn outstanding_bridge_loan(sums: &MovementSums) -> Fen {
-    let causes = [MovementCauseKind::Bridge, MovementCauseKind::BridgeRepaid, MovementCauseKind::AwardTakenBack];
+    let causes = [
+        MovementCauseKind::Bridge,
+        MovementCauseKind::BridgeRepaid,
+        MovementCauseKind::AwardTakenBack,
+        MovementCauseKind::Opening,
+    ];
     sum_amounts(causes.map(|cause| sums.net_transfers(cause, FundKind::Award))).max(Fen::default())
 }
 

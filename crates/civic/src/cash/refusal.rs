@@ -84,6 +84,8 @@ refusals! {
         MoneyElsewhere => Conflict("refusal-cash-money-elsewhere").field("project"),
         /// A project's earlier gifts exceed the book's own money, so the opening balance cannot have included them.
         NotInOpening => Conflict("refusal-cash-not-in-opening").field("project"),
+        /// The village paid `uncovered` before the book, and its advance on the award is not given or exceeds that.
+        Advanced { uncovered: Fen } => Invalid("refusal-cash-advanced").field("advanced").values(uncovered),
         /// Neither the earmarked fund nor the organisation's own money covers the amount to return.
         CannotReturn => Conflict("refusal-cash-cannot-return"),
         /// An existing project can be added to a cash book only if it is published and its works have not begun.

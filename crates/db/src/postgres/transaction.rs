@@ -41,6 +41,10 @@ impl OpenTransaction for PostgresTransaction<'_> {
         tx.outage = unit.county.is_none().then(|| self.pool.cluster.find_outage()).flatten();
         let ran = unit.run(&mut tx, &self.pool.counters);
         self.has_changed |= ran.keep && ran.changed;
+        // A write that waited for a shard's split goes on with a snapshot in which the new shard is empty. Its refusal may be false.
+        if !ran.keep && ran.changed && unit.writes && unit.internal == 0 && !self.pool.cluster.list_nodes().is_empty() {
+            (unit.internal, tx.retry) = (1, true);
+        }
         if !ran.keep && tx.retry { Err(TransactionFailure::Nothing) } else { Ok(ran) }
     }
 }

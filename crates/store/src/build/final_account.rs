@@ -262,7 +262,7 @@ fn load_project_cash_totals(tx: &mut Tx<'_>, project: ProjectId, confirmed: Fen)
     }))
 }
 
-/// Counts a project's contributions and award payments that await a second person's confirmation.
+/// Counts a project's contributions, award payments and opening lines that await a second person's confirmation.
 pub fn count_unconfirmed_income_entries(tx: &mut Tx<'_>, project: ProjectId) -> Result<i64> {
     tx.fetch_number(
         sql!(
@@ -270,7 +270,7 @@ pub fn count_unconfirmed_income_entries(tx: &mut Tx<'_>, project: ProjectId) -> 
              FROM contribution WHERE county_id = $1 AND project_id = $2 AND state = 'entered'"
         ),
         args![project],
-    )
+    ).and_then(|count| Ok(count + crate::cash::unchecked::count_opening_lines(tx, project)?))
 }
 
 /// Lists the reasons why a final account does not match the project's current bookkeeping. Empty unless its state is

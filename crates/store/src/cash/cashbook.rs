@@ -16,7 +16,9 @@ use civic::record::AuditVerb;
 use civic::time::Day;
 use uuid::Uuid;
 
-pub use super::project_opening::{add_begun_project_to_book, add_project_to_book, sum_gifts_of_unsettled_projects};
+pub use super::project_opening::{
+    ProjectOpeningInput, add_begun_project_to_book, add_project_to_book, sum_gifts_of_unsettled_projects,
+};
 
 entity_table! {
     Cashbook in "cashbook", |row, one| {

@@ -10,6 +10,7 @@ use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::build::claim::{PaymentKind, PaymentState};
 use civic::build::contribution::{ContributionContent, ContributionState, ReceivingAccountKind};
 use civic::build::project::Project;
+use civic::cash::CashRefusal;
 use civic::cash::cashbook::Cashbook;
 use civic::cash::follow::find_account_by_typed_name;
 use civic::cash::movement::{
@@ -29,6 +30,15 @@ struct ProjectReceipt {
     account: (ReceivingAccountKind, String),
     day: Day,
     fen: i64,
+}
+
+/// What the committee says about the time before the book.
+#[derive(Clone, Copy, Default)]
+pub struct ProjectOpeningInput {
+    pub spent: Fen,
+    /// The village's money in `spent` that the award is to repay. Needed only if gifts and awards do not cover `spent`.
+    pub advanced: Option<Fen>,
+    pub is_outside_opening: bool,
 }
 
 pub(super) fn is_in_opening(tx: &mut Tx<'_>, cause: MovementCause) -> Result<bool> {
@@ -59,7 +69,7 @@ fn draft_reversals(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<MovementDr
 /// Like `add_begun_project_to_book`, for a project that has spent nothing and whose money the opening balance includes.
 pub fn add_project_to_book(uow: &mut UnitOfWork<'_, '_>, book: CashbookId, project: &Project) -> BookingResult<()> {
     let book = uow.get(book)?;
-    add_begun_project_to_book(uow, &book, project, Fen::default(), false)
+    add_begun_project_to_book(uow, &book, project, ProjectOpeningInput::default())
 }
 
 /// Books one opening voucher for the time before the book, and later gifts and awards singly. The voucher replaces
@@ -68,8 +78,7 @@ pub fn add_begun_project_to_book(
     uow: &mut UnitOfWork<'_, '_>,
     book: &Cashbook,
     project: &Project,
-    spent: Fen,
-    is_outside_opening: bool,
+    ProjectOpeningInput { spent, advanced, is_outside_opening }: ProjectOpeningInput,
 ) -> BookingResult<()> {
     purse::get_or_create_fund(uow, book.id, FundPurpose::Gifts(project.id))?;
     let own = AccountFundPair {
@@ -94,15 +103,34 @@ pub fn add_begun_project_to_book(
             .entry(AccountFundPair { till, purse: purse::get_or_create_fund(uow, book.id, one.earmark)?.id })
             .or_default() += one.fen;
     }
+    let uncovered = Fen::new((spent.as_i64() - received.values().map(|fen: &i64| fen.max(&0)).sum::<i64>()).max(0));
+    let Some(advanced) =
+        advanced.or((uncovered == Fen::default()).then_some(uncovered)).filter(|sum| *sum <= uncovered)
+    else {
+        return Ok(Err(CashRefusal::Advanced { uncovered }));
+    };
     let mut lines = draft_reversals(uow.tx, project.id)?;
-    let new = draft_opening_lines(project.id, own, &received, spent.as_i64(), is_outside_opening);
+    let mut new =
+        draft_opening_lines(project.id, own, &received, spent.as_i64() - advanced.as_i64(), is_outside_opening);
+    if advanced > Fen::default() {
+        let award = AccountFundPair {
+            purse: purse::get_or_create_fund(uow, book.id, FundPurpose::Award(project.id))?.id,
+            ..own
+        };
+        let cause = MovementCause::with_id(MovementCauseKind::Opening, project.id);
+        new.extend([
+            MovementDraft::new_incoming(own, advanced, CashCategory::Opening, cause),
+            MovementDraft::new_transfer(own, award, advanced, cause),
+            MovementDraft::new_outgoing(award, advanced, CashCategory::Opening, cause),
+        ]);
+    }
     let is_unchanged = lines.len() == new.len()
         && new
             .iter()
             .all(|one| lines.iter().any(|old| (old.to, old.from, old.amount) == (one.from, one.to, one.amount)));
     lines.extend(new);
     // Money comes in first, so that only the final balances can refuse the voucher.
-    lines.sort_by_key(|line| line.to.is_none());
+    lines.sort_by_key(|line| (line.to.is_none(), line.from.is_some()));
     if !is_unchanged {
         match book_voucher(uow, &Voucher { cashbook: book.id, day: book.first_open_day(), lines, hold: None })? {
             Ok(booked) => unchecked::note_booked(uow, &booked)?,

@@ -97,7 +97,10 @@ pub(crate) const COUNTY_WITHOUT_AUDIT_ENTRY_SQL: &str = sql!(
 /// Whether another county has this division code or host name.
 pub fn is_code_or_host_taken(tx: &mut Tx<'_>, code: &str, host: Option<&str>) -> Result<bool> {
     // The nil id stands for the list of counties. Of two transactions that ask at once, one runs again and sees the other.
-    tx.execute(sql!("INSERT INTO county_version (county_id, stamp) VALUES ($2, $1) ON CONFLICT (county_id) DO UPDATE SET stamp = excluded.stamp"), args![uuid::Uuid::nil()])?;
+    tx.execute(
+        sql!("INSERT INTO county_version (county_id, stamp) VALUES ($2, $1) ON CONFLICT (county_id) DO UPDATE SET stamp = excluded.stamp"),
+        args![uuid::Uuid::nil()],
+    )?;
     let others = tx.fetch_number(
         sql!("SELECT COUNT(*) FROM county WHERE id <> $1 AND (division_code = $2 OR host = $3)"),
         args![code, host],

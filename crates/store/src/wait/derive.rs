@@ -48,9 +48,14 @@ fn addressee_columns(wait: &PendingTask, own: PlaceLineage) -> (Option<StaffRole
 
 /// The `wait` table rows that an entity should have, with values in the table's column order.
 pub(super) fn derive_pending_task_rows<K: Entity>(tx: &mut Tx<'_>, one: &K) -> Result<Vec<Vec<Value>>> {
+    let known = K::Known::load(tx, one)?;
+    build_rows(tx, one, &known)
+}
+
+fn build_rows<K: Entity>(tx: &mut Tx<'_>, one: &K, known: &K::Known) -> Result<Vec<Vec<Value>>> {
     let day = |day: Option<Day>, none: &str| day.map_or_else(|| none.to_owned(), |day| day.to_string());
     let mut rows = Vec::new();
-    for (nth, wait) in (0_i64..).zip(one.waits(&K::Known::load(tx, one)?)) {
+    for (nth, wait) in (0_i64..).zip(one.waits(known)) {
         let mut own = get_lineage(tx, wait.place)?;
         let filed = match wait.audience {
             PendingTaskVisibility::Public | PendingTaskVisibility::Staff => own.resolve_successor_place(tx)?,
@@ -96,7 +101,8 @@ pub(super) fn derive_pending_task_rows<K: Entity>(tx: &mut Tx<'_>, one: &K) -> R
 /// Inserts the pending tasks of a new entity. It avoids a DELETE, so that concurrent new entities do not conflict on
 /// PostgreSQL.
 pub(crate) fn insert_pending_tasks<K: Entity>(tx: &mut Tx<'_>, one: &K) -> Result<()> {
-    let rows = derive_pending_task_rows(tx, one)?;
+    let known = K::Known::load_for_new(tx, one)?;
+    let rows = build_rows(tx, one, &known)?;
     insert_rows(tx, &rows)
 }
 
@@ -123,7 +129,8 @@ pub(crate) fn replace_pending_tasks<K: Entity>(tx: &mut Tx<'_>, one: &K) -> Resu
         return Ok(());
     }
     delete_pending_tasks(tx, one.noun_id())?;
-    insert_pending_tasks(tx, one)
+    let rows = derive_pending_task_rows(tx, one)?;
+    insert_rows(tx, &rows)
 }
 
 /// Recomputes an entity's pending tasks. Call it after writing any row that the entity's `LoadWaitContext` reads.

@@ -39,6 +39,11 @@ use civic::wait::PendingTaskParent;
 pub trait LoadWaitContext<K>: Sized {
     /// Loads the current data from the database.
     fn load(tx: &mut Tx<'_>, one: &K) -> Result<Self>;
+
+    /// For an entity that was just inserted, which may need no lookup.
+    fn load_for_new(tx: &mut Tx<'_>, one: &K) -> Result<Self> {
+        Self::load(tx, one)
+    }
 }
 
 impl<K> LoadWaitContext<K> for () {
@@ -50,6 +55,10 @@ impl<K> LoadWaitContext<K> for () {
 impl<K, A: LoadWaitContext<K>, B: LoadWaitContext<K>> LoadWaitContext<K> for (A, B) {
     fn load(tx: &mut Tx<'_>, one: &K) -> Result<Self> {
         Ok((A::load(tx, one)?, B::load(tx, one)?))
+    }
+
+    fn load_for_new(tx: &mut Tx<'_>, one: &K) -> Result<Self> {
+        Ok((A::load_for_new(tx, one)?, B::load_for_new(tx, one)?))
     }
 }
 

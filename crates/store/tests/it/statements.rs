@@ -196,7 +196,10 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT id, pack, pack_version, toml FROM overlay", "the same"),
     ("SELECT COUNT(*), MAX(at) FROM (SELECT at FROM entry ", "only `wugong doctor` asks"),
     ("SELECT turn, at FROM (", "it scans its own two rows: a noun's last entry in each table"),
-    ("SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL FROM (", "the same"),
+    (
+        "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL, NULL FROM (",
+        "the same",
+    ),
     ("UPDATE poll_ballot SET asked_on = $3 ", "only for a message that a gateway delayed past midnight"),
     ("SELECT state, COUNT(*) FROM job ", "for the operator; done jobs are forgotten"),
     ("DELETE FROM rate_limit ", "once a day, for those that are forgotten"),
@@ -236,6 +239,7 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT o.place_id, o.month, ", "places are some hundred rows, and their sums are found by key"),
     ("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1", "the last row of the key"),
     ("SELECT s.account_id,\n", "staff are some thousand rows, and a sheet of links is printed once"),
+    ("SELECT s.post, l.name, ", "the same"),
     (
         "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, phone, version FROM place WHERE county_id = $1 ORDER",
         "an import of places is compared with all of them",

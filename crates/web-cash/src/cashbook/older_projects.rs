@@ -34,7 +34,8 @@ impl OlderProject {
     }
 }
 
-/// Leaves out projects with a final account, and ended ones without money.
+/// Leaves out projects with a final account, and stopped ones without money. An accepted one can only be corrected:
+/// its typed final account keeps the budget lines, which an opening voucher lacks.
 pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<OlderProject>> {
     let mut older = project::list_by_place(tx, book.village, None, None, None, VILLAGE_PROJECTS_MAX)?;
     older.retain(|row| !book.was_created_before_project(&row.project));
@@ -54,8 +55,9 @@ pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Ve
     let sums = cashbook::sum_gifts_of_unsettled_projects(tx, book.village)?;
     let listed = older.into_iter().map(|row| row.project).filter_map(|one| {
         let (is_in_book, gifts) = (inside.contains(&one.id), sums.iter().find(|(id, _)| *id == one.id)?.1);
-        (!matches!(one.state, ProjectState::Stopped | ProjectState::Accepted) || is_in_book || gifts.is_some())
-            .then_some(OlderProject { id: one.id, is_in_book, title: one.plan.title, gifts })
+        let can_come_in =
+            one.state != ProjectState::Accepted && (one.state != ProjectState::Stopped || gifts.is_some());
+        (is_in_book || can_come_in).then_some(OlderProject { id: one.id, is_in_book, title: one.plan.title, gifts })
     });
     Ok(listed.collect())
 }
@@ -96,17 +98,21 @@ pub(super) async fn add_project_to_cashbook(
         if asks && !matches!(f.value("apart"), "0" | "1") {
             return Err(Error::refused(&CashRefusal::Choose { field: "apart" }));
         }
-        cashbook::add_begun_project_to_book(uow, book, &one, spent, f.has_value("apart", "1"))?.map_err(|refusal| {
-            match refusal {
-                CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } if is_in_book => {
-                    refuse("cash-take-in-used")
-                }
-                CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } => {
-                    Error::refused(&CashRefusal::NotInOpening)
-                }
-                other => Error::refused(&other),
+        let advanced = match f.value("advanced").trim() {
+            "" => (!asks).then(Fen::default),
+            typed => {
+                Some(Fen::parse_yuan(typed).ok_or_else(|| Error::invalid("cash-open-amount-wrong", Some("advanced")))?)
             }
-        })
+        };
+        let input = cashbook::ProjectOpeningInput { spent, advanced, is_outside_opening: f.has_value("apart", "1") };
+        cashbook::add_begun_project_to_book(uow, book, &one, input)?.map_err(|refusal| match refusal {
+            CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } if is_in_book => refuse("cash-take-in-used"),
+            CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } => {
+                Error::refused(&CashRefusal::NotInOpening)
+            }
+            other => Error::refused(&other),
+        })?;
+        if uow.written_audit_entries().is_empty() { Err(refuse("cash-take-in-unchanged")) } else { Ok(()) }
     })
     .await
 }

@@ -73,7 +73,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         routes: "/p/{code}/cashbook /cashbooks/{id}/enter /cashbooks/{id}/tills /movements/{id}/reverse",
         pages: "cash/cashbook/",
         public: "name words",
-        private: "amount reference",
+        private: "advanced amount reference",
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {

@@ -126,28 +126,44 @@ fn an_older_project_is_named_and_comes_in_with_one_voucher_that_is_no_income() {
             town.visitor().get(&book.path()).ok().says("比账本早");
             let form = |spent| who.get(&format!("{}/keep", book.path())).form_ending("/projects").set("amount", spent);
             form(spent).send().is(422);
-            let take_in = |spent, is_apart| form(spent).set("apart", if is_apart { "1" } else { "0" }).send().is(303);
-            take_in(spent, is_apart);
+            let take_in = |spent, is_apart| {
+                form(spent).set("advanced", "0").set("apart", if is_apart { "1" } else { "0" }).send()
+            };
+            take_in(spent, is_apart).is(303);
             assert_eq!(town.read(move |tx| tx.get(book.id)).unchecked.is_some(), spent != "0");
             let opening = town.read(move |tx| store::cash::movement::list_by_voucher(tx, book.id, 2));
             assert_eq!(opening.len(), lines);
             assert!(opening.iter().all(|one| !one.cause.is_manually_reversible()), "a reversal would free the gifts");
             // A wrong correction and a right one leave the sums as they were.
-            take_in("8500", !is_apart);
-            take_in(spent, is_apart);
+            let more = form("8500").set("apart", if is_apart { "0" } else { "1" });
+            for advanced in ["", "501"] {
+                more.clone().set("advanced", advanced).send().is(422).says("村里付了500");
+            }
+            more.set("advanced", "300").send().is(303);
+            let read_village_money = || {
+                let totals = civic::build::spending::ProjectCashTotals::from_sums(
+                    &town.read(move |tx| sums::sum_by_project(tx, id)),
+                    Vec::new(),
+                );
+                [totals.bridged, totals.own]
+            };
+            assert_eq!(read_village_money(), ["300", "200"].map(yuan));
+            assert!(town.read(move |tx| store::build::final_account::count_unconfirmed_income_entries(tx, id)) > 0);
+            take_in(spent, is_apart).is(303);
             let read_unchecked = || {
                 town.read(move |tx| {
                     let own = tx.get(book.id)?;
                     Ok((own.unchecked.is_some(), store::cash::unchecked::list_by_book(tx, &own)?))
                 })
             };
+            assert_eq!(read_village_money(), ["0", if spent == "9000" { "1000" } else { "0" }].map(yuan));
             let (has_task, listed) = read_unchecked();
             assert_eq!(
                 (has_task, listed.iter().map(|one| one.amount.as_i64()).sum()),
                 (spent != "0", yuan(spent).as_i64()),
                 "only the figure in force"
             );
-            take_in(spent, is_apart);
+            take_in(spent, is_apart).is(422).says("不用改");
             assert_eq!(read_unchecked().1, listed, "the same sums book nothing");
             town.visitor().get(&book.path()).ok().hides("比账本早");
             // Saving a gift again must not book it again.

@@ -224,7 +224,8 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
 
         // The checker sees when the bills pass the contract less its retention. An order of the contract's own day adds nothing.
         let book = crate::cash::opened(town, "20万");
-        let take_in = who.get(&format!("{}/keep", book.path())).form_ending("/projects").set("apart", "0");
+        let take_in =
+            who.get(&format!("{}/keep", book.path())).form_ending("/projects").set("apart", "0").set("advanced", "0");
         take_in.send().is(422);
         take_in.set("amount", "1000").send().is(303);
         assert_eq!(book.balances(town).total(), crate::cash::yuan("20万"));

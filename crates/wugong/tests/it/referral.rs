@@ -258,6 +258,8 @@ fn an_office_closes_an_unsorted_danger_and_nothing_is_published() {
         let need = raised(town, NeedEntryPoint::Danger);
         let id = need.id;
         town.deed(move |deed| referral::route_to_office(deed, TicketId::Need(id), Category::Water)).unwrap();
+        let tasks = "SELECT COUNT(*) FROM wait WHERE county_id = $1 AND noun_id = $2 AND kind = 'need_answer'";
+        assert_eq!(town.read(move |tx| tx.fetch_number(tasks, store::args![id])), 1, "the office has its task");
         reply(&open(&office, &need).ok().says(WORDS).hides("葛")).send().is(303).follow().ok().hides(WORDS);
         slip(town, &need).says("水管站答复了").says("水泵换好了");
         assert!(!row(town, need.code).is_public());

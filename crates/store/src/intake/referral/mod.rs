@@ -70,9 +70,13 @@ impl Entity for ReferralStep {
 }
 
 impl LoadWaitContext<Need> for Option<ReferralStep> {
+    /// A new need comes with a new matter.
+    fn load_for_new(_: &mut Tx<'_>, _: &Need) -> Result<Self> {
+        Ok(None)
+    }
+
     fn load(tx: &mut Tx<'_>, one: &Need) -> Result<Self> {
-        // A referral sorts its need.
-        if !one.is_open() || one.is_private() || one.state == civic::intake::need::NeedState::Raised {
+        if !one.is_open() || one.is_private() {
             return Ok(None);
         }
         // Read the matter only for a merged need. If a new need read it, needs submitted concurrently would conflict
