@@ -4,8 +4,8 @@ use crate::row::DriverRow;
 use crate::{Row, Value};
 
 const RESULTS_MAX: usize = 128;
-/// Pages repeat lookups, not lists, and a copy of a long list would double its memory.
-pub(crate) const CACHED_ROWS_MAX: usize = 16;
+/// A copy of a long list would double its memory.
+pub(crate) const CACHED_ROWS_MAX: usize = 64;
 
 pub(crate) enum CachedRow {
     Sqlite(Vec<rusqlite::types::Value>),

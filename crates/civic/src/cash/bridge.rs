@@ -37,13 +37,13 @@ refusals! {
 /// The amount that a project's award must repay to the organisation's own fund, including own money that was used to
 /// return an award.
 pub fn outstanding_bridge_loan(sums: &MovementSums) -> Fen {
-    let causes = [
-        MovementCauseKind::Bridge,
-        MovementCauseKind::BridgeRepaid,
-        MovementCauseKind::AwardTakenBack,
-        MovementCauseKind::Opening,
-    ];
-    sum_amounts(causes.map(|cause| sums.net_transfers(cause, FundKind::Award))).max(Fen::default())
+    remaining_amount(sums.net_transfers(MovementCauseKind::Opening, FundKind::Award), repaid_opening_advance(sums))
+}
+
+/// What the award has repaid beyond the advances made since the book began. Negative while some of those are owed.
+pub fn repaid_opening_advance(sums: &MovementSums) -> Fen {
+    let causes = [MovementCauseKind::Bridge, MovementCauseKind::BridgeRepaid, MovementCauseKind::AwardTakenBack];
+    Fen::new(sum_amounts(causes.map(|cause| sums.net_transfers(cause, FundKind::Award))).as_i64().saturating_neg())
 }
 
 /// The two funds (purses) involved in bridge financing, with the book's balances.

@@ -320,7 +320,8 @@ fn a_gift_from_before_the_book_changes_no_till_and_own_money_makes_up_a_spent_on
     kept.pay("2026-02-01", GIFTS, "250").unwrap();
     let back = IncomingOrReturnedMoney { day: day("2026-03-01"), leaves: true, ..gift };
     assert_eq!(follow(&mut kept, back), Ok([yuan("450"), Fen::default()]));
-    assert_eq!(kept.sums(|_| true).category_total(CashCategory::Gift), Fen::default());
+    // The gift was no income of this book, so only its return counts, as for a gift of an earlier year.
+    assert_eq!(kept.sums(|_| true).category_total(CashCategory::Gift), Fen::new(-30_000));
     assert_eq!(
         follow(&mut kept, IncomingOrReturnedMoney { amount: yuan("451"), ..back }),
         Err(CashRefusal::PurseShort { free: yuan("450") })

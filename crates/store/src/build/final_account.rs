@@ -267,10 +267,14 @@ pub fn count_unconfirmed_income_entries(tx: &mut Tx<'_>, project: ProjectId) -> 
     tx.fetch_number(
         sql!(
             "SELECT COUNT(*) + (SELECT COUNT(*) FROM payment p WHERE p.county_id = $1 AND p.project_id = $2 AND p.state = 'entered')
+                 + (SELECT COUNT(*) FROM movement m CROSS JOIN cashbook b WHERE m.county_id = $1 AND m.cause_id = $2 AND m.cause = 'opening'
+                     AND b.county_id = $1 AND b.id = m.cashbook_id AND m.number >= b.unchecked_number
+                     AND m.project_id IS NOT NULL AND m.from_purse_id IS NOT NULL AND m.reverses_id IS NULL
+                     AND NOT EXISTS (SELECT 1 FROM movement r WHERE r.county_id = $1 AND r.reverses_id = m.id))
              FROM contribution WHERE county_id = $1 AND project_id = $2 AND state = 'entered'"
         ),
         args![project],
-    ).and_then(|count| Ok(count + crate::cash::unchecked::count_opening_lines(tx, project)?))
+    )
 }
 
 /// Lists the reasons why a final account does not match the project's current bookkeeping. Empty unless its state is

@@ -11,6 +11,7 @@ use civic::build::claim::{PaymentKind, PaymentState};
 use civic::build::contribution::{ContributionContent, ContributionState, ReceivingAccountKind};
 use civic::build::project::Project;
 use civic::cash::CashRefusal;
+use civic::cash::bridge::repaid_opening_advance;
 use civic::cash::cashbook::Cashbook;
 use civic::cash::follow::find_account_by_typed_name;
 use civic::cash::movement::{
@@ -46,14 +47,15 @@ pub(super) fn is_in_opening(tx: &mut Tx<'_>, cause: MovementCause) -> Result<boo
     Ok(tx.fetch_number(count, args![cause.id, cause.kind.as_str()])? > 0)
 }
 
-/// The published projects of a village that have no final account yet, each with its confirmed cash gifts.
+/// The published projects of a village that run or have no final account yet, each with its confirmed cash gifts.
 pub fn sum_gifts_of_unsettled_projects(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<(ProjectId, Option<Fen>)>> {
     tx.fetch_all(
         sql!("SELECT p.id, (SELECT CAST(SUM(c.amount_fen) AS BIGINT) FROM contribution c
                  WHERE c.county_id = $1 AND c.project_id = p.id AND c.kind = 'cash' AND c.state = 'confirmed')
              FROM place l JOIN project p ON p.county_id = l.county_id AND p.place_id = l.id
              WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2) AND p.state <> 'draft'
-                 AND NOT EXISTS (SELECT 1 FROM final_account f WHERE f.county_id = $1 AND f.project_id = p.id AND f.state <> 'refused') LIMIT 1000"),
+                 AND (p.state NOT IN ('accepted', 'stopped')
+                 OR NOT EXISTS (SELECT 1 FROM final_account f WHERE f.county_id = $1 AND f.project_id = p.id AND f.state <> 'refused')) LIMIT 1000"),
         args![village],
     )
 }
@@ -112,7 +114,9 @@ pub fn add_begun_project_to_book(
     let mut lines = draft_reversals(uow.tx, project.id)?;
     let mut new =
         draft_opening_lines(project.id, own, &received, spent.as_i64() - advanced.as_i64(), is_outside_opening);
-    if advanced > Fen::default() {
+    // What the award has repaid beyond a corrected advance goes back to its fund.
+    let moved = advanced.max(repaid_opening_advance(&super::sums::sum_by_project(uow.tx, project.id)?));
+    if moved > Fen::default() {
         let award = AccountFundPair {
             purse: purse::get_or_create_fund(uow, book.id, FundPurpose::Award(project.id))?.id,
             ..own
@@ -120,10 +124,11 @@ pub fn add_begun_project_to_book(
         let cause = MovementCause::with_id(MovementCauseKind::Opening, project.id);
         new.extend([
             MovementDraft::new_incoming(own, advanced, CashCategory::Opening, cause),
-            MovementDraft::new_transfer(own, award, advanced, cause),
+            MovementDraft::new_transfer(own, award, moved, cause),
             MovementDraft::new_outgoing(award, advanced, CashCategory::Opening, cause),
         ]);
     }
+    new.retain(|line| line.amount > Fen::default());
     let is_unchanged = lines.len() == new.len()
         && new
             .iter()
@@ -161,7 +166,7 @@ fn draft_opening_lines(
     }
     lines.push(MovementDraft::new_incoming(own, Fen::new(rest), CashCategory::Opening, cause));
     lines.push(MovementDraft { project: Some(project), ..take_out(own, rest) });
-    lines.retain(|line| line.amount > Fen::default());
+
     lines
 }
 

@@ -48,13 +48,3 @@ pub fn confirm_through(tx: &mut Tx<'_>, book: Cashbook, last: i64) -> Result<Opt
     let next = list_from_number(tx, book.id, last + 1)?.first().map(|one| one.number);
     Ok(Some(Cashbook { unchecked: next.zip(book.unchecked.map(|(_, since)| since)), ..book }))
 }
-
-pub(crate) fn count_opening_lines(tx: &mut Tx<'_>, project: civic::id::ProjectId) -> Result<i64> {
-    tx.fetch_number(
-        sql!("SELECT COUNT(*) FROM movement m CROSS JOIN cashbook b WHERE m.county_id = $1 AND m.cause_id = $2 AND m.cause = 'opening'
-             AND b.county_id = $1 AND b.id = m.cashbook_id AND m.number >= b.unchecked_number
-             AND m.project_id IS NOT NULL AND m.from_purse_id IS NOT NULL AND m.reverses_id IS NULL
-             AND NOT EXISTS (SELECT 1 FROM movement r WHERE r.county_id = $1 AND r.reverses_id = m.id)"),
-        args![project],
-    )
-}

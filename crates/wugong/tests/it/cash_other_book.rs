@@ -75,7 +75,7 @@ fn an_older_project_joins_only_the_book_on_whose_account_its_gifts_lie() {
         let ([committee, collective], id) = (two_books(town), project_id(&project));
         let take_in = |book: Cash| {
             let form = who.get(&format!("{}/keep", book.path())).ok().form(&format!("{}/projects", book.path()));
-            form.set("project", &id.to_string()).send()
+            form.set("project", &id.to_string()).set("apart", "0").send()
         };
         take_in(committee).is(422).says("请把项目记到那本账上");
         assert!(

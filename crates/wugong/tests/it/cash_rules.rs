@@ -186,3 +186,32 @@ fn an_older_project_is_named_and_comes_in_with_one_voucher_that_is_no_income() {
         });
     }
 }
+
+#[test]
+fn lowering_a_repaid_advance_returns_the_excess_to_the_award() {
+    on_both(|town| {
+        let id = project_id(&crate::acceptance::finished(town).3);
+        town.wait_minutes(24 * 60);
+        let (book, who) = (cash::opened(town, "1000"), town.staff(StaffRole::Committee, town.village));
+        let take_in = |sum| {
+            who.get(&format!("{}/keep", book.path()))
+                .form_ending("/projects")
+                .set("amount", sum)
+                .set("advanced", sum)
+                .set("apart", "1")
+                .send()
+                .is(303);
+        };
+        take_in("500");
+        book.put_in(town, FundPurpose::Award(id), "400");
+        assert!(town.deed(move |deed| store::cash::bridge::repay_bridge_financing(deed, id)).unwrap());
+        for (advanced, own, award) in [("300", "1300", "100"), ("0", "1000", "400"), ("450", "1400", "0")] {
+            take_in(advanced);
+            assert_eq!(
+                [FundPurpose::Own, FundPurpose::Award(id)].map(|fund| book.free(town, fund)),
+                [own, award].map(yuan)
+            );
+        }
+        assert_eq!(town.verify().problems, []);
+    });
+}

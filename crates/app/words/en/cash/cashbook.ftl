@@ -283,4 +283,4 @@ cash-take-in-unchanged = The book has these sums already.
 cash-take-in-advanced = Of that, advanced until the award comes (yuan)
 cash-take-in-advanced-hint = Needed only if more was paid than received. The rest counts as the village's own part, which can lower the award.
 refusal-cash-advanced = Beyond gifts and awards, the village paid { $uncovered }. Write how much of that was an advance, or 0.
-cash-opening-advanced = Advanced before the book began
+cash-opening-advanced = Advanced before the book began, with any excess repayment

@@ -270,4 +270,4 @@ cash-take-in-unchanged = 账上记的就是这个数，不用改。
 cash-take-in-advanced = 其中村里先垫、等奖补还的（元）
 cash-take-in-advanced-hint = 付的比收的多才要写。不算先垫的，就算村里出的，奖补可能少算。
 refusal-cash-advanced = 捐款和奖补以外，村里付了{ $uncovered }。请写其中先垫了多少，不能比它多，没有写0。
-cash-opening-advanced = 建账以前村里先垫的
+cash-opening-advanced = 建账以前先垫的，连同多还了退回的
