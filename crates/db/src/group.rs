@@ -27,6 +27,10 @@ pub(super) trait OpenTransaction {
     type Lost;
     /// The SQL statement that begins the write transaction.
     const BEGIN: &'static str;
+    /// Whether the group should use savepoints from its start.
+    fn expects_refusal(&self) -> bool {
+        false
+    }
     /// Runs a statement that controls the transaction.
     fn step(&mut self, sql: &str) -> Result<(), Self::Lost>;
     fn run(&mut self, unit: &mut QueuedUnitOfWork) -> Result<UnitOfWorkOutcome, Self::Lost>;
@@ -42,7 +46,7 @@ pub(super) fn run_write_batch<O: OpenTransaction>(
     // Indices into the group: the next new unit, the units whose writes are in effect, and the units whose writes were
     // rolled back.
     let (mut next, mut kept, mut again) = (0, VecDeque::new(), VecDeque::new());
-    let mut careful = false;
+    let mut careful = open.expects_refusal();
     loop {
         let at = again.pop_front().unwrap_or(next);
         next = next.max(at + 1);

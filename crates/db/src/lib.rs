@@ -123,14 +123,16 @@ struct QueuedUnitOfWork {
 
 impl QueuedUnitOfWork {
     /// Runs the unit in a transaction, and counts its statements.
-    fn run(&mut self, tx: &mut Tx<'_>, counters: &DbCounters) -> group::UnitOfWorkOutcome {
+    fn run(&mut self, tx: &mut Tx<'_>) -> group::UnitOfWorkOutcome {
         if let Some(reads) = self.joined.take() {
-            return shared_read::run_joined_reads(&reads, tx, counters);
+            return shared_read::run_joined_reads(&reads, tx);
         }
         let run = &self.run;
         let result = catch_unwind(AssertUnwindSafe(|| run(tx)))
             .map_err(|_| Error::Engine { code: "panic".to_owned(), message: "a unit of work panicked".to_owned() });
-        tx.wait_for_deferred();
+        if !(tx.leaves_replies_pending && tx.broken.is_none() && matches!(result, Ok(Ok(_)))) {
+            tx.wait_for_deferred();
+        }
         // Citus reports transient failures as XX000 too. Nothing is committed yet, so a retry is safe; a persistent
         // error is reported.
         if matches!(&tx.broken, Some(Error::Engine { code, .. }) if code == "XX000") && self.internal < 2 {
@@ -147,7 +149,7 @@ impl QueuedUnitOfWork {
         let keep = matches!(result, Ok(Ok(_)));
         self.result = Some(result);
         self.left = tx.left;
-        counters.add_statement_counts(tx);
+        self.counters.add_statement_counts(tx);
         group::UnitOfWorkOutcome { keep, changed, statements: tx.statements }
     }
     /// A full queue means that the disk cannot keep up, so the unit fails at once.

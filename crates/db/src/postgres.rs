@@ -260,7 +260,7 @@ fn run_with_retries(
             std::thread::sleep(Duration::from_millis(100 << attempt.min(UNIT_OF_WORK_ATTEMPTS_MAX - 1)));
             continue;
         }
-        match transaction::run_attempt(pool, connection, units, more) {
+        match transaction::run_attempt(pool, connection, units, more, attempt > 0) {
             Ok(()) => return Ok(()),
             Err(TransactionFailure::Nothing) => {
                 units.iter_mut().for_each(|unit| unit.discard_result());

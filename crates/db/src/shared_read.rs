@@ -104,16 +104,12 @@ pub(crate) fn dispatch_unit(db: &Db, unit: QueuedUnitOfWork) {
 }
 
 /// Runs a request's reads on the connection's thread, until the request lets go or a statement fails.
-pub(crate) fn run_joined_reads(
-    reads: &Receiver<JoinedRead>,
-    tx: &mut Tx<'_>,
-    counters: &DbCounters,
-) -> UnitOfWorkOutcome {
+pub(crate) fn run_joined_reads(reads: &Receiver<JoinedRead>, tx: &mut Tx<'_>) -> UnitOfWorkOutcome {
     tx.cache = Some(crate::query_cache::QueryCache::default());
     while let Ok(mut read) = reads.recv_timeout(IDLE_TIMEOUT) {
         let Some(mut unit) = read.unit.take().filter(|unit| !unit.is_abandoned_by_caller()) else { continue };
         tx.reset_statement_counts();
-        unit.run(tx, counters);
+        unit.run(tx);
         if tx.broken.is_some() {
             read.unit = Some(unit);
             break;

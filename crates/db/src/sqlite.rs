@@ -27,8 +27,8 @@ pub(super) fn start_threads(
     std::thread::spawn(move || run_write_thread(&conn, &writes, &own));
     for _ in 0..readers {
         let conn = open_reader(path)?;
-        let (queue, counters) = (reads.clone(), counters.clone());
-        std::thread::spawn(move || run_read_thread(&conn, &queue, &counters));
+        let queue = reads.clone();
+        std::thread::spawn(move || run_read_thread(&conn, &queue));
     }
     Ok(())
 }
@@ -114,7 +114,7 @@ fn run_write_thread(conn: &rusqlite::Connection, queue: &UnitOfWorkReceiver, cou
             continue;
         }
         let mut group = vec![first];
-        let committed = if group::run_write_batch(&mut SqliteTransaction { conn, counters }, &mut group, &mut || {
+        let committed = if group::run_write_batch(&mut SqliteTransaction { conn }, &mut group, &mut || {
             try_take_next_unit_of_work(queue)
         })
         .is_ok()
@@ -143,7 +143,6 @@ fn try_take_next_unit_of_work(queue: &UnitOfWorkReceiver) -> Option<QueuedUnitOf
 /// The open transaction of the writer.
 struct SqliteTransaction<'c> {
     conn: &'c rusqlite::Connection,
-    counters: &'c DbCounters,
 }
 
 impl OpenTransaction for SqliteTransaction<'_> {
@@ -162,7 +161,7 @@ impl OpenTransaction for SqliteTransaction<'_> {
         let ran = match fence {
             Some(Ok(true)) => unit.fail_without_running(Error::Busy),
             Some(Err(error)) => unit.fail_without_running(error),
-            Some(Ok(false)) | None => unit.run(&mut Tx::new(Conn::Sqlite(self.conn), unit.county, true), self.counters),
+            Some(Ok(false)) | None => unit.run(&mut Tx::new(Conn::Sqlite(self.conn), unit.county, true)),
         };
         // A full disk makes SQLite roll back the whole transaction by itself. Nothing of the group is committed then,
         // and nothing more may run as if the transaction were still open.
@@ -170,14 +169,14 @@ impl OpenTransaction for SqliteTransaction<'_> {
     }
 }
 
-fn run_read_thread(conn: &rusqlite::Connection, queue: &UnitOfWorkReceiver, counters: &DbCounters) {
+fn run_read_thread(conn: &rusqlite::Connection, queue: &UnitOfWorkReceiver) {
     while let Ok(mut unit) = queue.recv() {
         if unit.is_abandoned_by_caller() {
             continue;
         }
         let begun = execute_cached(conn, "BEGIN");
         if begun.is_ok() {
-            unit.run(&mut Tx::new(Conn::Sqlite(conn), unit.county, false), counters);
+            unit.run(&mut Tx::new(Conn::Sqlite(conn), unit.county, false));
             let _ = execute_cached(conn, "COMMIT");
         }
         // A transaction left open would show this thread's reads the same snapshot for ever.

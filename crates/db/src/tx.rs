@@ -59,6 +59,8 @@ pub(crate) struct Tx<'c> {
     pub(crate) broken: Option<Error>,
     pub(crate) outage: Option<Outage>,
     pub(crate) cache: Option<QueryCache>,
+    /// Whether the last statements of a successful unit may travel with the next unit's first one.
+    pub(crate) leaves_replies_pending: bool,
 }
 
 impl<'c> Tx<'c> {
@@ -75,10 +77,11 @@ impl<'c> Tx<'c> {
             broken: None,
             outage: None,
             cache: None,
+            leaves_replies_pending: false,
         }
     }
 
-    /// A unit's last inserts must fail that unit, and not the next one of its group.
+    /// Fails the unit if one of its last statements failed.
     pub(crate) fn wait_for_deferred(&mut self) {
         if let Conn::Postgres(session) = &mut self.conn
             && let Err(error) = session.wait_for_deferred()

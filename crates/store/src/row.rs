@@ -55,7 +55,7 @@ impl<'r> RowReader<'r> {
     }
 
     pub(crate) fn get_private(&mut self, binding: Binding) -> Result<String> {
-        self.get_private_or_none(binding)?.ok_or_else(|| self.corrupt_error_at(self.at - 1))
+        self.get_private_or_none(binding)?.ok_or_else(|| self.corrupt_error_at_last_column())
     }
 
     /// The next column.

@@ -72,6 +72,10 @@ impl Session {
         })
     }
 
+    pub(super) fn has_deferred_replies(&self) -> bool {
+        !self.deferred.is_empty()
+    }
+
     pub(crate) fn wait_for_deferred(&mut self) -> DriverResult<()> {
         self.wait_for(ready(Ok(())).boxed())
     }

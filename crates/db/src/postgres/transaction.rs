@@ -20,6 +20,8 @@ struct PostgresTransaction<'c> {
     session: &'c mut Session,
     pool: &'c Pool,
     has_changed: bool,
+    is_retry: bool,
+    uses_savepoints: bool,
     /// Whether writes are blocked because the county is paused, moved or closed.
     fence: bool,
 }
@@ -29,7 +31,12 @@ impl OpenTransaction for PostgresTransaction<'_> {
     // The stamp makes a county's writes serial. `SERIALIZABLE` would add conflicts between counties that share an index page.
     const BEGIN: &'static str = "BEGIN ISOLATION LEVEL REPEATABLE READ";
 
+    fn expects_refusal(&self) -> bool {
+        self.is_retry
+    }
+
     fn step(&mut self, sql: &str) -> Result<(), TransactionFailure> {
+        self.uses_savepoints = true;
         self.session.execute_batch(sql).map_err(|_| TransactionFailure::Nothing)
     }
 
@@ -37,9 +44,13 @@ impl OpenTransaction for PostgresTransaction<'_> {
         if self.fence && unit.fenced {
             return Ok(unit.fail_without_running(Error::Busy));
         }
+        let inherits_replies = unit.writes && self.session.has_deferred_replies();
         let mut tx = Tx::new(Conn::Postgres(self.session), unit.county, unit.writes);
+        tx.leaves_replies_pending = self.has_changed && !self.is_retry && !self.uses_savepoints;
         tx.outage = unit.county.is_none().then(|| self.pool.cluster.find_outage()).flatten();
-        let ran = unit.run(&mut tx, &self.pool.counters);
+        let ran = unit.run(&mut tx);
+        // The error may belong to the unit before. The retry waits after each unit, and so finds the right one.
+        tx.retry |= inherits_replies && tx.broken.is_some();
         self.has_changed |= ran.keep && ran.changed;
         // A write that waited for a shard's split goes on with a snapshot in which the new shard is empty. Its refusal may be false.
         if !ran.keep && ran.changed && unit.writes && unit.internal == 0 && !self.pool.cluster.list_nodes().is_empty() {
@@ -100,6 +111,7 @@ pub(super) fn run_attempt(
     connection: &mut Connection,
     units: &mut Vec<QueuedUnitOfWork>,
     more: &mut dyn FnMut() -> Option<QueuedUnitOfWork>,
+    is_retry: bool,
 ) -> Result<(), TransactionFailure> {
     let (writes, county) = units.first().map_or((false, None), |unit| (unit.writes, unit.county));
     let start = if writes { begin_write(connection, county).ok().flatten() } else { Some(WriteStart::default()) };
@@ -112,10 +124,11 @@ pub(super) fn run_attempt(
         let begun = session.queue_batch(limits::BEGIN_READ_TRANSACTION_SQL);
         session.defer_reply(begun).map_err(|_| TransactionFailure::Nothing)?;
     }
-    let mut open = PostgresTransaction { session, pool, fence: start.is_fenced, has_changed: false };
+    let mut open = PostgresTransaction { session, pool, fence: start.is_fenced, has_changed: false, is_retry, uses_savepoints: false };
     let ran = match units.as_mut_slice() {
         [read] if !writes => open.run(read).map(|ran| ran.keep),
-        _ => group::run_write_batch(&mut open, units, more),
+        _ => group::run_write_batch(&mut open, units, more)
+            .and_then(|keep| open.session.wait_for_deferred().map(|()| keep).map_err(|_| TransactionFailure::Nothing)),
     };
     let replace_stamp = start.replace_stamp.filter(|_| open.has_changed);
     if !matches!(ran, Ok(true)) {

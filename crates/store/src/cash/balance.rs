@@ -64,7 +64,7 @@ pub(super) fn apply_movements(tx: &mut Tx<'_>, movements: &[Movement]) -> Result
     let mut changes = BalanceChanges::new();
     accumulate_changes(&mut changes, movements);
     for ((book, cell, month), change) in changes {
-        tx.execute(
+        tx.execute_deferred(
             sql!(
                 "INSERT INTO cash_cell (county_id, cashbook_id, purse_id, till_id, month, change_fen) VALUES ($1, $2, $3, $4, $5, $6)
                  ON CONFLICT (county_id, cashbook_id, purse_id, till_id, month)

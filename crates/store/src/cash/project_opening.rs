@@ -7,6 +7,7 @@ use super::follow::{
 use super::{BookingResult, book_voucher, movement, purse, till, unchecked};
 use crate::build::{claim, contribution};
 use crate::{Result, Tx, UnitOfWork, args, sql};
+use civic::build::award::remaining_amount;
 use civic::build::claim::{PaymentKind, PaymentState};
 use civic::build::contribution::{ContributionContent, ContributionState, ReceivingAccountKind};
 use civic::build::project::Project;
@@ -75,7 +76,8 @@ pub fn add_project_to_book(uow: &mut UnitOfWork<'_, '_>, book: CashbookId, proje
 }
 
 /// Books one opening voucher for the time before the book, and later gifts and awards singly. The voucher replaces
-/// an earlier one, so a correction never leaves earmarked money free. After a refusal the caller must roll back.
+/// an earlier one, and the supervision committee checks it afterwards.
+/// After a refusal the caller must roll back.
 pub fn add_begun_project_to_book(
     uow: &mut UnitOfWork<'_, '_>,
     book: &Cashbook,
@@ -105,11 +107,11 @@ pub fn add_begun_project_to_book(
             .entry(AccountFundPair { till, purse: purse::get_or_create_fund(uow, book.id, one.earmark)?.id })
             .or_default() += one.fen;
     }
-    let uncovered = Fen::new((spent.as_i64() - received.values().map(|fen: &i64| fen.max(&0)).sum::<i64>()).max(0));
-    let Some(advanced) =
-        advanced.or((uncovered == Fen::default()).then_some(uncovered)).filter(|sum| *sum <= uncovered)
-    else {
-        return Ok(Err(CashRefusal::Advanced { uncovered }));
+    let uncovered = remaining_amount(spent, Fen::new(received.values().map(|fen: &i64| fen.max(&0)).sum()));
+    let advanced = match advanced {
+        Some(sum) if sum <= uncovered => sum,
+        None if uncovered == Fen::default() => Fen::default(),
+        _ => return Ok(Err(CashRefusal::Advanced { uncovered })),
     };
     let mut lines = draft_reversals(uow.tx, project.id)?;
     let mut new =

@@ -79,8 +79,8 @@ pub fn seal_batch(tx: &mut Tx<'_>, entries_max: i64) -> Result<WriteOutcome<usiz
         );
         // The row is in this snapshot, and the update of the head detects a second sealer.
         tx.execute_deferred(
-sql!(
-"UPDATE entry SET seq = $2, hash_kind = $3, hash = $4, at = $6 WHERE county_id = $1 AND id = $5 AND seq IS NULL"
+            sql!(
+                "UPDATE entry SET seq = $2, hash_kind = $3, hash = $4, at = $6 WHERE county_id = $1 AND id = $5 AND seq IS NULL"
             ),
             args![seq, SealScheme::OfDigest.as_str(), hash.0, entry.id, entry.at],
         )?;

@@ -267,6 +267,25 @@ fn a_group_runs_again_only_after_a_refusal_that_wrote_and_never_repeats_a_long_u
 }
 
 #[test]
+fn a_clash_in_the_last_statement_fails_its_own_unit_anywhere_in_a_group() {
+    fn clash(tx: &mut Tx<'_>, number: u128) -> Result<WriteOutcome<u128>> {
+        keep(tx, number).and_then(|_| keep(tx, number))
+    }
+    fn read_first(tx: &mut Tx<'_>, number: u128) -> Result<WriteOutcome<u128>> {
+        tx.fetch_number("SELECT COUNT(*) FROM form_key WHERE county_id = $1", &[]).and_then(|_| keep(tx, number))
+    }
+    for at in 0..3 {
+        for ground in grounds() {
+            let mut units: [Numbered; 3] = [read_first; 3];
+            units[at] = clash;
+            let ran = as_group(&ground, &units);
+            assert!(ran.iter().enumerate().all(|(n, (kept, runs))| *kept == (n != at) && *runs <= 2), "{ran:?}");
+            assert_eq!(kept(&ground), 2, "{}", ground.name);
+        }
+    }
+}
+
+#[test]
 fn nothing_of_a_unit_is_kept_after_a_statement_failed_in_it_whatever_it_answers() {
     for ground in grounds() {
         ground.db.write_blocking(ground.county, |tx| keep(tx, 1)).unwrap();

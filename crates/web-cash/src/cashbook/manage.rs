@@ -8,15 +8,12 @@ use app::{OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-
 use civic::cash::CashRefusal;
 use civic::cash::cashbook::Cashbook;
 use civic::cash::till::{self as law, CashOrBankKind};
 use civic::id::TillId;
-
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
-
 use store::UnitOfWork;
 use store::cash::{balance, cashbook, till};
 use web::parts::cashbook::load_authorised_cashbook;

@@ -5,7 +5,6 @@ use app::{Error, Locale, OrRefuse, Result};
 use civic::intake::complaint::{GovernmentLevel, escalate_need};
 use civic::intake::need::{Need, NeedRefusal};
 use civic::people::place::Place;
-
 use civic::rules::Rules;
 use civic::token::StrEnum;
 use store::UnitOfWork;

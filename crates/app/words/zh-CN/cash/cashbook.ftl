@@ -170,7 +170,7 @@ cash-reverse = 冲销这一笔
 
 # The committee's forms.
 cash-open = 建一本账
-cash-open-says = 建账以后立的项目，捐款和奖补会自己记进来，花钱要写报账单，决算照账算。以前的项目，建好以后再记进来。
+cash-open-says = 建账以后立的项目，捐款和奖补会自己记进来，花钱要写报账单，决算照账算。以前的项目，建了账再记进来。
 cash-open-both = 村委会和集体都已经有账了。
 cash-open-other = 给另一个单位（村委会或集体）建账
 cash-open-body = 谁的账
