@@ -30,7 +30,7 @@ def piece(folder: Path, name: str) -> bytes:
 
 def pieces_of_contents(index: Path) -> list[str]:
     *lines, last = index.read_bytes().splitlines(keepends=True)
-    require(lines[:1] == [b"wugong.night.1\n"], f"{index} is no index")
+    require(lines[:1] in ([b"wugong.night.1\n"], [b"wugong.night.3\n"]), f"{index} is no index")
     require(last.decode() == f"end {hashlib.sha256(b''.join(lines)).hexdigest()}\n", f"{index} is damaged")
     return [line.decode().strip() for line in lines[1:]]
 
@@ -57,19 +57,25 @@ def lines_of(folder: Path, tiers: list[Tier]) -> Iterator[bytes]:
 def main(index: Path, archive: Path) -> None:
     folder = index.resolve().parent.parent
     contents = json.loads(b"".join(piece(folder, name) for name in pieces_of_contents(index)))
-    manifest, tiers = contents["manifest"], contents["tiers"]
+    manifest, depth = contents["manifest"], 0
     # The archive holds names and the secret.
     os.umask(0o077)
     with zipfile.ZipFile(archive, "x", zipfile.ZIP_DEFLATED) as out:
         for part in manifest["parts"]:
             name, digest = part["name"], hashlib.sha256()
+            ranges = contents.get("ranges", {}).get(name)
+            sections = [(json.loads(piece(folder, one["tiers"])), one["sha256"]) for one in ranges or []]
             with out.open(name, "w", force_zip64=True) as file:
-                for block in lines_of(folder, tiers[name]) if name in tiers else [piece(folder, part["sha256"])]:
-                    digest.update(block)
-                    file.write(block)
-            require(digest.hexdigest() == part["sha256"], f"{name} does not match the manifest")
+                for tiers, wanted in sections or [(contents["tiers"].get(name), part["sha256"])]:
+                    own, depth = hashlib.sha256(), max(depth, len(tiers or []))
+                    for block in [piece(folder, wanted)] if tiers is None else lines_of(folder, tiers):
+                        own.update(block)
+                        digest.update(block)
+                        file.write(block)
+                    require(own.hexdigest() == wanted, f"{name} does not match the manifest")
+            part["sha256"] = digest.hexdigest()
         out.writestr("manifest.json", json.dumps(manifest))
-    print(f"{len(manifest['parts'])} parts, at most {max(map(len, tiers.values()))} tiers")
+    print(f"{len(manifest['parts'])} parts, at most {depth} tiers")
 
 
 if __name__ == "__main__":

@@ -59,7 +59,10 @@ pub enum Engine {
 
 /// Fails if the other options are incompatible with `--history`.
 pub(super) fn check_history_options(bench: &Bench) -> Result<()> {
-    let fits = bench.only.iter().all(|part| matches!(part, Part::Pages | Part::Writes | Part::Backup | Part::Report));
+    let is_nights_alone = bench.past.history.is_some() && bench.only == [Part::Nights];
+    ensure!(is_nights_alone || !bench.only.contains(&Part::Nights), "--only nights needs --history, and no other part");
+    let fits = is_nights_alone
+        || bench.only.iter().all(|part| matches!(part, Part::Pages | Part::Writes | Part::Backup | Part::Report));
     ensure!(
         bench.past.history.is_none() || fits,
         "with --history, --only takes `pages`, `report`, `writes` or `backup`"
@@ -115,7 +118,8 @@ pub(super) fn run_history_benchmark(
         let copied =
             (asked(Part::Writes) || asked(Part::Backup)) && engine == Engine::Sqlite && past.history_folder.is_some();
         let run = HistoryBenchmark { matters, times, parts, place, scratch, database, small, copied };
-        let done = run.run_all_measurements(table);
+        let done =
+            if bench.only == [Part::Nights] { run.measure_nights(table) } else { run.run_all_measurements(table) };
         table.end_section(&format!("the history on {name}"), done);
         let _ = std::fs::remove_dir_all(&run.scratch);
     }
@@ -151,6 +155,17 @@ impl HistoryBenchmark {
             table.end_section("the pages over the history", done);
         }
         self.measure_writes(table, server, &database, &pages.village)
+    }
+
+    fn measure_nights(&self, table: &mut BenchReport) -> Result<()> {
+        self.generate_county_if_missing(table)?;
+        let small = self.scratch.join("small");
+        super::nights::compare_with_short_history(
+            table,
+            (&self.place, &self.database),
+            (&small, &self.small),
+            self.times.rounds,
+        )
     }
 
     /// Generates the benchmark county unless it already exists.

@@ -15,6 +15,7 @@ pub mod load;
 mod log;
 pub mod look_alikes;
 mod need;
+mod nights;
 mod pages;
 pub mod province;
 mod signed_in;
@@ -102,6 +103,8 @@ pub enum Part {
     Backup,
     /// With --history only: the year's report
     Report,
+    /// With --history and no other part: a night without changes
+    Nights,
 }
 
 /// How long each load runs, and how many times it alternates with its baseline.

@@ -7,6 +7,7 @@
 #![expect(clippy::disallowed_types, reason = "whole tables are copied by the driver, outside of any unit of work")]
 
 pub mod county;
+pub mod ranges;
 
 use super::postgres::PostgresAddress;
 use super::sqlite;
@@ -68,6 +69,14 @@ pub type SkippedTables<'t> = &'t [(&'t str, &'t str)];
 pub trait RowSink {
     /// Called before the rows of `table`.
     fn begin(&mut self, table: &TableSchema) -> std::io::Result<()>;
+    /// Whether large tables should come range by range.
+    fn takes_ranges(&self) -> bool {
+        false
+    }
+    /// Called before the rows of a range. If the sink already has them, it returns their number, and they are not read.
+    fn begin_range(&mut self, _range: &ranges::KeyRange) -> std::io::Result<Option<u64>> {
+        Ok(None)
+    }
     /// Receives one row, with a value for each column.
     fn row(&mut self, table: &TableSchema, row: &[Value]) -> std::io::Result<()>;
     /// Called after the last row of `table`, with the number of rows.
@@ -158,10 +167,10 @@ struct TableWithPrimaryKey {
 }
 
 impl TableWithPrimaryKey {
-    fn select_sql(&self) -> String {
+    fn select_sql(&self, filter: &str) -> String {
         let columns = join_identifiers(self.table.columns.iter().map(|(name, _)| name));
         format!(
-            "SELECT {columns} FROM {} ORDER BY {}",
+            "SELECT {columns} FROM {} {filter} ORDER BY {}",
             quote_identifier(&self.table.name),
             join_identifiers(self.key.iter())
         )
@@ -240,6 +249,39 @@ impl DatabaseConnection {
         Ok(found)
     }
 
+    /// Streams the rows of a query, whose columns are those of `table`, and returns their number.
+    fn for_each_row(
+        &mut self,
+        sql: &str,
+        args: &[Value],
+        table: &TableSchema,
+        take: RowCallback<'_>,
+    ) -> CopyResult<u64> {
+        let mut rows = 0;
+        match self {
+            Self::Sqlite(conn) => {
+                let mut statement = conn.prepare_cached(sql)?;
+                let mut found = statement.query(rusqlite::params_from_iter(args))?;
+                while let Some(row) = found.next()? {
+                    let values =
+                        table.columns.iter().enumerate().map(|(at, column)| read_sqlite_value(row, at, table, column));
+                    take(&values.collect::<CopyResult<Vec<_>>>()?)?;
+                    rows += 1;
+                }
+            }
+            Self::Postgres(client) => {
+                let mut found = client.query_raw(sql, args)?;
+                while let Some(row) = found.next()? {
+                    let values =
+                        table.columns.iter().enumerate().map(|(at, (_, kind))| read_postgres_value(&row, at, *kind));
+                    take(&values.collect::<CopyResult<Vec<_>>>()?)?;
+                    rows += 1;
+                }
+            }
+        }
+        Ok(rows)
+    }
+
     /// Lists the applied migrations; empty for a database without tables.
     fn applied_migrations(&mut self) -> CopyResult<Vec<(i64, String)>> {
         let there = match self {
@@ -306,32 +348,16 @@ pub fn export_all(url: &str, skipped: SkippedTables<'_>, sink: &mut dyn RowSink)
     let mut conn = connect(url)?;
     conn.begin_read_snapshot()?;
     let mut origin = ExportSummary { schema: conn.applied_migrations()?, rows: 0 };
+    let stamps = if sink.takes_ranges() { ranges::BackupStamps::load(&mut conn)? } else { None };
     for keyed in conn.list_tables_except(skipped)? {
         let table = &keyed.table;
         sink.begin(table)?;
-        let mut rows = 0;
-        match &mut conn {
-            DatabaseConnection::Sqlite(conn) => {
-                let mut statement = conn.prepare(&keyed.select_sql())?;
-                let mut found = statement.raw_query();
-                while let Some(row) = found.next()? {
-                    let values =
-                        table.columns.iter().enumerate().map(|(at, column)| read_sqlite_value(row, at, table, column));
-                    sink.row(table, &values.collect::<CopyResult<Vec<_>>>()?)?;
-                    rows += 1;
-                }
+        let rows = match &stamps {
+            Some(stamps) if ranges::is_read_by_range(&mut conn, &keyed)? => {
+                stamps.export_ranges(&mut conn, &keyed, sink)?
             }
-            DatabaseConnection::Postgres(client) => {
-                let nothing: [&(dyn postgres::types::ToSql + Sync); 0] = [];
-                let mut found = client.query_raw(&keyed.select_sql(), nothing)?;
-                while let Some(row) = found.next()? {
-                    let values =
-                        table.columns.iter().enumerate().map(|(at, (_, kind))| read_postgres_value(&row, at, *kind));
-                    sink.row(table, &values.collect::<CopyResult<Vec<_>>>()?)?;
-                    rows += 1;
-                }
-            }
-        }
+            _ => conn.for_each_row(&keyed.select_sql(""), &[], table, &mut |row| Ok(sink.row(table, row)?))?,
+        };
         sink.end(table, rows)?;
         origin.rows += rows;
     }

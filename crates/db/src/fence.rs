@@ -15,6 +15,7 @@ macro_rules! sql {
         $text
     };
 }
+pub(crate) use sql;
 
 pub(super) const COUNTY_HOSTING_STATE_SQL: &str = sql!("SELECT state FROM custody WHERE county_id = $1");
 

@@ -5,6 +5,7 @@
 
 pub mod about;
 mod analysis;
+mod change_tracking;
 mod citus;
 pub mod copy;
 mod custody;

@@ -4,9 +4,12 @@
 
 use super::group::{self, OpenTransaction, UnitOfWorkOutcome};
 use super::{DbCounters, QueuedUnitOfWork};
+use crate::change_tracking::WrittenRanges;
+use crate::fence::sql;
 use crate::tx::Conn;
 use crate::{Error, Result, Tx};
 use crossbeam_channel::Receiver;
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -114,12 +117,11 @@ fn run_write_thread(conn: &rusqlite::Connection, queue: &UnitOfWorkReceiver, cou
             continue;
         }
         let mut group = vec![first];
-        let committed = if group::run_write_batch(&mut SqliteTransaction { conn }, &mut group, &mut || {
-            try_take_next_unit_of_work(queue)
-        })
-        .is_ok()
+        let mut open = SqliteTransaction { conn, written: BTreeMap::new() };
+        let committed = if group::run_write_batch(&mut open, &mut group, &mut || try_take_next_unit_of_work(queue))
+            .is_ok()
         {
-            conn.execute_batch("COMMIT").map_err(|e| Error::from_sqlite(&e))
+            open.delete_backup_stamps().and_then(|()| conn.execute_batch("COMMIT")).map_err(|e| Error::from_sqlite(&e))
         } else {
             tracing::error!("the transaction was lost, {} units with it", group.len());
             Err(Error::Busy)
@@ -143,6 +145,24 @@ fn try_take_next_unit_of_work(queue: &UnitOfWorkReceiver) -> Option<QueuedUnitOf
 /// The open transaction of the writer.
 struct SqliteTransaction<'c> {
     conn: &'c rusqlite::Connection,
+    written: BTreeMap<Option<uuid::Uuid>, WrittenRanges>,
+}
+
+impl SqliteTransaction<'_> {
+    fn delete_backup_stamps(&self) -> rusqlite::Result<()> {
+        for (county, written) in self.written.iter().filter(|(county, _)| county.is_some()) {
+            let mut delete =
+                match self.conn.prepare_cached(sql!("DELETE FROM backup_stamp WHERE county_id = $1 AND name = $2")) {
+                    // An older schema, as during a restore.
+                    Err(error) if error.to_string().contains("no such table") => break,
+                    prepared => prepared?,
+                };
+            for name in written.list_stamp_names() {
+                delete.execute((crate::Value::from(*county), name))?;
+            }
+        }
+        Ok(())
+    }
 }
 
 impl OpenTransaction for SqliteTransaction<'_> {
@@ -161,7 +181,12 @@ impl OpenTransaction for SqliteTransaction<'_> {
         let ran = match fence {
             Some(Ok(true)) => unit.fail_without_running(Error::Busy),
             Some(Err(error)) => unit.fail_without_running(error),
-            Some(Ok(false)) | None => unit.run(&mut Tx::new(Conn::Sqlite(self.conn), unit.county, true)),
+            Some(Ok(false)) | None => {
+                let mut tx = Tx::new(Conn::Sqlite(self.conn), unit.county, true);
+                let ran = unit.run(&mut tx);
+                self.written.entry(unit.county).or_default().append(&mut tx.written);
+                ran
+            }
         };
         // A full disk makes SQLite roll back the whole transaction by itself. Nothing of the group is committed then,
         // and nothing more may run as if the transaction were still open.

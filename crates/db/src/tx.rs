@@ -1,5 +1,6 @@
 //! The driver side of a transaction: binds arguments, runs statements on either engine, and remembers the first error.
 
+use crate::change_tracking::{WrittenRanges, find_table_of_returned_keys};
 use crate::postgres::cluster::Outage;
 use crate::postgres::session::Session;
 use crate::query_cache::{CACHED_ROWS_MAX, CachedRow, QueryCache};
@@ -49,6 +50,7 @@ pub(crate) struct Tx<'c> {
     pub(crate) statements: u64,
     /// Whether a statement ran that may have written something.
     pub(crate) changed: bool,
+    pub(crate) written: WrittenRanges,
     /// Hints about the background work that this transaction's statements have queued.
     pub(crate) left: PendingWakeUpHints,
     /// How often each statement ran in a read transaction. Tracked in debug builds only.
@@ -71,6 +73,7 @@ impl<'c> Tx<'c> {
             writes,
             statements: 0,
             changed: false,
+            written: WrittenRanges::default(),
             left: PendingWakeUpHints::default(),
             ran: Vec::new(),
             retry: false,
@@ -122,12 +125,11 @@ impl<'c> Tx<'c> {
         }
     }
 
-    fn run_statement(&mut self, sql: &'static str, args: &[Value], defers: bool) -> Result<u64> {
+    fn run_statement(&mut self, sql: &'static str, own_args: &[Value], defers: bool) -> Result<u64> {
         self.statements += 1;
-
         self.changed = true;
         let county = self.county.map(Value::Id);
-        let args: Vec<&Value> = county.iter().chain(args).collect();
+        let args: Vec<&Value> = county.iter().chain(own_args).collect();
         let rows = match &mut self.conn {
             Conn::Sqlite(conn) => {
                 let run = || -> rusqlite::Result<usize> {
@@ -147,6 +149,22 @@ impl<'c> Tx<'c> {
                 run().map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e)))?
             }
         };
+        if rows > 0 {
+            self.written.add_statement(sql, own_args);
+        }
+        Ok(rows)
+    }
+
+    /// Runs a write of many rows that returns their keys, so that only their ranges count as written.
+    fn run_keyed_statement(&mut self, table: &'static str, sql: &'static str, args: &[Value]) -> Result<u64> {
+        let (mut rows, mut written) = (0, WrittenRanges::default());
+        self.changed = true;
+        self.run_query(sql, args, &mut |row| {
+            written.add_returned_key(table, &row);
+            rows += 1;
+            Ok(())
+        })?;
+        self.written.append(&mut written);
         Ok(rows)
     }
 
@@ -194,6 +212,9 @@ impl Transaction for Tx<'_> {
 
     fn for_each_row(&mut self, sql: &'static str, args: &[Value], take: RowHandler<'_>) -> Result<()> {
         self.count_query_repetition(sql);
+        if self.writes && !sql.starts_with("SELECT") {
+            self.written.add_statement(sql, args);
+        }
         let Some(cache) = &self.cache else { return self.run_query(sql, args, take) };
         if let Some(rows) = cache.find_rows(sql, args) {
             return rows.iter().try_for_each(|row| take(row.as_row()));
@@ -213,6 +234,9 @@ impl Transaction for Tx<'_> {
     }
 
     fn execute(&mut self, sql: &'static str, args: &[Value]) -> Result<u64> {
+        if let Some(table) = find_table_of_returned_keys(sql) {
+            return self.run_keyed_statement(table, sql, args);
+        }
         self.run_statement(sql, args, self.engine() == Engine::Postgres && inserts_one_row(sql))
     }
 

@@ -166,7 +166,7 @@ fn archive_entries(tx: &mut Tx<'_>, now: Timestamp, entries_max: u32) -> Result<
     tx.execute(
         sql!(
             "INSERT INTO attic_matter (county_id, seq, matter_id) SELECT e.county_id, e.seq, m.matter_id FROM entry e CROSS JOIN entry_matter m
-             WHERE e.county_id = $1 AND e.seq > $2 AND e.seq <= $3 AND m.county_id = e.county_id AND m.entry_id = e.id"
+             WHERE e.county_id = $1 AND e.seq > $2 AND e.seq <= $3 AND m.county_id = e.county_id AND m.entry_id = e.id RETURNING seq"
         ),
         range,
     )?;
@@ -175,10 +175,13 @@ fn archive_entries(tx: &mut Tx<'_>, now: Timestamp, entries_max: u32) -> Result<
         range,
     )?;
     tx.execute(
-        sql!("DELETE FROM entry_salt WHERE county_id = $1 AND entry_id IN (SELECT id FROM entry WHERE county_id = $1 AND seq > $2 AND seq <= $3)"),
+        sql!(
+            "DELETE FROM entry_salt WHERE county_id = $1 AND entry_id IN
+             (SELECT id FROM entry WHERE county_id = $1 AND seq > $2 AND seq <= $3) RETURNING entry_id"
+        ),
         range,
     )?;
-    tx.execute(sql!("DELETE FROM entry WHERE county_id = $1 AND seq > $2 AND seq <= $3"), range)?;
+    tx.execute(sql!("DELETE FROM entry WHERE county_id = $1 AND seq > $2 AND seq <= $3 RETURNING id"), range)?;
     Ok(moved)
 }
 

@@ -58,3 +58,13 @@ pub fn list_latest(tx: &mut Tx<'_>, rows_max: u32) -> Result<Vec<Backup>> {
 pub fn delete_before(tx: &mut Tx<'_>, before: Timestamp) -> Result<u64> {
     tx.execute(sql!("DELETE FROM backup WHERE county_id = $1 AND at < $2"), args![before])
 }
+
+/// Stamps tables and key ranges before a night reads them. An existing stamp stays, because older nights rely on it.
+pub fn insert_stamps(tx: &mut Tx<'_>, names: &[String], stamp: uuid::Uuid) -> Result<()> {
+    names.iter().try_for_each(|name| {
+        tx.execute_deferred(
+            sql!("INSERT INTO backup_stamp (county_id, name, stamp) VALUES ($1, $2, $3) ON CONFLICT (county_id, name) DO NOTHING"),
+            args![name.as_str(), stamp],
+        )
+    })
+}

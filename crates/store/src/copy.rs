@@ -1,5 +1,6 @@
 //! Backup and restore: the functions of `db::copy`, applied to every table but those in `SKIPPED_TABLES`.
 
+pub use db::copy::ranges::{ALWAYS_READ_TABLES, KeyRange};
 pub use db::copy::{
     ColumnType, CopyError, CopyResult, ExportSummary, RowCallback, RowSink, RowSource, TableSchema,
     list_applied_migrations,
@@ -10,6 +11,7 @@ pub use db::copy::{
 pub const SKIPPED_TABLES: &[(&str, &str)] = &[
     ("schema_version", "migrations write it"),
     ("county_version", "the next write makes a new one"),
+    ("backup_stamp", "it vouches for the rows of one database"),
     ("session", "one that ended since must not live again; everybody signs in anew"),
     ("phone_code", "a code that was used since must not open again"),
     ("wait", "it is derived again from the nouns"),
@@ -25,6 +27,11 @@ pub const SKIPPED_TABLES: &[(&str, &str)] = &[
 /// Exports every row from one snapshot; see `db::copy::export_all`.
 pub fn export_all(url: &str, sink: &mut dyn RowSink) -> CopyResult<ExportSummary> {
     db::copy::export_all(url, SKIPPED_TABLES, sink)
+}
+
+/// The names of the stamps that each county lacks; see `db::copy::ranges::list_missing_stamps`.
+pub fn list_missing_stamps(url: &str) -> CopyResult<db::copy::ranges::StampNamesByCounty> {
+    db::copy::ranges::list_missing_stamps(url, SKIPPED_TABLES)
 }
 
 /// Returns the name of a table that already has rows; `None` if the database is empty.

@@ -23,7 +23,7 @@ use sha2::{Digest, Sha256};
 use std::fs::File;
 use std::io::{self, BufWriter, Seek, Write};
 use store::Value;
-use store::copy::{ColumnType, TableSchema};
+use store::copy::{ColumnType, KeyRange, TableSchema};
 use uuid::Uuid;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
@@ -113,6 +113,17 @@ pub(crate) trait BackupTarget {
     fn begin(&mut self, name: &str, compress: bool) -> io::Result<()>;
     /// Appends bytes to the current part.
     fn more(&mut self, bytes: &[u8]) -> io::Result<()>;
+    /// The next two are those of `store::copy::RowSink`.
+    fn takes_ranges(&self) -> bool {
+        false
+    }
+    fn begin_range(&mut self, _range: &KeyRange) -> io::Result<Option<u64>> {
+        Ok(None)
+    }
+    /// The entry of a file that the target already holds, so that it need not be read.
+    fn find_stored_file(&self, _name: &str) -> Option<ManifestFileEntry> {
+        None
+    }
     /// Adds the manifest and syncs to the disk. Returns the backup's length in bytes.
     fn seal(self: Box<Self>, manifest: Manifest) -> io::Result<u64>;
 }
@@ -158,7 +169,7 @@ impl<W: ArchiveOutput> BackupTarget for ZipWriter<W> {
 }
 
 pub struct BackupWriter {
-    target: Box<dyn BackupTarget>,
+    pub(crate) target: Box<dyn BackupTarget>,
     parts: Vec<ManifestFileEntry>,
     hash: Sha256,
     bytes: u64,
@@ -210,6 +221,11 @@ impl BackupWriter {
         self.append_to_current_part(bytes)?;
         self.end_part();
         Ok(())
+    }
+
+    /// Adds a file without its bytes if the target already holds them, and says whether it did.
+    pub(crate) fn reuse_stored_file(&mut self, name: &str) -> bool {
+        self.target.find_stored_file(name).map(|part| self.parts.push(part)).is_some()
     }
 
     /// Begins the part of a table.

@@ -26,6 +26,8 @@ use uuid::Uuid;
 /// The name under which the installation's secret is stored in the archive, whatever its file is called on this
 /// machine.
 pub const SECRET_PART_NAME: &str = "secret";
+/// Reading so few files again costs little, and finds their damage at once.
+const ALWAYS_READ_FILES_MAX: usize = 200;
 
 #[derive(Debug)]
 pub struct BackupSummary {
@@ -189,15 +191,17 @@ pub(crate) fn write_parts(
     let progress = ProgressLine::start_counter("Copying files", Some(digests.len()));
     for digest in &digests {
         let name = encode_hex(digest);
+        let (start, rest) = name.split_at(2);
+        let part = format!("files/{start}/{rest}");
+        progress.increment_counter();
+        if digests.len() > ALWAYS_READ_FILES_MAX && writer.reuse_stored_file(&part) {
+            continue;
+        }
         match folder.read(digest) {
-            Ok(bytes) => {
-                let (start, rest) = name.split_at(2);
-                writer.write_part(&format!("files/{start}/{rest}"), false, &bytes).with_context(full)?;
-            }
+            Ok(bytes) => writer.write_part(&part, false, &bytes).with_context(full)?,
             // The file was erased since the snapshot, or is damaged: report it as missing and continue.
             Err(_) => missing.push(name),
         }
-        progress.increment_counter();
     }
     drop(progress);
     let beside = [
@@ -314,6 +318,12 @@ impl BackupRowSink {
 impl copy::RowSink for BackupRowSink {
     fn begin(&mut self, table: &TableSchema) -> io::Result<()> {
         self.writer.begin_table(table)
+    }
+    fn takes_ranges(&self) -> bool {
+        self.writer.target.takes_ranges()
+    }
+    fn begin_range(&mut self, range: &copy::KeyRange) -> io::Result<Option<u64>> {
+        self.writer.target.begin_range(range)
     }
     fn row(&mut self, table: &TableSchema, row: &[Value]) -> io::Result<()> {
         self.collect_metadata(table, row);

@@ -115,7 +115,7 @@ pub fn find_newest_backup(settings: &Settings) -> Option<PathBuf> {
 pub fn check_backup_opens(settings: &Settings, path: &Path) -> Result<()> {
     let key = BackupKey::load(settings)?;
     let opened = if crate::nights::is_incremental_backup_index(path).unwrap_or(false) {
-        crate::nights::open_incremental_backup(path, key).map(drop).map_err(|failure| anyhow::anyhow!("{failure}"))
+        crate::nights::open_night_contents(path, key).map(drop).map_err(|failure| anyhow::anyhow!("{failure}"))
     } else {
         crate::archive::BackupReader::open_with_key(path, key.as_ref()).map(drop)
     };

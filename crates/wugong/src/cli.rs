@@ -91,6 +91,9 @@ enum Command {
         /// Store a night in that folder instead: only the pieces that it does not hold yet
         #[arg(long)]
         pieces: bool,
+        /// With --pieces: read and verify unchanged rows and files too, as after a change by hand
+        #[arg(long, requires = "pieces")]
+        read_all: bool,
     },
     /// The nights that a folder of backups holds as pieces
     #[command(subcommand)]
@@ -430,8 +433,8 @@ fn run(cli: Cli) -> Result<(), CommandFailure> {
         Command::Count { command, lang } => counting::run_count_command(&command, lang.as_deref()),
         Command::Recount(recount) => counting::run_count_command(&count::command::Command::Recount(recount), None),
         Command::Jobs { county } => jobs(&settings, county.as_deref()),
-        Command::Backup { target, pieces: false } => backup(&settings, &target),
-        Command::Backup { target, pieces: true } => night(&settings, &target),
+        Command::Backup { target, pieces: false, .. } => backup(&settings, &target),
+        Command::Backup { target, pieces: true, read_all } => night(&settings, &target, read_all),
         Command::Nights(command) => {
             crate::nights::run_incremental_backup_command(&command, BackupKey::load(&settings)?)
         }
@@ -552,9 +555,9 @@ fn backup(settings: &Settings, target: &Path) -> Result<(), CommandFailure> {
     all_files(settings, &made)
 }
 
-fn night(settings: &Settings, folder: &Path) -> Result<(), CommandFailure> {
+fn night(settings: &Settings, folder: &Path, read_all: bool) -> Result<(), CommandFailure> {
     crate::custody::county_archive::back_up_singly_if_node_is_away(settings, folder)?;
-    let stored = crate::nights::write::store_incremental_backup(settings, folder, installation::now())?;
+    let stored = crate::nights::write::store_incremental_backup(settings, folder, installation::now(), read_all)?;
     say(&(crate::backup::format_report(&stored.made) + &stored.format_summary()))?;
     crate::backup_key::check_and_note_backup(settings, &stored.made.path)?;
     all_files(settings, &stored.made)?;
@@ -562,7 +565,7 @@ fn night(settings: &Settings, folder: &Path) -> Result<(), CommandFailure> {
         return Ok(());
     }
     Err(CommandFailure::from(anyhow::anyhow!(
-        "this night is whole, but older ones are spoiled; run `wugong nights check`"
+        "this night is stored, but older ones are spoiled; run `wugong nights check`"
     )))
 }
 

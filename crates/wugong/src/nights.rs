@@ -7,8 +7,10 @@
 mod check;
 mod folder;
 mod night;
+mod night_writer;
 mod piece_writer;
 pub mod prune;
+mod range;
 mod reader;
 mod tier;
 pub mod write;
@@ -73,7 +75,7 @@ fn list_incremental_backups(folder: &IncrementalBackupFolder) -> Result<(), Comm
         return say("The folder holds no night yet.\n");
     }
     for path in nights {
-        let holds = match IncrementalBackup::open(folder, &path) {
+        let holds = match IncrementalBackup::open_contents(folder, &path) {
             Ok(night) => {
                 let manifest = &night.contents.manifest;
                 let rows: u64 = manifest.tables.iter().map(|table| table.rows).sum();
@@ -147,7 +149,17 @@ pub(crate) fn is_incremental_backup_index(file: &Path) -> Result<bool, CommandFa
 }
 
 /// Opens the incremental backup (night) of an index file, with its folder locked against pruning.
-pub(crate) fn open_incremental_backup(
+fn open_incremental_backup(
+    index: &Path,
+    key: Option<BackupKey>,
+) -> Result<(IncrementalBackupFolder, IncrementalBackup), CommandFailure> {
+    let (folder, night) = open_night_contents(index, key)?;
+    let night = night.load_range_tiers(&folder).map_err(|damaged| damaged_backup_failure(&folder, &damaged))?;
+    Ok((folder, night))
+}
+
+/// Like `open_incremental_backup`, but reads only the table of contents.
+pub(crate) fn open_night_contents(
     index: &Path,
     key: Option<BackupKey>,
 ) -> Result<(IncrementalBackupFolder, IncrementalBackup), CommandFailure> {
@@ -164,7 +176,8 @@ pub(crate) fn open_incremental_backup(
         )));
     };
     let folder = IncrementalBackupFolder::open_shared(root)?.with_key(key).for_index(&path);
-    let night = IncrementalBackup::open(&folder, &path).map_err(|damaged| damaged_backup_failure(&folder, &damaged))?;
+    let night = IncrementalBackup::open_contents(&folder, &path)
+        .map_err(|damaged| damaged_backup_failure(&folder, &damaged))?;
     Ok((folder, night))
 }
 

@@ -296,7 +296,7 @@ impl RunningInstallation {
     }
 }
 
-fn median_by<T: Copy + Default>(mut all: Vec<T>, by: impl Fn(T) -> f64) -> T {
+pub(crate) fn median_by<T: Copy + Default>(mut all: Vec<T>, by: impl Fn(T) -> f64) -> T {
     all.sort_by(|a, b| by(*a).total_cmp(&by(*b)));
     all.get(all.len() / 2).copied().unwrap_or_default()
 }

@@ -4,13 +4,10 @@ use super::{
     CopyError, CopyResult, DatabaseConnection, ExportSummary, RowCallback, RowSink, RowSource, TableSchema,
     TableWithPrimaryKey,
 };
-use super::{
-    SkippedTables, connect, is_same_table, join_identifiers, quote_identifier, read_postgres_value, read_sqlite_value,
-};
+use super::{SkippedTables, connect, is_same_table, join_identifiers, quote_identifier};
 use crate::Value;
 use crate::custody::CountyHostingState;
 use civic::id::CountyId;
-use postgres::fallible_iterator::FallibleIterator;
 
 const HOSTING_STATE_TABLE: &str = "custody";
 /// After this many rows are imported into a table, PostgreSQL needs fresh statistics to pick the right index for
@@ -43,26 +40,7 @@ fn read_county_rows(
         join_identifiers(table.columns.iter().map(|(name, _)| name)),
         join_identifiers(key.iter())
     );
-    match conn {
-        DatabaseConnection::Sqlite(conn) => {
-            let mut statement = conn.prepare(&text)?;
-            let mut found = statement.query([Value::from(county)])?;
-            while let Some(row) = found.next()? {
-                let values =
-                    table.columns.iter().enumerate().map(|(at, column)| read_sqlite_value(row, at, table, column));
-                take(&values.collect::<CopyResult<Vec<_>>>()?)?;
-            }
-        }
-        DatabaseConnection::Postgres(client) => {
-            let mut found = client.query_raw(text.as_str(), [county.uuid()])?;
-            while let Some(row) = found.next()? {
-                let values =
-                    table.columns.iter().enumerate().map(|(at, (_, kind))| read_postgres_value(&row, at, *kind));
-                take(&values.collect::<CopyResult<Vec<_>>>()?)?;
-            }
-        }
-    }
-    Ok(())
+    conn.for_each_row(&text, &[county.into()], table, take).map(drop)
 }
 
 /// Like `export_all`, for one county. The county's `custody` row (open, paused, moved or closed) is not copied: the

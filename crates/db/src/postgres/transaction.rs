@@ -2,6 +2,7 @@
 
 use super::session::{DriverResult, Session};
 use super::{Connection, Pool, TransactionFailure, advisory_lock_key, commit, limits};
+use crate::change_tracking::WrittenRanges;
 use crate::group::{self, OpenTransaction, UnitOfWorkOutcome};
 use crate::tx::Conn;
 use crate::{Error, QueuedUnitOfWork, Tx, Value, fence};
@@ -14,12 +15,15 @@ const READ_STAMP_SQL: &str = "SELECT stamp FROM county_version WHERE county_id =
 /// this is what keeps two writers of a county apart.
 const REPLACE_STAMP_SQL: &str = "INSERT INTO county_version AS v (county_id, stamp) VALUES ($1, $2)
     ON CONFLICT (county_id) DO UPDATE SET stamp = CASE WHEN v.stamp = $3 THEN excluded.stamp END";
+const DELETE_BACKUP_STAMPS_SQL: &str =
+    "DELETE FROM backup_stamp WHERE county_id = $1 AND name = ANY(string_to_array($2, ' '))";
 
 /// The open transaction of one connection.
 struct PostgresTransaction<'c> {
     session: &'c mut Session,
     pool: &'c Pool,
     has_changed: bool,
+    written: WrittenRanges,
     is_retry: bool,
     uses_savepoints: bool,
     /// Whether writes are blocked because the county is paused, moved or closed.
@@ -52,6 +56,7 @@ impl OpenTransaction for PostgresTransaction<'_> {
         // The error may belong to the unit before. The retry waits after each unit, and so finds the right one.
         tx.retry |= inherits_replies && tx.broken.is_some();
         self.has_changed |= ran.keep && ran.changed;
+        self.written.append(&mut tx.written);
         // A write that waited for a shard's split goes on with a snapshot in which the new shard is empty. Its refusal may be false.
         if !ran.keep && ran.changed && unit.writes && unit.internal == 0 && !self.pool.cluster.list_nodes().is_empty() {
             (unit.internal, tx.retry) = (1, true);
@@ -65,6 +70,7 @@ impl OpenTransaction for PostgresTransaction<'_> {
 struct WriteStart {
     is_fenced: bool,
     unlock: Option<Statement>,
+    delete_backup_stamps: Option<Statement>,
     replace_stamp: Option<(Statement, Vec<Value>)>,
 }
 
@@ -80,6 +86,7 @@ fn prepare_if_table_exists(session: &mut Session, sql: &'static str) -> DriverRe
 fn begin_write(connection: &mut Connection, county: Option<Uuid>) -> DriverResult<Option<WriteStart>> {
     let Connection { client: Some(session), held, server } = connection else { return Ok(None) };
     let mut prepare = |sql| county.map_or(Ok(None), |_| prepare_if_table_exists(session, sql));
+    let delete_backup_stamps = prepare(DELETE_BACKUP_STAMPS_SQL)?;
     let (replace, reads) =
         (prepare(REPLACE_STAMP_SQL)?, [prepare(READ_STAMP_SQL)?, prepare(fence::COUNTY_HOSTING_STATE_SQL)?]);
     let (lock, key) = (session.prepare_cached(limits::TAKE_WRITE_LOCK_SQL)?, advisory_lock_key(county));
@@ -103,7 +110,7 @@ fn begin_write(connection: &mut Connection, county: Option<Uuid>) -> DriverResul
     session.wait_for(begun)?;
     let replace_stamp =
         replace.map(|statement| (statement, vec![county.into(), super::generate_stamp().into(), stamp.into()]));
-    Ok(Some(WriteStart { is_fenced, unlock, replace_stamp }))
+    Ok(Some(WriteStart { is_fenced, unlock, delete_backup_stamps, replace_stamp }))
 }
 
 pub(super) fn run_attempt(
@@ -124,13 +131,22 @@ pub(super) fn run_attempt(
         let begun = session.queue_batch(limits::BEGIN_READ_TRANSACTION_SQL);
         session.defer_reply(begun).map_err(|_| TransactionFailure::Nothing)?;
     }
-    let mut open = PostgresTransaction { session, pool, fence: start.is_fenced, has_changed: false, is_retry, uses_savepoints: false };
+    let mut open = PostgresTransaction {
+        session,
+        pool,
+        fence: start.is_fenced,
+        has_changed: false,
+        written: WrittenRanges::default(),
+        is_retry,
+        uses_savepoints: false,
+    };
     let ran = match units.as_mut_slice() {
         [read] if !writes => open.run(read).map(|ran| ran.keep),
         _ => group::run_write_batch(&mut open, units, more)
             .and_then(|keep| open.session.wait_for_deferred().map(|()| keep).map_err(|_| TransactionFailure::Nothing)),
     };
     let replace_stamp = start.replace_stamp.filter(|_| open.has_changed);
+    let written = open.written.list_stamp_names();
     if !matches!(ran, Ok(true)) {
         // If the rollback fails, the connection broke, and nothing was committed either.
         return ran.and(session.execute_batch("ROLLBACK").map_err(|_| TransactionFailure::Nothing));
@@ -142,6 +158,10 @@ pub(super) fn run_attempt(
     }
     pool.counters.commits.fetch_add(1, Ordering::SeqCst);
     let unlock = start.unlock.zip(connection.held);
+    if let Some(delete) = start.delete_backup_stamps.filter(|_| replace_stamp.is_some() && !written.is_empty()) {
+        // If it fails, so does the next statement.
+        drop(session.queue_statement(delete, vec![county.into(), written.join(" ").into()]));
+    }
     let stamped = replace_stamp.map(|(statement, args)| session.queue_statement(statement, args));
     let committed =
         session.queue_batch(if connection.server.mirrored { limits::COMMIT_WITH_SYNC_STANDBY_SQL } else { "COMMIT" });

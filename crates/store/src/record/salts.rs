@@ -135,7 +135,7 @@ pub fn erase_salts(tx: &mut Tx<'_>, noun: EntityKind, noun_id: Uuid) -> Result<u
     let hot = tx.execute(
         sql!(
             "DELETE FROM entry_salt WHERE county_id = $1 AND field <> 'actor' AND entry_id IN
-             (SELECT id FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3)"
+             (SELECT id FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3) RETURNING entry_id"
         ),
         args![noun.as_str(), noun_id],
     )?;
@@ -147,7 +147,7 @@ pub fn erase_field_salt(tx: &mut Tx<'_>, noun: EntityKind, noun_id: Uuid, field:
     let hot = tx.execute(
         sql!(
             "DELETE FROM entry_salt WHERE county_id = $1 AND field IN ($4, $5) AND entry_id IN
-             (SELECT id FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3)"
+             (SELECT id FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3) RETURNING entry_id"
         ),
         args![noun.as_str(), noun_id, field, format!("{field}{MASK_SUFFIX}")],
     )?;

@@ -52,7 +52,8 @@ fn problems(ground: &Ground) -> Vec<VerifyProblem> {
 
 fn by_hand(ground: &Ground, sql: &'static str) {
     let run = ground.db.write_blocking(ground.county, move |tx| {
-        assert!(tx.execute(sql, &[])? > 0, "{sql}");
+        // SQLite counts no rows for a new table.
+        assert!(tx.execute(sql, &[])? > 0 || sql.starts_with("CREATE"), "{sql}");
         Ok::<_, Error>(tx.commit_unaudited(UnauditedWriteReason::Nothing, ()))
     });
     run.unwrap();

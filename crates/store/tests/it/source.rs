@@ -184,7 +184,10 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let driver = driver
             || matches!(literal.file.as_str(), "db/postgres/notify.rs" | "db/postgres/stamps.rs" | "db/analysis.rs");
         // A copy of whole tables, of every county, for backup and restore.
-        let copy = matches!(literal.file.as_str(), "db/copy.rs" | "db/copy/county.rs" | "db/about.rs");
+        let copy =
+            matches!(literal.file.as_str(), "db/copy.rs" | "db/copy/county.rs" | "db/copy/ranges.rs" | "db/about.rs");
+        // It reads statements, and runs none.
+        let driver = driver || literal.file == "db/change_tracking.rs";
         // Changes of the schema and their locks, on connections of their own.
         let driver = driver || matches!(literal.file.as_str(), "db/citus.rs" | "db/migrator.rs" | "db/presence.rs");
         if in_macro(literal).is_none() && !checked && !driver && !copy && (runs || begins && words.next().is_some()) {

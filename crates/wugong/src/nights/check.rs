@@ -71,6 +71,7 @@ pub fn run_backup_check_command(folder: &IncrementalBackupFolder) -> Result<(), 
         say(&format!("{name} is whole.\n"))?;
     }
     if !findings.damage.is_empty() {
+        folder.request_full_read();
         return Err(CommandFailure::invalid_backup(anyhow!(
             "some nights are spoiled. Check the disk, then make a backup or take the named files from a copy of the folder"
         )));

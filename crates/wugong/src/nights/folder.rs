@@ -215,6 +215,20 @@ impl IncrementalBackupFolder {
         self.chunks_dir().join(start).join(rest)
     }
 
+    pub fn sum_chunk_sizes(&self, names: impl IntoIterator<Item = BackupChunkHash>) -> io::Result<u64> {
+        names.into_iter().map(|name| Ok(self.chunk_path(name).metadata()?.len())).sum()
+    }
+
+    /// While this file exists, a backup skips nothing.
+    pub fn full_read_request_path(&self) -> PathBuf {
+        self.root.join("read-all")
+    }
+
+    /// Lets the next backup mend damage. A read-only copy cannot take the request, and gets no backup either.
+    pub fn request_full_read(&self) {
+        let _ = create_private_file(&self.full_read_request_path());
+    }
+
     /// The path of the index file of a backup made at `at`, to the second. These paths sort by time.
     pub fn index_path(&self, at: Timestamp) -> PathBuf {
         self.root.join(BACKUP_INDEXES_DIR).join(backup::backup_file_name(at)).with_extension(INDEX_EXTENSION)

@@ -2,24 +2,21 @@
 //! turn lists the pieces of every part.
 
 use super::folder::{BackupChunkHash, CHUNK_READ_BYTES_MAX, DamagedBackupError, IncrementalBackupFolder};
+use super::range::StoredRange;
 use super::tier::{CHUNK_LAYERS_PER_TABLE_MAX, LayeredChunkReader, TableChunksByLayer};
 use crate::archive::{Manifest, ManifestFileEntry};
 use anyhow::Result;
-use civic::hex::encode_hex;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 use std::path::Path;
 
-/// The first line of an index.
-fn name_format(folder: &IncrementalBackupFolder) -> &'static str {
-    if folder.key.is_some() { "wugong.night.2" } else { "wugong.night.1" }
-}
+/// The first lines of an index: in clear, encrypted, and either with ranges.
+const FORMATS: [&str; 3] = ["wugong.night.1", "wugong.night.2", "wugong.night.3"];
 
 /// Formats an index file that lists the pieces holding a backup's `IncrementalBackupContents`.
-pub fn format_backup_index(folder: &IncrementalBackupFolder, pieces: &[BackupChunkHash]) -> String {
-    let mut text = format!("{}\n", name_format(folder));
+fn format_backup_index(format: &str, pieces: &[BackupChunkHash]) -> String {
+    let mut text = format!("{format}\n");
     for piece in pieces {
         text.push_str(&piece.to_string());
         text.push('\n');
@@ -40,8 +37,8 @@ pub fn read_backup_index(
         .map_err(|error| damaged(&format!("cannot be read ({error})")))?;
     let pieces: Vec<BackupChunkHash> = text.lines().filter_map(BackupChunkHash::parse).collect();
     match text.split_once('\n') {
-        _ if text == format_backup_index(folder, &pieces) => Ok(pieces),
-        Some((format, _)) if format != name_format(folder) && format.starts_with("wugong.night.") => {
+        Some((format, _)) if FORMATS.contains(&format) && text == format_backup_index(format, &pieces) => Ok(pieces),
+        Some((format, _)) if !FORMATS.contains(&format) && format.starts_with("wugong.night.") => {
             Err(damaged("has another format: a newer program made it"))
         }
         _ => Err(damaged("is cut short or damaged")),
@@ -57,6 +54,9 @@ pub struct IncrementalBackupContents {
     /// The chunks (pieces) of each table, by the table's part name. Every other part is a single chunk, named by its
     /// SHA-256.
     pub tiers: BTreeMap<String, TableChunksByLayer>,
+    /// The large tables, by part name. `IncrementalBackup::load_range_tiers` adds them to `tiers`.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub ranges: BTreeMap<String, Vec<StoredRange>>,
 }
 
 impl IncrementalBackupContents {
@@ -75,12 +75,15 @@ impl IncrementalBackupContents {
             let name = BackupChunkHash::parse(&part.sha256).ok_or_else(altered)?;
             return take(&folder.read_chunk(name)?);
         };
-        let (mut lines, mut hash) = (LayeredChunkReader::new(folder, tiers), Sha256::new());
-        while let Some(line) = lines.next_line()? {
-            hash.update(&line);
-            take(&line)?;
+        let mut lines = LayeredChunkReader::new(folder, tiers);
+        let digests: Vec<(u64, &str)> = match self.ranges.get(&part.name) {
+            Some(ranges) => ranges.iter().map(|range| (range.rows, range.sha256.as_str())).collect(),
+            None => vec![(u64::MAX, &part.sha256)],
+        };
+        for (rows, digest) in digests {
+            anyhow::ensure!(lines.digest_lines(rows, take)? == digest, altered());
         }
-        if encode_hex(&hash.finalize()) == part.sha256 { Ok(()) } else { Err(altered().into()) }
+        if lines.next_line()?.is_none() { Ok(()) } else { Err(altered().into()) }
     }
 }
 
@@ -93,8 +96,32 @@ pub struct IncrementalBackup {
 }
 
 impl IncrementalBackup {
-    /// Reads the index at `path` and the contents that it names.
+    /// Reads the index at `path`, and every list of pieces that it leads to.
     pub fn open(folder: &IncrementalBackupFolder, path: &Path) -> Result<Self, DamagedBackupError> {
+        Self::open_contents(folder, path)?.load_range_tiers(&folder.for_index(path))
+    }
+
+    /// Joins the tiers of a table's ranges, tier by tier. That keeps each line's position, because it names its piece.
+    pub fn load_range_tiers(mut self, folder: &IncrementalBackupFolder) -> Result<Self, DamagedBackupError> {
+        for (name, ranges) in &self.contents.ranges {
+            let mut joined = vec![Vec::new(); CHUNK_LAYERS_PER_TABLE_MAX];
+            for range in ranges {
+                joined.iter_mut().zip(range.read_tiers(folder)?).for_each(|(all, own)| all.extend(own));
+            }
+            self.contents.tiers.insert(name.clone(), joined);
+        }
+        Ok(self)
+    }
+
+    /// Uses the oldest format that can hold this night.
+    pub fn format_index(&self, folder: &IncrementalBackupFolder) -> String {
+        let [clear, encrypted, ranged] = FORMATS;
+        let plain = if folder.key.is_some() { encrypted } else { clear };
+        format_backup_index(if self.contents.ranges.is_empty() { plain } else { ranged }, &self.index)
+    }
+
+    /// Reads only the index at `path` and the contents that it names.
+    pub fn open_contents(folder: &IncrementalBackupFolder, path: &Path) -> Result<Self, DamagedBackupError> {
         let folder = &folder.for_index(path);
         let index = read_backup_index(folder, path)?;
         let damaged = |why: &str| DamagedBackupError(format!("the contents of {} {why}", path.display()));
@@ -110,12 +137,13 @@ impl IncrementalBackup {
         Ok(Self { index, contents })
     }
 
-    /// Every chunk (piece) that this backup needs.
+    /// Every chunk (piece) that this backup needs. Before `load_range_tiers`, those with the rows of ranges are left out.
     pub fn referenced_chunks(&self) -> BTreeSet<BackupChunkHash> {
-        let IncrementalBackupContents { manifest, tiers } = &self.contents;
+        let IncrementalBackupContents { manifest, tiers, ranges } = &self.contents;
+        let lists = ranges.values().flatten().map(|range| range.tiers);
         let of_tables = tiers.values().flatten().flatten().map(|cut| cut.piece);
         let others = manifest.parts.iter().filter(|part| !tiers.contains_key(&part.name));
         let others = others.filter_map(|part| BackupChunkHash::parse(&part.sha256));
-        self.index.iter().copied().chain(of_tables).chain(others).collect()
+        self.index.iter().copied().chain(lists).chain(of_tables).chain(others).collect()
     }
 }

@@ -17,7 +17,7 @@ pub struct BackupChunkWriter {
     pub written: u64,
     /// The chunks (pieces) of the previous backup. They are known to be on disk, because they were synced before that
     /// backup's index.
-    known: BTreeSet<BackupChunkHash>,
+    pub known: BTreeSet<BackupChunkHash>,
     unsynced: BTreeSet<BackupChunkHash>,
     created: Vec<BackupChunkHash>,
 }
@@ -109,7 +109,7 @@ impl BackupChunkWriter {
     }
 }
 
-fn byte_len(bytes: &[u8]) -> u64 {
+pub fn byte_len(bytes: &[u8]) -> u64 {
     u64::try_from(bytes.len()).unwrap_or(u64::MAX)
 }
 

@@ -74,6 +74,12 @@ fn prune_folder(
         sound.then_some((path, night.contents.manifest.made_at))
     });
     pruned.whole_at = whole.map(|(_, at)| at);
+    if let Some(newest) = nights.last().filter(|newest| whole.is_none_or(|(path, _)| path != *newest)) {
+        folder.request_full_read();
+        if *newest >= limit {
+            pruned.problems.push(format!("the newest night, {}, is damaged; make a backup", newest.display()));
+        }
+    }
     let mut deleted = 0;
     for path in nights.iter().filter(|path| **path < limit) {
         match whole {

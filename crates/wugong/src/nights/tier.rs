@@ -8,6 +8,7 @@ use super::folder::{BackupChunkHash, DamagedBackupError, IncrementalBackupFolder
 use super::piece_writer::BackupChunkWriter;
 use fastcdc::v2020::FastCDC;
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
@@ -260,6 +261,21 @@ impl<'a> LayeredChunkReader<'a> {
             upper: above.map(|above| Box::new(Self::new(folder, above))),
             waiting: None,
         }
+    }
+
+    /// Passes up to `count` lines to `take`, and returns their SHA-256.
+    pub fn digest_lines(
+        &mut self,
+        count: u64,
+        take: &mut dyn FnMut(&[u8]) -> anyhow::Result<()>,
+    ) -> anyhow::Result<String> {
+        let mut hash = Sha256::new();
+        for _ in 0..count {
+            let Some(line) = self.next_line()? else { break };
+            hash.update(&line);
+            take(&line)?;
+        }
+        Ok(civic::hex::encode_hex(&hash.finalize()))
     }
 
     /// The next line including its newline; `None` after the last.

@@ -67,6 +67,15 @@ fn ten_years_of_history_verify_owe_nothing_and_are_found_by_search_and_link() {
             .run_on_shared_tables_blocking(false, |tx| tx.fetch_number("SELECT COUNT(*) FROM attic_entry", &[]))
             .unwrap();
         assert!(entries.map_or(town.db.engine() == Engine::Postgres, |one| one.rows == all), "{largest:?}");
+
+        crate::night_ranges::assert_night_follows(town, || {
+            let later = town.now().plus_seconds(90 * 86_400);
+            assert!(store::attic::archive_all_due(&town.db, made.county, later).unwrap().entries > 0);
+            town.name_county(town.county, "town.test");
+            town.wait_minutes(1);
+            crate::need::filled(&town.visitor().at_host("town.test"), "路灯不亮", "村口").send().is(303);
+            town.seal();
+        });
     });
     assert!(heads.borrow().windows(2).all(|two| two[0] == two[1]), "one seed made two histories");
 }

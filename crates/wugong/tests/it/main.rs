@@ -111,6 +111,7 @@ mod need;
 mod need_count;
 mod need_work;
 mod newcomer;
+mod night_ranges;
 mod nights;
 mod nonsense;
 mod office;

@@ -58,7 +58,7 @@ fn days_ago(days: i64) -> Timestamp {
 }
 
 fn night_of(town: &Town, folder: &Place, days: i64) -> IncrementalBackupOutcome {
-    wugong::nights::write::store_incremental_backup(&settings(&town.data, &town.url), &folder.0, days_ago(days))
+    wugong::nights::write::store_incremental_backup(&settings(&town.data, &town.url), &folder.0, days_ago(days), false)
         .unwrap()
 }
 
@@ -68,7 +68,7 @@ fn county_with_nights(ages: &[i64]) -> (Place, Place, Vec<PathBuf>) {
     place.county();
     let from = settings(&place.0.join("data"), &place.file("data/wugong.db"));
     let night = |days: &i64| {
-        wugong::nights::write::store_incremental_backup(&from, &folder.0, days_ago(*days)).unwrap().made.path
+        wugong::nights::write::store_incremental_backup(&from, &folder.0, days_ago(*days), false).unwrap().made.path
     };
     let nights = ages.iter().map(night).collect();
     (place, folder, nights)

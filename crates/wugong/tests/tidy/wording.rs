@@ -95,7 +95,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       contribution.tenure convocation.convener convocation.petition_by entry entry_salt attic_entry file honour.consent inspection.finding
       matter.categories matter.plan matter.build matter.manage matter.evaluate matter.share matter_count meeting.body meeting.form
       motion.item motion.outcome motion_count.base_of motion_count.measure motion_count.outcome need.via need.who need.affected
-      heard_count need.category need.door remit.category referral.step referral.from_desk referral.rung
+      backup_stamp heard_count need.category need.door remit.category referral.step referral.from_desk referral.rung
       need.desk need.sorting need.pressing need.adoption objection.outcome overview panel.changes panel_file conversation_file point.outcome
       poll.chosen poll.lot practice_base.theme practice_base.links prior_step.body project.nature project.purpose
       promise.source promise.shelf responsibility.subject responsibility.role
