@@ -14,6 +14,7 @@ use civic::persons::PersonalDataKind;
 use civic::small_counts::PublishedCountKind;
 use store::intake::we_too;
 use store::lifecycle::matter;
+use store::lifecycle::matter_parts::{find_parts, load_if};
 use store::people::{membership, place};
 use store::{RowWithExtraColumn, Tx, UnauditedWriteReason};
 use uuid::Uuid;
@@ -88,11 +89,14 @@ pub fn render_support_button(tx: &mut Tx<'_>, ctx: &RequestContext, matter: &Mat
         decide_access(&asker, Action::SayWeToo, &supporter_eligibility_place_path(line), Visibility::Public, ctx.today),
         AccessDecision::Yes(_)
     );
-    let said = may && list_supported_matters(tx, ctx)?.iter().any(|tap| tap.0.id == matter.id);
+    let has_supporters = find_parts(tx, matter.id)?.supporters;
+    let said = may && has_supporters && list_supported_matters(tx, ctx)?.iter().any(|tap| tap.0.id == matter.id);
     let button = SupportMatterButton {
         href: format!("/m/{}/we-too", matter.number.as_ref().ok_or(Error::NotFound)?),
-        count: law::public_supporter_count(we_too::count_supporting_households(tx, matter.id)?)
-            .map(|n| w.t1("we-too-count", "n", n)),
+        count: law::public_supporter_count(load_if(has_supporters, || {
+            we_too::count_supporting_households(tx, matter.id)
+        })?)
+        .map(|n| w.t1("we-too-count", "n", n)),
         keys: (said || (may && open)).then(|| (ctx.new_idempotency_key(), ctx.csrf_token())),
         visitor: open && ctx.signed.is_none(),
         said,

@@ -77,6 +77,10 @@ pub fn pdf_response(name: &str, bytes: Vec<u8>) -> Response {
 /// A warning that names the characters of `text` which a PDF cannot print, if there are any.
 pub async fn describe_missing_characters(ctx: &RequestContext, text: String) -> Option<String> {
     let folders = ctx.app.setup().fonts.clone();
+    // Waiting for another thread would end the request's read transaction.
+    if Fonts::is_known_to_cover(&folders, &text) {
+        return None;
+    }
     let search = run_blocking(move || list_missing_characters(&text, &*Fonts::find_in_folders_cached(&folders)?));
     // Without any font the browser can still print the page, and the PDF's own refusal says why.
     let missing = search.await.ok().filter(|missing| !missing.is_empty())?;

@@ -71,6 +71,9 @@ pub struct Fonts {
     own_folders: Vec<PathBuf>,
 }
 
+/// The result of each search, by its folders.
+static FOUND: Mutex<Vec<(Vec<PathBuf>, Arc<Fonts>)>> = Mutex::new(Vec::new());
+
 impl Fonts {
     /// Searches the given folders for fonts.
     ///
@@ -113,14 +116,23 @@ impl Fonts {
     /// # Errors
     /// As [`Fonts::find_in_folders`].
     pub fn find_in_folders_cached(folders: &[PathBuf]) -> Result<Arc<Self>, PdfError> {
-        static FOUND: Mutex<Vec<(Vec<PathBuf>, Arc<Fonts>)>> = Mutex::new(Vec::new());
-        let mut found = FOUND.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
-        if let Some((_, fonts)) = found.iter().find(|(of, _)| of == folders) {
-            return Ok(fonts.clone());
+        static SEARCH: Mutex<()> = Mutex::new(());
+        let _only_search = SEARCH.lock();
+        if let Some(fonts) = Self::find_cached(folders) {
+            return Ok(fonts);
         }
         let fonts = Arc::new(Self::find_in_folders(folders)?);
-        found.push((folders.to_vec(), fonts.clone()));
+        FOUND.lock().unwrap_or_else(std::sync::PoisonError::into_inner).push((folders.to_vec(), fonts.clone()));
         Ok(fonts)
+    }
+
+    /// Whether an earlier search found a main font with every character of `text`. It reads no file.
+    pub fn is_known_to_cover(folders: &[PathBuf], text: &str) -> bool {
+        Self::find_cached(folders).is_some_and(|fonts| text.lines().all(|line| fonts.main_font_covers(line)))
+    }
+
+    fn find_cached(folders: &[PathBuf]) -> Option<Arc<Self>> {
+        FOUND.lock().ok()?.iter().find(|(of, _)| of == folders).map(|(_, fonts)| fonts.clone())
     }
 
     /// The name of the main font family.

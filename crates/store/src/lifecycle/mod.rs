@@ -3,5 +3,6 @@
 pub mod consultation;
 pub mod matter;
 mod matter_few;
+pub mod matter_parts;
 pub mod picture;
 pub mod work;

@@ -68,11 +68,12 @@ pub struct ActingResident {
 }
 
 /// A resident's name with one of the places where the person belongs.
-struct ResidentRow(Option<String>, Option<PlaceId>, Option<PlaceId>, Option<PlaceId>, Option<PlaceId>);
+/// The name, the places from the hamlet upwards, and the code of the first.
+struct ResidentRow(Option<String>, [Option<PlaceId>; 4], Option<String>);
 impl FromRow for ResidentRow {
     const TABLE: &'static str = "resident";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self(row.get()?, row.get()?, row.get()?, row.get()?, row.get()?))
+        Ok(Self(row.get()?, [row.get()?, row.get()?, row.get()?, row.get()?], row.get()?))
     }
 }
 
@@ -137,9 +138,13 @@ fn load_helped_resident(
 /// Returns a resident's name and home places on `day` with their ancestors, innermost first. `None` if the resident is
 /// unknown or erased.
 pub fn find_name_and_home(tx: &mut Tx<'_>, id: ResidentId, day: Day) -> Result<Option<(Option<String>, Vec<PlaceId>)>> {
-    let rows: Vec<ResidentRow> = tx.fetch_all(
+    Ok(collect_name_and_home(&list_resident_rows(tx, id, day)?))
+}
+
+fn list_resident_rows(tx: &mut Tx<'_>, id: ResidentId, day: Day) -> Result<Vec<ResidentRow>> {
+    tx.fetch_all(
         sql!(
-            "SELECT r.name, p.id, p.village_id, p.township_id, p.root_id FROM resident r
+            "SELECT r.name, p.id, p.village_id, p.township_id, p.root_id, p.code FROM resident r
              LEFT JOIN membership m ON m.county_id = r.county_id AND m.resident_id = r.id
                  AND m.from_day <= $3 AND (m.until_day IS NULL OR m.until_day >= $3)
              LEFT JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
@@ -147,18 +152,17 @@ pub fn find_name_and_home(tx: &mut Tx<'_>, id: ResidentId, day: Day) -> Result<O
              ORDER BY CASE WHEN m.kind IN ('villager', 'resident') THEN 0 ELSE 1 END, m.from_day, m.id LIMIT 20"
         ),
         args![id, day],
-    )?;
-    let Some(ResidentRow(name, ..)) = rows.first() else { return Ok(None) };
-    let name = name.clone();
+    )
+}
+
+fn collect_name_and_home(rows: &[ResidentRow]) -> Option<(Option<String>, Vec<PlaceId>)> {
     let mut home: Vec<PlaceId> = Vec::new();
-    for ResidentRow(_, hamlet, village, township, root) in rows {
-        for place in [hamlet, village, township, root].into_iter().flatten() {
-            if !home.contains(&place) {
-                home.push(place);
-            }
+    for place in rows.iter().flat_map(|row| row.1).flatten() {
+        if !home.contains(&place) {
+            home.push(place);
         }
     }
-    Ok(Some((name, home)))
+    Some((rows.first()?.0.clone(), home))
 }
 
 /// Loads the user of a session. Returns `None` if the session is unknown or expired, or the account is closed.
@@ -177,10 +181,12 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
         && row.has_factor_rule
         && factor_rule::get_unmet_second_factor_requirement(tx, account.id)?.applies_to_roles(posts);
     let (standings, organisation) = if owes_factor { (Vec::new(), None) } else { (standings, organisation) };
+    let mut homes = Vec::new();
     let (resident, helped) = match (session.helping, session.resident) {
         (Some(id), _) => (None, load_helped_resident(tx, (session.account, &standings), id, today, now)?),
         (None, Some(id)) if row.is_linked_to_resident => {
-            (find_name_and_home(tx, id, today)?.map(|(name, home)| ActingResident { id, name, home, own: true }), None)
+            homes = list_resident_rows(tx, id, today)?;
+            (collect_name_and_home(&homes).map(|(name, home)| ActingResident { id, name, home, own: true }), None)
         }
         (None, _) => (None, None),
     };
@@ -188,8 +194,14 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
     let home = |one: &ActingResident| one.home.first().copied();
     let helped_home = helped.as_ref().and_then(|one| home(&one.resident));
     let own_place = helped_home.or(workplace).or(resident.as_ref().and_then(home)).unwrap_or(account.place);
+    let home_code =
+        homes.iter().find(|row| row.1[0] == Some(own_place)).and_then(|row| PlaceCode::parse(row.2.as_deref()?));
     Ok(Some(SignedInUser {
-        own_place: if own_place == account.place { row.account_place } else { tx.get(own_place)?.code },
+        own_place: match home_code {
+            Some(code) => code,
+            None if own_place == account.place => row.account_place,
+            None => tx.get(own_place)?.code,
+        },
         account: session.account,
         session,
         account_kind: account.kind,

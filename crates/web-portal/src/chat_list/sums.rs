@@ -10,6 +10,7 @@ use civic::id::PlaceId;
 use civic::lifecycle::matter::Matter;
 use civic::people::standing::Action;
 use store::decide::sounding;
+use store::lifecycle::matter_parts::{find_parts, load_if};
 use web::RequestContext;
 use web_decide::meeting::chat_sums::{StrawPollsSection, describe_straw_poll};
 
@@ -21,7 +22,9 @@ pub(crate) async fn render_informal_poll_totals(
     path: &[PlaceId],
 ) -> Result<String> {
     let (id, w) = (matter.id, ctx.locale());
-    let all = ctx.read_transaction(move |tx| Ok(sounding::list_by_matter(tx, id)?)).await?;
+    let all = ctx
+        .read_transaction(move |tx| Ok(load_if(find_parts(tx, id)?.straw_polls, || sounding::list_by_matter(tx, id))?))
+        .await?;
     let about = |one: &StrawPoll| match one.about.option {
         Some(id) => {
             options.iter().find(|option| option.id == id && option.is_active()).map(|option| option.title.clone())

@@ -6,50 +6,39 @@ use crate::town::Town;
 /// The goal for every page. Home, matter and desk should take 12.
 const STATEMENTS_MAX: u64 = 20;
 
-/// The pages that miss the goal, each with its count in the matrix's scene. Only lower these numbers.
-const OVER_THE_GOAL: &[(&str, u64)] = &[
+/// Those three and the pages that miss the goal, each with its count in the matrix's scene. Only lower these numbers.
+const OWN_LIMITS: &[(&str, u64)] = &[
     ("/", 20),
-    ("/api/v1/matters/{number}", 29),
-    ("/cashbooks/{id}", 23),
-    ("/claims/{id}", 27),
-    ("/claims/{id}/pay", 26),
-    ("/final-accounts/{id}/print", 22),
-    ("/m/{number}", 38),
-    ("/m/{number}/feed.atom", 28),
-    ("/m/{number}/stages/{stage}", 38),
+    ("/cashbooks/{id}", 22),
+    ("/claims/{id}", 25),
+    ("/claims/{id}/pay", 24),
+    ("/final-accounts/{id}/print", 21),
+    ("/m/{number}", 12),
+    ("/m/{number}/stages/{stage}", 28),
     ("/meetings/new", 22),
     ("/meetings/{id}/minutes", 21),
-    ("/mine", 27),
-    ("/mine/data", 50),
-    ("/mine/export", 50),
-    ("/p/{code}", 14),
-    ("/projects/{id}", 39),
-    ("/projects/{id}/account", 30),
-    ("/projects/{id}/account/new", 23),
-    ("/projects/{id}/award", 27),
-    ("/projects/{id}/bridge", 26),
+    ("/mine", 26),
+    ("/mine/data", 49),
+    ("/mine/export", 49),
+    ("/p/{code}", 13),
+    ("/projects/{id}", 37),
+    ("/projects/{id}/account", 28),
+    ("/projects/{id}/account/new", 22),
+    ("/projects/{id}/award", 25),
+    ("/projects/{id}/bridge", 24),
     ("/projects/{id}/edit", 23),
-    ("/projects/{id}/procedure", 21),
     ("/removals/{id}", 90),
     ("/work", 16),
 ];
 
-/// These pages count a guess of a code, wait for a drawing or stream a file between two reads.
-const READ_TWICE: [&str; 8] = [
-    "/reports/{code}",
-    "/polls/{id}/sheet",
-    "/surveys/{id}/sheet",
-    "/s/{code}",
-    "/s/{code}/slip",
-    "/record/export",
-    "/removal/{code}",
-    "/q/{code}",
-];
+/// These pages count a guess of a code or stream a file between two reads.
+const READ_TWICE: [&str; 6] =
+    ["/reports/{code}", "/s/{code}", "/s/{code}/slip", "/record/export", "/removal/{code}", "/q/{code}"];
 
 /// Asks for a page, and says by how much it exceeds its limits.
 pub fn measure_page(town: &Town, route: &str, ask: impl Fn() -> Page) -> (Page, Option<String>) {
     let statements_max =
-        OVER_THE_GOAL.iter().find(|(known, _)| *known == route).map_or(STATEMENTS_MAX, |(_, count)| *count);
+        OWN_LIMITS.iter().find(|(known, _)| *known == route).map_or(STATEMENTS_MAX, |(_, count)| *count);
     let measure = || {
         let before = town.db.read_transaction_count();
         let (page, statements) = town.statements(&ask);

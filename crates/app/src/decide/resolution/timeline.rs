@@ -11,6 +11,7 @@ use civic::id::MatterId;
 use civic::time::Day;
 use store::Tx;
 use store::decide::{correction, objection, posting, promise, resolution};
+use store::lifecycle::matter_parts::{MatterParts, load_if};
 
 /// A matter's resolutions and everything that follows from them.
 #[derive(Clone, Debug, Default)]
@@ -24,15 +25,15 @@ pub struct ResolutionTimelineRecords {
 }
 
 /// Loads the data for a matter and the matters merged into it, with a fixed number of statements.
-pub fn load_timeline(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<ResolutionTimelineRecords> {
-    let resolutions = resolution::list_by_matter(tx, matter)?;
+pub fn load_timeline(tx: &mut Tx<'_>, matter: MatterId, has: MatterParts) -> store::Result<ResolutionTimelineRecords> {
+    let resolutions = load_if(has.resolutions, || resolution::list_by_matter(tx, matter))?;
     let postings = if resolutions.is_empty() { Vec::new() } else { posting::list_by_matter(tx, matter)? };
     Ok(ResolutionTimelineRecords {
         corrections: if postings.is_empty() { Vec::new() } else { correction::list_by_matter(tx, matter)? },
         resolutions,
         postings,
-        promises: promise::list_by_matter(tx, matter)?,
-        objections: objection::list_by_matter(tx, matter)?,
+        promises: load_if(has.promises, || promise::list_by_matter(tx, matter))?,
+        objections: load_if(has.objections, || objection::list_by_matter(tx, matter))?,
     })
 }
 

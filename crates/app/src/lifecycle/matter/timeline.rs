@@ -31,6 +31,7 @@ use civic::token::StrEnum;
 use store::decide::{conversation, meeting, option, panel, point, poll, prior_step, topic};
 use store::intake::need;
 use store::lifecycle::matter;
+use store::lifecycle::matter_parts::{MatterParts, find_parts, load_if};
 use store::people::county::County;
 use store::people::place;
 
@@ -83,6 +84,7 @@ pub fn sort_by_day(mut events: Vec<TimelineEvent>) -> Vec<TimelineEvent> {
 
 pub struct MatterPageData {
     pub trail: ReferralHistory,
+    pub has: MatterParts,
     pub revised: bool,
     pub matter: Matter,
     pub line: Vec<Place>,
@@ -122,35 +124,42 @@ pub async fn load_matter_page_data(
                 return Ok(Err((matter, survivor)));
             }
             let line = place::ancestors(tx, matter.place)?;
-            let under = matter::list_merged_into(tx, matter.id)?;
+            let has = find_parts(tx, matter.id)?;
+            let under = load_if(has.merged, || matter::list_merged_into(tx, matter.id))?;
             let needs = need::list_by_matter(tx, matter.id)?;
-            let topics = topic::list_by_matter(tx, matter.id)?;
+            let topics = load_if(has.topics, || topic::list_by_matter(tx, matter.id))?;
             let options = if topics.is_empty() {
                 Vec::new()
             } else {
                 filter_public_entities(option::list_by_matter(tx, matter.id)?)
             };
-            let steps = filter_public_entities(prior_step::list_by_matter(tx, matter.id)?);
-            let rounds = filter_public_entities(store::decide::competence::list_by_matter(tx, matter.id)?);
-            let meetings = meeting::list_by_matter(tx, matter.id)?;
-            let points = filter_public_entities(point::list_by_matter(tx, matter.id)?);
-            let conversations = filter_public_entities(conversation::list_by_matter(tx, matter.id)?);
-            let polls = filter_public_entities(poll::list_by_matter(tx, matter.id)?);
-            let panels = filter_public_entities(panel::list_by_matter(tx, matter.id)?);
+            let steps = filter_public_entities(load_if(has.steps, || prior_step::list_by_matter(tx, matter.id))?);
+            let rounds = filter_public_entities(load_if(has.steps, || {
+                store::decide::competence::list_by_matter(tx, matter.id)
+            })?);
+            let meetings = load_if(has.meetings, || meeting::list_by_matter(tx, matter.id))?;
+            let points = filter_public_entities(load_if(has.meetings, || point::list_by_matter(tx, matter.id))?);
+            let conversations =
+                filter_public_entities(load_if(has.consultations, || conversation::list_by_matter(tx, matter.id))?);
+            let polls = filter_public_entities(load_if(has.consultations, || poll::list_by_matter(tx, matter.id))?);
+            let panels = filter_public_entities(load_if(has.consultations, || panel::list_by_matter(tx, matter.id))?);
             let hung = if meetings.is_empty() {
                 MeetingHistory::default()
             } else {
                 formal::load_meeting_history(tx, matter.id)?
             };
-            let after = resolved::load_timeline(tx, matter.id)?;
-            let waivers = filter_public_entities(store::stage::list_waivers_by_matter(tx, matter.id)?);
-            let built = crate::build::timeline::load_build_stage_records(tx, matter.id)?;
-            let managed = managed::load_facility_upkeep_records(tx, matter.id)?;
-            let judged = judged::load_evaluation(tx, matter.id)?;
-            let shared = shared::load_share_stage_records(tx, matter.id)?;
+            let after = resolved::load_timeline(tx, matter.id, has)?;
+            let waivers =
+                filter_public_entities(load_if(has.waivers, || store::stage::list_waivers_by_matter(tx, matter.id))?);
+            let built = load_if(has.projects, || crate::build::timeline::load_build_stage_records(tx, matter.id))?;
+            let managed = load_if(has.facilities, || managed::load_facility_upkeep_records(tx, matter.id))?;
+            let judged = load_if(has.evaluations, || judged::load_evaluation(tx, matter.id))?;
+            let shared = load_if(has.shares, || shared::load_share_stage_records(tx, matter.id))?;
             Ok::<_, Error>(Ok(MatterPageData {
                 trail: ReferralHistory::load_for_matter(tx, &matter, &needs)?,
-                revised: store::revision::has_history(tx, RevisablePageKind::Matter, matter.id.uuid())?,
+                has,
+                revised: has.revisions
+                    && store::revision::has_history(tx, RevisablePageKind::Matter, matter.id.uuid())?,
                 matter,
                 line,
                 under,

@@ -21,7 +21,11 @@ pub(super) async fn list_actions(
     number: &str,
 ) -> Result<(Links, Links)> {
     let (matter, id, w) = (&loaded.matter, loaded.matter.id, ctx.locale());
-    let levies = ctx.read_transaction(move |tx| Ok(store::cash::levy::list_by_matter(tx, id)?)).await?;
+    let levies = if loaded.has.levies {
+        ctx.read_transaction(move |tx| Ok(store::cash::levy::list_by_matter(tx, id)?)).await?
+    } else {
+        Vec::new()
+    };
     let path: Vec<_> = loaded.line.iter().map(|place| place.id).collect();
     let may = |action| ctx.is_allowed(action, &path);
     let leads = has_responsibility_role(ctx, id.uuid(), LEAD_ROLES).await?;

@@ -255,7 +255,10 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         .filter(|from| loaded.under.iter().any(|merged| merged.number.as_ref() == Some(from)))
         .map(|from| w.t1("matter-merged-note", "number", from.to_string()));
     let (reader, id, own) = (ctx.clone(), loaded.matter.id, number.clone());
-    let shown = [loaded.matter.clone()];
+    let has_photos = loaded.has.projects
+        || loaded.after.promises.iter().any(|one| one.photo.is_some())
+        || loaded.matter.before.or(loaded.matter.after).is_some();
+    let shown = Vec::from_iter(has_photos.then(|| loaded.matter.clone()));
     let (waits, pictured) = ctx
         .read_transaction(move |tx| {
             Ok((next_steps::load_pending_tasks(tx, &reader, id, &own)?, load_photo_pairs(tx, &shown)?))

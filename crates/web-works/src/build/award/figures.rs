@@ -182,7 +182,7 @@ pub(super) fn load_award_calculation_data(
     if one.plan.upkeep.is_some() {
         there.push(AwardRequirement::Upkeep);
     }
-    if !works::list_by_project(tx, one.id, None, 1)?.is_empty() {
+    if works::has_notes(tx, one.id)? {
         there.push(AwardRequirement::Diary);
     }
     let claims = claim::list_by_project(tx, one.id)?;

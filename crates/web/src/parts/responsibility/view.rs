@@ -9,6 +9,7 @@ use civic::people::place::{Place, PlaceLevel};
 use civic::people::responsibility::{Responsibility, ResponsibilityRole, ResponsibilitySubjectKind};
 use civic::people::standing::Action;
 use civic::token::StrEnum;
+use store::lifecycle::matter_parts::{find_parts, load_if};
 use store::people::responsibility::{self, ResponsibilityWithOrganisation};
 use uuid::Uuid;
 
@@ -116,7 +117,12 @@ pub async fn render_matrix_section(
     key: &str,
     line: &[Place],
 ) -> Result<String> {
-    let matrix = ctx.read_transaction(move |tx| Ok(responsibility::list_with_organisations(tx, id)?)).await?;
+    let matrix = ctx
+        .read_transaction(move |tx| {
+            let may_have = kind != ResponsibilitySubjectKind::Matter || find_parts(tx, id.into())?.responsibilities;
+            Ok(load_if(may_have, || responsibility::list_with_organisations(tx, id))?)
+        })
+        .await?;
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     if matrix.is_empty() && !ctx.is_allowed(Action::KeepMatrix, &path) {
         return Ok(String::new());
