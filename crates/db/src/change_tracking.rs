@@ -7,13 +7,14 @@ use std::collections::BTreeSet;
 use uuid::Uuid;
 
 /// The tables that grow with the years, each with the column that follows the county in its primary key.
-const RANGE_COLUMNS: [(&str, &str); 11] = [
+const RANGE_COLUMNS: [(&str, &str); 12] = [
     ("answer", "id"),
     ("attendance", "id"),
     ("attic_entry", "seq"),
     ("attic_matter", "seq"),
     ("consent", "id"),
     ("entry", "id"),
+    ("entry_matter", "matter_id"),
     ("entry_salt", "entry_id"),
     ("matter", "id"),
     ("movement", "id"),

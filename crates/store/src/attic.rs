@@ -171,7 +171,10 @@ fn archive_entries(tx: &mut Tx<'_>, now: Timestamp, entries_max: u32) -> Result<
         range,
     )?;
     tx.execute(
-        sql!("DELETE FROM entry_matter WHERE county_id = $1 AND entry_id IN (SELECT id FROM entry WHERE county_id = $1 AND seq > $2 AND seq <= $3)"),
+        sql!(
+            "DELETE FROM entry_matter WHERE county_id = $1 AND entry_id IN
+             (SELECT id FROM entry WHERE county_id = $1 AND seq > $2 AND seq <= $3) RETURNING matter_id"
+        ),
         range,
     )?;
     tx.execute(

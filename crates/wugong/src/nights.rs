@@ -182,10 +182,12 @@ pub(crate) fn open_night_contents(
 }
 
 fn damaged_backup_failure(folder: &IncrementalBackupFolder, damaged: &DamagedBackupError) -> CommandFailure {
-    CommandFailure::invalid_backup(describe_damage(folder, damaged))
+    CommandFailure::invalid_backup(report_damage(folder, damaged))
 }
 
-fn describe_damage(folder: &IncrementalBackupFolder, damaged: &DamagedBackupError) -> anyhow::Error {
+/// Also asks the next backup to read everything, which mends what it can.
+fn report_damage(folder: &IncrementalBackupFolder, damaged: &DamagedBackupError) -> anyhow::Error {
+    folder.request_full_read();
     anyhow!("{damaged}. `wugong nights check {}` says which nights are whole", folder.root().display())
 }
 

@@ -19,6 +19,9 @@ use store::copy::KeyRange;
 pub const TABLES_CHUNKED_FROM_SCRATCH: [&str; 5] =
     ["poll_sheet", "survey_choice", "survey_part", "survey_remark", "survey_tally"];
 
+/// How many skipped pieces a night looks for. A province has tens of millions, which are left to the prune.
+const SIZE_CHECKS_MAX: usize = 10_000;
+
 /// What a night can reuse, each by its name.
 #[derive(Default)]
 struct PreviousNight {
@@ -55,6 +58,7 @@ pub struct IncrementalBackupWriter {
     path: PathBuf,
     before: PreviousNight,
     may_skip: bool,
+    size_checks_left: usize,
     pub skipped_rows: u64,
     tiers: BTreeMap<String, TableChunksByLayer>,
     ranges: BTreeMap<String, Vec<StoredRange>>,
@@ -78,6 +82,7 @@ impl IncrementalBackupWriter {
             before: last.map(|last| PreviousNight::from_contents(last.contents)).unwrap_or_default(),
             may_skip,
             skipped_rows: 0,
+            size_checks_left: SIZE_CHECKS_MAX,
             tiers: BTreeMap::new(),
             ranges: BTreeMap::new(),
             part_name: String::new(),
@@ -105,7 +110,7 @@ impl IncrementalBackupWriter {
         let is_unchanged = |before: &mut StoredRange| {
             range.version.is_some()
                 && before.version == range.version
-                && self.intake.folder.chunk_path(before.tiers).exists()
+                && before.has_all_pieces(&self.intake.folder, &mut self.size_checks_left)
         };
         if self.may_skip
             && let Some(same) = before.take_if(is_unchanged)

@@ -24,6 +24,18 @@ pub struct StoredRange {
 }
 
 impl StoredRange {
+    /// Finds missing and truncated pieces by their sizes, until `checks_left` are used up. Then it only looks for the list.
+    pub fn has_all_pieces(&self, folder: &IncrementalBackupFolder, checks_left: &mut usize) -> bool {
+        if *checks_left == 0 {
+            return folder.chunk_path(self.tiers).exists();
+        }
+        let Ok(tiers) = self.read_tiers(folder) else { return false };
+        *checks_left = checks_left.saturating_sub(tiers.iter().map(Vec::len).sum());
+        folder
+            .sum_chunk_sizes(tiers.iter().flatten().map(|cut| cut.piece))
+            .is_ok_and(|bytes| bytes == self.stored_bytes)
+    }
+
     pub fn read_tiers(&self, folder: &IncrementalBackupFolder) -> Result<TableChunksByLayer, DamagedBackupError> {
         serde_json::from_slice(&folder.read_chunk(self.tiers)?)
             .map_err(|error| DamagedBackupError(format!("the piece {} lists no tiers ({error})", self.tiers)))

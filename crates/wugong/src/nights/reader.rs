@@ -60,7 +60,7 @@ impl NightReader {
     fn add_advice(&self, error: anyhow::Error) -> anyhow::Error {
         error
             .downcast::<DamagedBackupError>()
-            .map_or_else(|other| other, |damaged| super::describe_damage(&self.folder, &damaged))
+            .map_or_else(|other| other, |damaged| super::report_damage(&self.folder, &damaged))
     }
 }
 

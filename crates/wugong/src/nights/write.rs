@@ -45,6 +45,8 @@ impl IncrementalBackupOutcome {
                 "{} unchanged rows were taken over unread; `wugong nights check` verifies their pieces.",
                 self.skipped_rows
             );
+        } else {
+            text += "It read every row.\n";
         }
         for path in &self.mended {
             let _ = writeln!(text, "The piece {} was damaged and is written anew. Check the disk.", path.display());

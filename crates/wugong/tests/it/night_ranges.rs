@@ -69,12 +69,18 @@ fn a_night_reads_only_written_ranges_and_everything_after_damage_or_in_a_new_mon
         store_night(town, &Place::new(), 3, false);
         assert_eq!(skipped(3), 2048);
 
+        let piece = holding(&folder, &uuid::Uuid::from_u128(4000).to_string()).remove(0);
+        std::fs::remove_file(&piece).unwrap();
+        let night = store_night(town, &folder, 4, false);
+        assert_eq!(night.mended, [piece.as_path()]);
+        let archive = ["nights", "archive", night.made.path.to_str().unwrap(), &folder.file("night.zip")];
         let root = folder.0.to_str().unwrap();
-        for (command, code) in [(&["nights", "check", root][..], 5), (&["prune-backups", root], 1)] {
-            let piece = holding(&folder, &uuid::Uuid::from_u128(4000).to_string()).remove(0);
-            std::fs::write(&piece, "damaged").unwrap();
+        for (command, code) in [(&["nights", "check", root][..], 5), (&archive, 5), (&["prune-backups", root], 1)] {
+            let mut bytes = std::fs::read(&piece).unwrap();
+            bytes[100] ^= 0x10;
+            std::fs::write(&piece, bytes).unwrap();
             assert_eq!(folder.run(command).code, code);
-            assert_eq!(store_night(town, &folder, 4, false).mended, [piece]);
+            assert_eq!(store_night(town, &folder, 4, false).mended, [piece.as_path()]);
         }
         assert_eq!(store_night(town, &folder, 5, true).skipped_rows, 0);
         assert_eq!([skipped(6), skipped(31)], [3069, 0]);
