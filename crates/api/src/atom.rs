@@ -102,8 +102,7 @@ async fn show_place_feed(ctx: RequestContext, Path(code): Path<String>) -> Resul
     let today = ctx.today;
     let (line, rows) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let line = place::ancestors(tx, own.id)?;
+            let line = place::get_with_ancestors_by_code(tx, code, today)?;
             let rows = filter_public_entities(matter::list_public(
                 tx,
                 PlaceListScope::from_ancestors(&line),
@@ -150,8 +149,7 @@ async fn show_public_feed(ctx: RequestContext, Path(code): Path<String>, asked: 
     let (kind, today) = (parse_query_param(&asked, "kind", SearchListingKind::parse)?, ctx.today);
     let (line, rows) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let line = place::ancestors(tx, own.id)?;
+            let line = place::get_with_ancestors_by_code(tx, code, today)?;
             let mut rows = list_latest(tx, PlaceListScope::from_ancestors(&line), kind, None, FUTURE_ENTRIES_MAX)?;
             rows.retain(|row| row.day > today);
             rows.extend(list_latest(

@@ -183,8 +183,8 @@ async fn download_place_meeting_calendar(ctx: RequestContext, Path(code): Path<S
     let today = ctx.today;
     let (name, rows) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let within = PlaceListScope::from_ancestors(&place::ancestors(tx, own.id)?);
+            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
+            let within = PlaceListScope::from_ancestors(&line);
             let mut rows = meeting::list_announced(
                 tx,
                 within,

@@ -43,6 +43,11 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
         id
     }
 
+    /// Declares an id that a rule has just drawn from `chance`, like one of `new_id`.
+    pub(crate) fn register_new_id<T>(&mut self, id: Id<T>) {
+        self.unused_ids.insert(id.uuid());
+    }
+
     /// Loads an entity by id, like `Tx::get`.
     pub fn get<I: EntityKey>(&mut self, id: I) -> Result<I::Of> {
         self.tx.get(id)

@@ -40,9 +40,9 @@ async fn show_start_page(ctx: RequestContext) -> Result<Response> {
     }
     if let Some(code) = ctx.cookie("place").and_then(PlaceCode::parse) {
         let today = ctx.today;
-        let known = ctx.read_transaction(move |tx| Ok(place::get_by_code(tx, code, today).ok())).await?;
-        if let Some(place) = known {
-            return render_home_page(&ctx, place.id).await;
+        let known = ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today).ok())).await?;
+        if let Some(line) = known {
+            return render_place(&ctx, line).await;
         }
     }
     if let Some(own) = ctx.acting_organisation() {
@@ -52,7 +52,7 @@ async fn show_start_page(ctx: RequestContext) -> Result<Response> {
         return render_home_page(&ctx, post.place).await;
     }
     let root = ctx.read_transaction(|tx| Ok(place::get_root(tx)?)).await?;
-    render_home_page(&ctx, root.id).await
+    render_place(&ctx, vec![root]).await
 }
 
 /// Shows a place's home page, and stores the place in a cookie as the next start page.
@@ -60,18 +60,21 @@ async fn show_place_home_page(ctx: RequestContext, Path(code): Path<String>) -> 
     ctx.authorise(&[], Visibility::Public)?;
     let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
     let today = ctx.today;
-    let (place, cookie) = ctx
+    let (line, cookie) = ctx
         .read_transaction(move |tx| {
             // An old link to a merged place leads to its successor.
-            let place = match place::get_by_code(tx, code, today) {
-                Err(store::Error::Missing) => place::resolve_current_by_code(tx, code, today)?,
+            let line = match place::get_with_ancestors_by_code(tx, code, today) {
+                Err(store::Error::Missing) => {
+                    place::resolve_current_by_code(tx, code, today).and_then(|now| place::ancestors(tx, now.id))?
+                }
                 known => known?,
             };
-            let cookie = format!("place={}; Path=/; Max-Age=31536000; SameSite=Lax", place.code);
-            Ok((place, cookie))
+            let cookie =
+                format!("place={}; Path=/; Max-Age=31536000; SameSite=Lax", line.first().ok_or(Error::NotFound)?.code);
+            Ok((line, cookie))
         })
         .await?;
-    let mut response = render_home_page(&ctx, place.id).await?;
+    let mut response = render_place(&ctx, line).await?;
     if let Ok(cookie) = HeaderValue::try_from(cookie) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
@@ -92,8 +95,8 @@ struct HomeData {
     places: Vec<Place>,
 }
 
-fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, id: PlaceId) -> Result<HomeData> {
-    let line = place::ancestors(tx, id)?;
+fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, line: Vec<Place>) -> Result<HomeData> {
+    let id = line.first().ok_or(Error::NotFound)?.id;
     let within = PlaceListScope::from_ancestors(&line);
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     Ok(HomeData {
@@ -215,8 +218,13 @@ fn take_upcoming(agenda: &mut Agenda, news: &[ListedAnnouncement], ctx: &Request
 }
 
 pub async fn render_home_page(ctx: &RequestContext, id: PlaceId) -> Result<Response> {
+    render_place(ctx, ctx.read_transaction(move |tx| Ok(place::ancestors(tx, id)?)).await?).await
+}
+
+/// `line` is the place and its ancestors.
+async fn render_place(ctx: &RequestContext, line: Vec<Place>) -> Result<Response> {
     let reader = ctx.clone();
-    let loaded = ctx.read_transaction(move |tx| load_home_data(tx, &reader, id)).await?;
+    let loaded = ctx.read_transaction(move |tx| load_home_data(tx, &reader, line.clone())).await?;
     let (w, counts) = (ctx.locale(), &loaded.counts);
     let own = loaded.line.first().ok_or(Error::NotFound)?;
     let level = own.kind.level();

@@ -40,11 +40,7 @@ struct LinkListPage {
 pub(crate) async fn load_public_place(ctx: &RequestContext, code: &str) -> Result<Vec<Place>> {
     ctx.authorise(&[], Visibility::Public)?;
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::NotFound)?, ctx.today);
-    ctx.read_transaction(move |tx| {
-        let id = place::get_by_code(tx, code, today)?.id;
-        Ok(place::ancestors(tx, id)?)
-    })
-    .await
+    ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today)?)).await
 }
 
 async fn show_board(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {

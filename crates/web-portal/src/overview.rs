@@ -200,8 +200,7 @@ async fn show_overview(ctx: RequestContext, Path(code): Path<String>, fields: Fo
     let file = ExportFormat::from_query(&fields);
     let (line, below, villages, all) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let line = place::ancestors(tx, own.id)?;
+            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
             let below = if own.kind.level() <= PlaceLevel::Township {
                 place::list_children(tx, own.id, today, "", CHILD_PLACES_MAX)?
             } else {

@@ -27,6 +27,7 @@ pub fn book_voucher(uow: &mut UnitOfWork<'_, '_>, voucher: &Voucher) -> BookingR
     for one in &mut booking.movements {
         one.matter = one.project.and_then(|project| matters.get(&project).copied());
         let verb = if one.reverses.or(one.corrects).is_some() { AuditVerb::Correct } else { AuditVerb::Create };
+        uow.register_new_id(one.id);
         uow.insert(one, verb)?;
     }
     balance::apply_movements(uow.tx, &booking.movements)?;

@@ -132,6 +132,12 @@ pub fn get_with_ancestors_by_code(tx: &mut Tx<'_>, code: PlaceCode, day: Day) ->
     if line.is_empty() { Err(crate::Error::Missing) } else { Ok(line) }
 }
 
+/// Like `get_with_ancestors_by_code`, with a copy of the place itself.
+pub fn get_place_and_ancestors(tx: &mut Tx<'_>, code: PlaceCode, day: Day) -> Result<(Place, Vec<Place>)> {
+    let line = get_with_ancestors_by_code(tx, code, day)?;
+    Ok((line.first().cloned().ok_or(crate::Error::Missing)?, line))
+}
+
 /// A place with the township and village that contain it, or are that place.
 #[derive(Clone, Copy)]
 pub(crate) struct PlaceLineage {

@@ -47,8 +47,7 @@ async fn load_authorised_village(ctx: &RequestContext, code: &str) -> Result<(Pl
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::NotFound)?, ctx.today);
     let (own, line) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let line = place::ancestors(tx, own.id)?;
+            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
             Ok((own, line))
         })
         .await?;

@@ -41,11 +41,7 @@ async fn load_authorised_place(
     let code = PlaceCode::parse(&requested_or_own_place_code(ctx, Action::HandleNeeds, asked).await?)
         .ok_or(Error::NotFound)?;
     let today = ctx.today;
-    let line = ctx
-        .read_transaction(move |tx| {
-            Ok(place::get_by_code(tx, code, today).and_then(|own| place::ancestors(tx, own.id))?)
-        })
-        .await?;
+    let line = ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today)?)).await?;
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Draft)?;
     Ok((line.first().cloned().ok_or(Error::NotFound)?, line, post))

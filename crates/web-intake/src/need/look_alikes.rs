@@ -106,8 +106,7 @@ pub(super) async fn suggest_similar_matters(ctx: RequestContext, fields: FormSta
     let (reported, today) = (SimilarMatterSearch::from_form(&fields), ctx.today);
     let found = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let line = place::ancestors(tx, own.id)?;
+            let line = place::get_with_ancestors_by_code(tx, code, today)?;
             reported.find_matches(tx, &line)
         })
         .await?;

@@ -63,8 +63,8 @@ pub(super) async fn load_authorised_parent(ctx: &RequestContext, code: &str) -> 
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::NotFound)?, ctx.today);
     let (line, below) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            Ok((place::ancestors(tx, own.id)?, place::list_children_including_ended(tx, own.id)?))
+            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
+            Ok((line, place::list_children_including_ended(tx, own.id)?))
         })
         .await?;
     let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();

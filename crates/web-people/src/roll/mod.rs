@@ -88,8 +88,7 @@ async fn load_authorised_village(ctx: &RequestContext, code: &str) -> Result<(Vi
     let today = ctx.today;
     let village = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let line = place::ancestors(tx, own.id)?;
+            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
             let hamlets = place::list_children(tx, own.id, today, "", HAMLETS_MAX)?;
             Ok(VillageContext { line, own, hamlets })
         })

@@ -80,8 +80,7 @@ async fn load_authorised_place(ctx: &RequestContext, code: &str) -> Result<Place
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::NotFound)?, ctx.today);
     let (line, held, below) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let line = place::ancestors(tx, own.id)?;
+            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
             let held = rows::list_with_holders(tx, own.id, today, LISTED_APPOINTMENTS_MAX)?;
             let below = place::list_children(tx, own.id, today, "", CHILD_PLACES_MAX)?;
             Ok((line, held, below))

@@ -75,8 +75,7 @@ async fn show_place_stage(
     let (today, file) = (ctx.today, ExportFormat::from_query(&fields));
     let (line, mut rows, open) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let line = place::ancestors(tx, own.id)?;
+            let line = place::get_with_ancestors_by_code(tx, code, today)?;
             let rows = matter::list_public(
                 tx,
                 PlaceListScope::from_ancestors(&line),

@@ -269,8 +269,7 @@ async fn list_case_studies(ctx: RequestContext, asked: FormState) -> Result<Resp
             let within = match code {
                 None => PlaceListScope::County,
                 Some(code) => {
-                    let own = place::get_by_code(tx, code, today)?;
-                    match PlaceListScope::from_ancestors(&place::ancestors(tx, own.id)?) {
+                    match PlaceListScope::from_ancestors(&place::get_with_ancestors_by_code(tx, code, today)?) {
                         PlaceListScope::Near(hamlet, _) => PlaceListScope::Village(hamlet),
                         within => within,
                     }

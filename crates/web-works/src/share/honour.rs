@@ -330,9 +330,9 @@ async fn show_honour_board(ctx: RequestContext, Path(code): Path<String>, asked:
     let today = ctx.today;
     let (line, mut rows) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
+            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
             let rows = honour::list_for_honour_board(tx, own.id, before, HONOURS_PER_PAGE + 1)?;
-            Ok((place::ancestors(tx, own.id)?, rows))
+            Ok((line, rows))
         })
         .await?;
     let more = truncate_to_page(&mut rows, HONOURS_PER_PAGE);

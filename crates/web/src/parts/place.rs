@@ -75,12 +75,11 @@ where
 {
     let (code, today) = (parse_place_code_param(asked)?, ctx.today);
     ctx.read_transaction(move |tx| {
-        let own = match code {
-            Some(code) => place::get_by_code(tx, code, today)?,
-            None => place::get_root(tx)?,
+        let line = match code {
+            Some(code) => place::get_with_ancestors_by_code(tx, code, today)?,
+            None => vec![place::get_root(tx)?],
         };
-        let line = place::ancestors(tx, own.id)?;
-        let read = read(tx, &own, &line)?;
+        let read = read(tx, line.first().ok_or(store::Error::Missing)?, &line)?;
         Ok((line, read))
     })
     .await

@@ -8,7 +8,7 @@ const STATEMENTS_MAX: u64 = 20;
 
 /// Those three and the pages that miss the goal, each with its count in the matrix's scene. Only lower these numbers.
 const OWN_LIMITS: &[(&str, u64)] = &[
-    ("/", 20),
+    ("/", 19),
     ("/cashbooks/{id}", 22),
     ("/claims/{id}", 25),
     ("/claims/{id}/pay", 24),
@@ -20,7 +20,7 @@ const OWN_LIMITS: &[(&str, u64)] = &[
     ("/mine", 26),
     ("/mine/data", 49),
     ("/mine/export", 49),
-    ("/p/{code}", 13),
+    ("/p/{code}", 12),
     ("/projects/{id}", 37),
     ("/projects/{id}/account", 28),
     ("/projects/{id}/account/new", 22),
@@ -28,7 +28,7 @@ const OWN_LIMITS: &[(&str, u64)] = &[
     ("/projects/{id}/bridge", 24),
     ("/projects/{id}/edit", 23),
     ("/removals/{id}", 90),
-    ("/work", 16),
+    ("/work", 11),
 ];
 
 /// These pages count a guess of a code or stream a file between two reads.

@@ -140,8 +140,7 @@ async fn list_matters(ctx: RequestContext, Path(code): Path<String>, fields: For
     let rows_max = query_row_limit(file, MATTER_ROWS_PER_PAGE);
     let (line, mut rows) = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            let line = place::ancestors(tx, own.id)?;
+            let line = place::get_with_ancestors_by_code(tx, code, today)?;
             let rows = matter::list_public(
                 tx,
                 PlaceListScope::from_ancestors(&line),

@@ -138,8 +138,11 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         .partition(|line| line.wait.kind == PendingTaskKind::MeetingKeep && line.wait.due == Some(ctx.today));
     // A danger stands above the rows, and not among them again.
     let id = place.id.uuid();
-    let dangers =
-        ctx.read_transaction(move |tx| Ok(danger::list_open_by_place_or_office(tx, id, None, DANGERS_MAX)?)).await?;
+    // The same statement as the banner's, so it runs once.
+    let mut dangers = ctx
+        .read_transaction(move |tx| Ok(danger::list_open_by_place_or_office(tx, id, None, DANGERS_MAX + 1)?))
+        .await?;
+    truncate_to_page(&mut dangers, DANGERS_MAX);
     lines.retain(|line| dangers.iter().all(|one| one.danger.subject.uuid() != line.wait.id));
     if query.has_value("next", "1") {
         let path: Vec<_> = loaded.line.iter().map(|place| place.id).collect();

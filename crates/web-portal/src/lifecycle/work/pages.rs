@@ -114,7 +114,12 @@ fn list_work_list_places(ctx: &RequestContext) -> Vec<PlaceId> {
 }
 
 /// Loads a work list with a fixed number of SQL statements.
-async fn load_work_list(ctx: &RequestContext, wanted: &WorkListParams, rows_max: u32) -> Result<WorkListData> {
+async fn load_work_list(
+    ctx: &RequestContext,
+    wanted: &WorkListParams,
+    rows_max: u32,
+    with_filters: bool,
+) -> Result<WorkListData> {
     // Reject users without a staff role before reading anything.
     ctx.authorise_at_any_place()?;
     let own = list_work_list_places(ctx);
@@ -130,7 +135,8 @@ async fn load_work_list(ctx: &RequestContext, wanted: &WorkListParams, rows_max:
             // The filter starts at the user's own place, or at the chosen place if that is outside it.
             let top =
                 line.iter().find(|p| own.contains(&p.id)).or(line.first()).cloned().ok_or(store::Error::Missing)?;
-            let places = place::list_children(tx, top.id, today, "", FILTER_PLACES_MAX)?;
+            let places =
+                if with_filters { place::list_children(tx, top.id, today, "", FILTER_PLACES_MAX)? } else { Vec::new() };
             let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
             let standings = reader.principal().standings;
             let holds = |post: &StaffRole| standings.iter().any(|one| one.post == *post && path.contains(&one.place));
@@ -147,7 +153,8 @@ async fn load_work_list(ctx: &RequestContext, wanted: &WorkListParams, rows_max:
                 after: asked.after.clone(),
                 rows_max,
             };
-            let (counts, lines) = (work::count_by_tab(tx, &asked)?, work::list(tx, &asked)?);
+            let counts = if with_filters { work::count_by_tab(tx, &asked)? } else { TaskListTabCounts::default() };
+            let lines = work::list(tx, &asked)?;
             let second = lines.iter().any(|line| line.wait.barred.is_some());
             let holders = if second { work::list_staff_with_roles(tx, chosen, today)? } else { Vec::new() };
             Ok((path, WorkListData { line, top, places, counts, holders, lines }))
@@ -160,13 +167,14 @@ async fn load_work_list(ctx: &RequestContext, wanted: &WorkListParams, rows_max:
 /// Loads the user's own tasks, without those that are due in the far future.
 pub(super) async fn load_own_tasks(ctx: &RequestContext, rows_max: u32) -> Result<WorkListData> {
     let wanted = WorkListParams { only_mine: true, ..WorkListParams::from_query(&FormState::default())? };
-    load_work_list(ctx, &wanted, rows_max).await
+    load_work_list(ctx, &wanted, rows_max, false).await
 }
 
 /// Loads the user's open promises, however far their day lies ahead.
 pub(super) async fn load_own_promises(ctx: &RequestContext, rows_max: u32) -> Result<WorkListData> {
     let query = FormState::default().with_value("tab", "all").with_value("kind", "promise_keep");
-    load_work_list(ctx, &WorkListParams { only_mine: true, ..WorkListParams::from_query(&query)? }, rows_max).await
+    load_work_list(ctx, &WorkListParams { only_mine: true, ..WorkListParams::from_query(&query)? }, rows_max, false)
+        .await
 }
 
 struct TabView {
@@ -220,7 +228,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
         return super::desk::show_desk(&ctx, &asked).await;
     }
     let wanted = WorkListParams::from_query(&asked)?;
-    let mut loaded = load_work_list(&ctx, &wanted, TASKS_PER_PAGE + 1).await?;
+    let mut loaded = load_work_list(&ctx, &wanted, TASKS_PER_PAGE + 1, true).await?;
     let w = ctx.locale();
     let code = loaded.line.first().map(|p| p.code.to_string()).unwrap_or_default();
     let more = truncate_to_page(&mut loaded.lines, TASKS_PER_PAGE);
@@ -305,7 +313,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
 pub(super) async fn download_work_list(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let wanted = WorkListParams { after: None, ..WorkListParams::from_query(&asked)? };
     let file = ExportFormat::from_query(&asked).unwrap_or(ExportFormat::Csv);
-    let loaded = load_work_list(&ctx, &wanted, query_row_limit(Some(file), 0)).await?;
+    let loaded = load_work_list(&ctx, &wanted, query_row_limit(Some(file), 0), false).await?;
     let w = ctx.locale();
     let head = [
         "work-col-due",

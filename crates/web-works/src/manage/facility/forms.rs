@@ -116,8 +116,11 @@ async fn load_place_context(ctx: &RequestContext, code: &str) -> Result<(NewFaci
     let today = ctx.today;
     let ground = ctx
         .read_transaction(move |tx| {
-            let own = place::get_by_code(tx, code, today)?;
-            Ok(NewFacilityContext { matter: None, projects: Vec::new(), line: place::ancestors(tx, own.id)? })
+            Ok(NewFacilityContext {
+                matter: None,
+                projects: Vec::new(),
+                line: place::get_with_ancestors_by_code(tx, code, today)?,
+            })
         })
         .await?;
     let post = ctx.authorise(&ground.place_path(), Visibility::Public)?;
