@@ -1,10 +1,8 @@
 //! Lower-case hexadecimal encoding, as used for digests, tokens and audit log hashes.
 
-use std::fmt::Write;
-
 pub fn encode_hex(bytes: &[u8]) -> String {
     bytes.iter().fold(String::with_capacity(bytes.len().saturating_mul(2)), |mut out, byte| {
-        let _ = write!(out, "{byte:02x}");
+        out.extend([byte >> 4, byte & 0xf].into_iter().filter_map(|digit| char::from_digit(digit.into(), 16)));
         out
     })
 }

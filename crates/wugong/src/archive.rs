@@ -242,18 +242,19 @@ impl BackupWriter {
 
 /// Encodes a row as one line of JSON, including the newline.
 pub fn encode_row(row: &[Value]) -> io::Result<Vec<u8>> {
-    let mut out = vec![b'['];
+    let mut out = Vec::with_capacity(row.len() * 40);
+    out.push(b'[');
     for (at, value) in row.iter().enumerate() {
         if at > 0 {
             out.push(b',');
         }
         match value {
             Value::Null => out.extend(b"null"),
-            Value::Int(n) => out.extend(n.to_string().bytes()),
-            Value::Bool(yes) => out.extend(yes.to_string().bytes()),
+            Value::Int(n) => serde_json::to_writer(&mut out, n)?,
+            Value::Bool(yes) => serde_json::to_writer(&mut out, yes)?,
             Value::Text(text) => serde_json::to_writer(&mut out, text)?,
-            Value::Id(id) => serde_json::to_writer(&mut out, &id.to_string())?,
-            Value::Bytes(bytes) => serde_json::to_writer(&mut out, &encode_hex(bytes))?,
+            Value::Id(id) => write!(out, "\"{id}\"")?,
+            Value::Bytes(bytes) => write!(out, "\"{}\"", encode_hex(bytes))?,
             Value::Real(n) => serde_json::to_writer(&mut out, &format!("{:016x}", n.to_bits()))?,
         }
     }

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
 /// A table with no more rows is read whole, which costs little.
-const LARGE_TABLE_ROWS: usize = 2_000;
+const LARGE_TABLE_ROWS: usize = 500;
 /// The migration that brings `backup_stamp`.
 const STAMPS_MIGRATION: i64 = 464;
 

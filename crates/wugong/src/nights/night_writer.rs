@@ -95,8 +95,8 @@ impl IncrementalBackupWriter {
         self.close_part()?;
         name.clone_into(&mut self.part_name);
         self.open = Some(if name.starts_with("tables/") {
-            let before = self.before.tiers.remove(name).filter(|_| !is_chunked_from_scratch(name));
-            BackupPartInProgress::Table(Box::new(ChunkLayerWriter::new(&before.unwrap_or_default())))
+            let before = self.before.tiers.get(name).filter(|_| !is_chunked_from_scratch(name));
+            BackupPartInProgress::Table(Box::new(ChunkLayerWriter::new(before.map_or(&[], Vec::as_slice))))
         } else {
             BackupPartInProgress::Other { compress }
         });
@@ -167,8 +167,13 @@ impl IncrementalBackupWriter {
         let (tiers, ranges) = (std::mem::take(&mut self.tiers), std::mem::take(&mut self.ranges));
         let contents = IncrementalBackupContents { manifest, tiers, ranges };
         // Check that the chunks reassemble to the tables before writing the index, because later checks verify only
-        // single chunks.
-        for part in contents.manifest.parts.iter().filter(|part| contents.tiers.contains_key(&part.name)) {
+        // single chunks. The previous night has checked a table with the same pieces and digest.
+        let is_new = |part: &&ManifestFileEntry| {
+            contents.tiers.get(&part.name).is_some_and(|tiers| {
+                self.before.tiers.get(&part.name) != Some(tiers) || self.before.parts.get(&part.name) != Some(part)
+            })
+        };
+        for part in contents.manifest.parts.iter().filter(is_new) {
             contents.read_part(&self.intake.folder, part, &mut |_| Ok(())).map_err(io::Error::other)?;
         }
         let mut tier = ChunkLayerWriter::new(&[]);
