@@ -115,7 +115,7 @@ fn list_referenced_chunks(folder: &IncrementalBackupFolder) -> Result<BTreeSet<B
         match IncrementalBackup::open(folder, &path) {
             Ok(night) => named.extend(night.referenced_chunks().into_iter().map(|piece| folder.name_on_disk(piece))),
             Err(damaged) => bail!(
-                "all pieces stay, because {} may need any of them: {damaged}. If the next backup does not mend it, take that file from a copy, or delete the night",
+                "all pieces stay, because {} may need any of them: {damaged}. Unless a backup mends it, take that file from a copy, or delete the night",
                 path.display()
             ),
         }
