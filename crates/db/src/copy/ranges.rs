@@ -91,12 +91,16 @@ impl BackupStamps {
             return Ok(None);
         }
         let mut stamps = Self { by_county: BTreeMap::new(), migrations: migrations.len() };
-        let sql = "SELECT c.id, s.name, s.stamp FROM county c LEFT JOIN backup_stamp s ON s.county_id = c.id";
+        // Two statements, because an outer join from `county` loses a county with a shard of its own on Citus 13.2.
+        for county in fetch_rows(conn, "SELECT id FROM county", &[], &[ColumnType::Id])?.concat() {
+            if let Value::Id(county) = county {
+                stamps.by_county.entry(county).or_default();
+            }
+        }
+        let sql = "SELECT county_id, name, stamp FROM backup_stamp";
         for row in fetch_rows(conn, sql, &[], &[ColumnType::Id, ColumnType::Text, ColumnType::Id])? {
-            let [Value::Id(county), stamp @ ..] = row.as_slice() else { continue };
-            let own = stamps.by_county.entry(*county).or_default();
-            if let [Value::Text(name), Value::Id(stamp)] = stamp {
-                own.insert(name.clone(), *stamp);
+            if let [Value::Id(county), Value::Text(name), Value::Id(stamp)] = row.as_slice() {
+                stamps.by_county.entry(*county).or_default().insert(name.clone(), *stamp);
             }
         }
         Ok(Some(stamps))

@@ -89,6 +89,16 @@ fn all() -> Vec<Statement> {
     statements
 }
 
+/// On Citus 13.2, such a join silently leaves out a county that has a shard of its own.
+#[test]
+fn no_outer_join_starts_from_the_list_of_counties() {
+    for literal in source::literals() {
+        let words: Vec<&str> = literal.text.split_whitespace().collect();
+        let mut rest = words.windows(2).skip_while(|two| *two != ["FROM", "county"]);
+        assert!(!rest.any(|two| two == ["LEFT", "JOIN"]), "{}: {}", literal.file, literal.text);
+    }
+}
+
 #[test]
 fn every_statement_stands_in_the_macro_that_marks_it() {
     let found = source::outside(&source::literals());
