@@ -291,7 +291,7 @@ fn mark_folder_with_history_size(place: &Path, matters: &str) -> Result<()> {
 }
 
 /// Waits until the server has been idle for some seconds, and returns its CPU time so far.
-fn wait_until_idle(server: &ServerProcess) -> Result<Duration> {
+pub(super) fn wait_until_idle(server: &ServerProcess) -> Result<Duration> {
     let (began, mut before) = (instant_now(), read_cpu_time(server.pid())?);
     loop {
         std::thread::sleep(Duration::from_secs(3));

@@ -242,6 +242,8 @@ fn measure_small_county(
     (database, alone): (&str, &str),
 ) -> Result<()> {
     let server = start_demo_server(&[], &SMALL_DEMO_ARGS, place, database)?;
+    // The worker's first round can change the home page.
+    history::wait_until_idle(&server)?;
     let found = pages::BenchPages::discover(server.address)?;
     if reads {
         pages::compare_pages_with_baseline_server(
