@@ -1,11 +1,15 @@
 //! Runs this program as a child process: the server under test, or the bare baseline server.
 
-use anyhow::{Context, Result, bail};
+use super::load::instant_now;
+use anyhow::{Context, Result, bail, ensure};
 use std::io::{BufRead, BufReader};
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
+
+/// How long the background worker's first run may take.
+const WORKER_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// A server child process, killed on drop.
 pub struct ServerProcess {
@@ -17,7 +21,11 @@ impl ServerProcess {
     /// Starts this program with `arguments` and waits until it prints its URL. `before` is an optional wrapper command,
     /// such as a tracer. The log goes to a file in `folder`.
     pub fn start(before: &[&str], arguments: &[&str], folder: &Path) -> Result<Self> {
-        let own = std::env::current_exe().context("where is this program?")?;
+        Self::start_program(&std::env::current_exe().context("where is this program?")?, before, arguments, folder)
+    }
+
+    /// Like `start`, for another build of the program.
+    pub fn start_program(own: &Path, before: &[&str], arguments: &[&str], folder: &Path) -> Result<Self> {
         let mut command = match before.split_first() {
             None => Command::new(own),
             Some((program, its)) => {
@@ -51,7 +59,7 @@ impl ServerProcess {
     /// Sends SIGTERM and waits for a clean exit.
     pub fn stop(mut self) -> Result<()> {
         let told = Command::new("kill").arg(self.child.id().to_string()).status()?;
-        anyhow::ensure!(told.success() && self.child.wait()?.success(), "the server did not stop in order");
+        ensure!(told.success() && self.child.wait()?.success(), "the server did not stop in order");
         Ok(())
     }
 
@@ -69,6 +77,20 @@ pub fn read_cpu_time(id: u32) -> Result<Duration> {
         nanos += said.split(' ').next().and_then(|first| first.parse::<u64>().ok()).unwrap_or(0);
     }
     Ok(Duration::from_nanos(nanos))
+}
+
+/// Waits until the server has been idle for some seconds, and returns its CPU time so far.
+pub(super) fn wait_until_idle(server: &ServerProcess) -> Result<Duration> {
+    let (began, mut before) = (instant_now(), read_cpu_time(server.pid())?);
+    loop {
+        std::thread::sleep(Duration::from_secs(3));
+        let now = read_cpu_time(server.pid())?;
+        if now.saturating_sub(before) < Duration::from_millis(60) {
+            return Ok(now);
+        }
+        ensure!(began.elapsed() < WORKER_TIMEOUT, "the worker is still busy after {} s", WORKER_TIMEOUT.as_secs());
+        before = now;
+    }
 }
 
 impl Drop for ServerProcess {

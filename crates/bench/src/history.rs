@@ -1,6 +1,6 @@
 //! Benchmarks pages and writes in the large county with ten years of history, on each engine.
 
-use super::child::{ServerProcess, read_cpu_time};
+use super::child::{ServerProcess, wait_until_idle};
 use super::county::{self, to_mebibytes};
 use super::curve::BenchmarkPageGroup;
 use super::load::{count_to_f64, instant_now, run_fixed_rate_load, run_saturating_load};
@@ -15,7 +15,7 @@ use civic::lifecycle::code::PublicNumber;
 use installation::machine;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+
 use store::Error;
 use store::lifecycle::matter;
 use store::people::place;
@@ -27,8 +27,6 @@ const MEMORY_GOAL_MB: f64 = 200.0;
 const LARGEST_TABLES_LISTED: u32 = 10;
 /// The file that records how many older matters a folder holds.
 const HISTORY_MARKER_FILE: &str = "history";
-/// How long the background worker's first run may take.
-const WORKER_TIMEOUT: Duration = Duration::from_secs(600);
 /// The first round number of this benchmark. It is higher than those of the other loads, so that the generated URLs are
 /// not already cached.
 const FIRST_ROUND_NUMBER: usize = 1_000_000;
@@ -287,20 +285,6 @@ fn mark_folder_with_history_size(place: &Path, matters: &str) -> Result<()> {
         }
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(std::fs::write(&mark, matters)?),
         Err(error) => Err(error).with_context(|| format!("{} cannot be read", mark.display())),
-    }
-}
-
-/// Waits until the server has been idle for some seconds, and returns its CPU time so far.
-pub(super) fn wait_until_idle(server: &ServerProcess) -> Result<Duration> {
-    let (began, mut before) = (instant_now(), read_cpu_time(server.pid())?);
-    loop {
-        std::thread::sleep(Duration::from_secs(3));
-        let now = read_cpu_time(server.pid())?;
-        if now.saturating_sub(before) < Duration::from_millis(60) {
-            return Ok(now);
-        }
-        ensure!(began.elapsed() < WORKER_TIMEOUT, "the worker is still busy after {} s", WORKER_TIMEOUT.as_secs());
-        before = now;
     }
 }
 

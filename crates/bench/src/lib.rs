@@ -17,7 +17,9 @@ pub mod look_alikes;
 mod need;
 mod nights;
 mod pages;
+mod postgres_processes;
 pub mod province;
+mod released;
 mod signed_in;
 mod survey;
 mod table;
@@ -69,6 +71,9 @@ pub struct Bench {
     /// The movements of the county's year in the part `book`
     #[arg(long, default_value_t = 1_000_000, value_parser = clap::value_parser!(u32).range(1_000..=100_000_000))]
     pub movements: u32,
+    /// An earlier build of this program: compare the processor time of a matter's page and a need, and nothing else
+    #[arg(long, value_name = "PROGRAM", conflicts_with_all = ["only", "history"])]
+    pub released: Option<PathBuf>,
     #[command(flatten)]
     pub province: province::Province,
     #[command(flatten)]
@@ -170,6 +175,15 @@ fn run_selected_benchmarks(bench: &Bench, folder: &Path) -> Result<Vec<String>> 
     if let [pages, alone] = bench.postgres.as_slice() {
         databases.push(("PostgreSQL", pages.clone(), alone.clone()));
     }
+    if let Some(program) = &bench.released {
+        for (engine, ours, theirs) in &databases {
+            table.begin_section(&format!("Processor time against the earlier program on {engine}"));
+            let done =
+                released::compare_cpu_time(&mut table, program, times.rounds, &folder.join(engine), [ours, theirs]);
+            table.end_section(engine, done);
+        }
+        return Ok(table.finish());
+    }
     for (engine, _, alone) in databases.iter().filter(|_| asked(Part::Book)) {
         table.begin_section(&format!("The cash book on {engine}"));
         let done = measure_cash_book(&mut table, times, bench.movements, &folder.join(engine).join("alone"), alone);
@@ -243,7 +257,7 @@ fn measure_small_county(
 ) -> Result<()> {
     let server = start_demo_server(&[], &SMALL_DEMO_ARGS, place, database)?;
     // The worker's first round can change the home page.
-    history::wait_until_idle(&server)?;
+    child::wait_until_idle(&server)?;
     let found = pages::BenchPages::discover(server.address)?;
     if reads {
         pages::compare_pages_with_baseline_server(
@@ -254,6 +268,7 @@ fn measure_small_county(
             times,
             place,
         )?;
+        pages::measure_pages_beside_writers(table, &server, &found, times, place)?;
     }
     if writes {
         // Give the baseline a copy of the county in its own database, so that the server's reads and audit log hashing
@@ -288,9 +303,19 @@ fn open_database(url: &str, threads: usize) -> Result<store::Db> {
 }
 
 fn start_server(before: &[&str], arguments: &[&str], folder: &Path, database: &str) -> Result<ServerProcess> {
+    start_server_of(&std::env::current_exe()?, before, arguments, folder, database)
+}
+
+fn start_server_of(
+    program: &Path,
+    before: &[&str],
+    arguments: &[&str],
+    folder: &Path,
+    database: &str,
+) -> Result<ServerProcess> {
     std::fs::create_dir_all(folder)?;
     let data = folder.join("data").display().to_string();
     installation::read_or_create_key_file(&Path::new(&data).join("secret"), &SECRET)?;
     let settings = ["--data", &data, "--database", database, "--behind-proxy", "true", "--log", "json"];
-    ServerProcess::start(before, &[arguments, &settings].concat(), folder)
+    ServerProcess::start_program(program, before, &[arguments, &settings].concat(), folder)
 }

@@ -5,16 +5,22 @@ use super::child::ServerProcess;
 use super::http::{Connection, build_compressed_get_request, build_get_request};
 use super::load::{LoadStats, block_on_runtime, run_saturating_load};
 use super::table::{BaselineComparison, BenchReport, pick_median};
-use super::{LoadDurationAndRounds, READER_CONNECTIONS};
+use super::write::build_need_request;
+use super::{CONCURRENT_WRITERS, LoadDurationAndRounds, READER_CONNECTIONS};
 use anyhow::{Context, Result, bail, ensure};
 use std::net::SocketAddr;
 use std::path::Path;
+use std::sync::mpsc;
 use std::time::Duration;
 
 /// Maximum number of matters inspected to find one with a project and a list of contributions.
 const MATTERS_INSPECTED_MAX: usize = 60;
 /// Maximum number of matters whose pages are measured together.
 const MEASURED_MATTERS_MAX: usize = 12;
+
+const NEEDS_PER_SECOND: u32 = 10;
+/// New needs change the counts on a page, and so its length.
+const CHANGED_BYTES_MAX: usize = 200;
 
 /// The pages to measure, discovered by following links.
 pub struct BenchPages {
@@ -129,16 +135,61 @@ pub fn compare_pages_with_baseline_server(
 ) -> Result<Vec<LoadStats>> {
     let mut rates = Vec::new();
     for (name, path) in &pages.all {
-        let turn = measure_page(server, path, times, folder).with_context(|| format!("reading {path}"))?;
+        let turn = measure_page(server, path, 0, times, folder).with_context(|| format!("reading {path}"))?;
         table.report_ratio_against_goal(name, &turn, goal);
         rates.push(turn.ours);
     }
     Ok(rates)
 }
 
+/// Sends needs at a fixed pace until `stop` closes.
+fn send_paced_needs(address: SocketAddr, village: &str, stop: &mpsc::Receiver<()>) -> Result<()> {
+    block_on_runtime(async move {
+        let (mut connection, mut pace) =
+            (Connection::open(address).await?, tokio::time::interval(Duration::from_secs(1) / NEEDS_PER_SECOND));
+        for turn in (0..).take_while(|_| stop.try_recv() == Err(mpsc::TryRecvError::Empty)) {
+            pace.tick().await;
+            // The load of writes uses the persons below this number.
+            let need = build_need_request(&address.to_string(), village, CONCURRENT_WRITERS, turn);
+            ensure!(connection.send(&need).await?.status == 303, "a need was refused");
+        }
+        Ok(())
+    })
+}
+
+/// Measures the pages again while their county takes needs, each of which empties its cache.
+pub fn measure_pages_beside_writers(
+    table: &mut BenchReport,
+    server: &ServerProcess,
+    pages: &BenchPages,
+    times: LoadDurationAndRounds,
+    folder: &Path,
+) -> Result<()> {
+    table.print_row(
+        &format!("beside {NEEDS_PER_SECOND} needs a second"),
+        &["pages/s", "bare/s", "ratio", "p99 ms"].map(str::to_owned),
+        "",
+    );
+    let ((running, stop), address, village) = (mpsc::channel(), server.address, pages.village.clone());
+    let writer = std::thread::spawn(move || send_paced_needs(address, &village, &stop));
+    for (name, path) in &pages.all {
+        let turn =
+            measure_page(server, path, CHANGED_BYTES_MAX, times, folder).with_context(|| format!("reading {path}"))?;
+        let [ours, bare] = [&turn.ours, &turn.baseline].map(|load| format!("{:.0}", load.responses_per_second()));
+        table.print_row(
+            name,
+            &[ours, bare, format!("{:.2}", turn.throughput_ratio()), format!("{:.1}", turn.ours.percentile_ms(99))],
+            "",
+        );
+    }
+    drop(running);
+    writer.join().ok().context("the writer panicked")?
+}
+
 fn measure_page(
     server: &ServerProcess,
     path: &str,
+    changed_bytes_max: usize,
     times: LoadDurationAndRounds,
     folder: &Path,
 ) -> Result<BaselineComparison> {
@@ -164,7 +215,9 @@ fn measure_page(
             move |_, _| Some(request.clone()),
             // Also accept chunked responses: shortly after any write, including the background worker's, pages are
             // rendered afresh and compressed on the fly.
-            move |answer| answer.status == 200 && (answer.chunked || answer.length() == length),
+            move |answer| {
+                answer.status == 200 && (answer.chunked || answer.length().abs_diff(length) <= changed_bytes_max)
+            },
         )
     };
     // Warm up both servers.

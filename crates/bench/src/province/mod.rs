@@ -4,10 +4,10 @@
 mod cache;
 mod clients;
 pub mod counties;
-mod processes;
 
 use super::child::{ServerProcess, read_cpu_time};
 use super::load::{count_to_f64, instant_now};
+use super::postgres_processes;
 use super::table::BenchReport;
 use super::{LoadDurationAndRounds, start_server};
 use anyhow::{Context, Result, ensure};
@@ -135,7 +135,8 @@ pub fn prepare_database(database: &str, folder: &Path) -> Result<Db> {
 /// The PID of each node's postmaster, the coordinator first. Empty unless all run on this machine.
 fn find_local_postmasters(engine: DatabaseEngine, database: &str, workers: &[store::ClusterNode]) -> Vec<u32> {
     let nodes = std::iter::once(None).chain(workers.iter().map(Some)).filter(|_| engine != DatabaseEngine::Sqlite);
-    let find = |node| store::about::with_backend_process(database, node, processes::find_postmaster).ok().flatten();
+    let find =
+        |node| store::about::with_backend_process(database, node, postgres_processes::find_postmaster).ok().flatten();
     nodes.map(find).collect::<Option<_>>().unwrap_or_default()
 }
 
@@ -276,7 +277,10 @@ impl RunningInstallation {
     }
 
     fn read_node_millis(&self) -> Result<Vec<f64>> {
-        self.postmasters.iter().map(|pid| Ok(processes::total_cpu_time(*pid)?.as_secs_f64() * 1000.0)).collect()
+        self.postmasters
+            .iter()
+            .map(|pid| Ok(postgres_processes::total_cpu_time(*pid)?.as_secs_f64() * 1000.0))
+            .collect()
     }
 
     fn cpu_used(&self) -> Result<CpuMillis> {
