@@ -98,8 +98,10 @@ async fn show_need_counts(ctx: RequestContext, asked: FormState) -> Result<Respo
     let first = ctx.principal().standings.first().map(|one| one.place).ok_or(Error::Forbidden)?;
     let mut line = ctx
         .read_transaction(move |tx| {
-            let own = code.map(|code| place::get_by_code(tx, code, today)).transpose()?.map_or(first, |own| own.id);
-            Ok(place::ancestors(tx, own)?)
+            Ok(match code {
+                Some(code) => place::get_with_ancestors_by_code(tx, code, today)?,
+                None => place::ancestors(tx, first)?,
+            })
         })
         .await?;
     ctx.authorise(&line.iter().map(|place| place.id).collect::<Vec<PlaceId>>(), Visibility::Public)?;

@@ -78,11 +78,10 @@ async fn show_openapi(ctx: RequestContext) -> Result<Response> {
 /// Loads the place named by `?at=` (default: the county) and its ancestors, innermost first. An invalid code is the
 /// client's mistake and is reported as `Error::Malformed`.
 fn load_requested_place_ancestry(tx: &mut Tx<'_>, asked: Option<&str>, today: Day) -> Result<Vec<Place>> {
-    let own = match asked {
-        None => place::get_root(tx)?,
-        Some(code) => place::get_by_code(tx, PlaceCode::parse(code).ok_or(Error::Malformed)?, today)?,
-    };
-    Ok(place::ancestors(tx, own.id)?)
+    Ok(match asked {
+        None => vec![place::get_root(tx)?],
+        Some(code) => place::get_with_ancestors_by_code(tx, PlaceCode::parse(code).ok_or(Error::Malformed)?, today)?,
+    })
 }
 
 /// Returns the id of the first (innermost) place of an ancestor list.

@@ -28,8 +28,10 @@ pub(super) async fn load_requested_place_and_ancestors(ctx: &RequestContext, ask
     let (code, today) = (parse_place_code_param(asked)?, ctx.today);
     let first = ctx.principal().standings.first().map(|one| one.place);
     ctx.read_transaction(move |tx| {
-        let own = code.map(|code| place::get_by_code(tx, code, today)).transpose()?.map(|own| own.id).or(first);
-        Ok(own.map(|id| place::ancestors(tx, id)).transpose()?.unwrap_or_default())
+        Ok(match code {
+            Some(code) => place::get_with_ancestors_by_code(tx, code, today)?,
+            None => first.map(|id| place::ancestors(tx, id)).transpose()?.unwrap_or_default(),
+        })
     })
     .await
 }

@@ -80,8 +80,8 @@ pub(super) async fn show_map(ctx: RequestContext, Path(code): Path<String>, aske
     let chosen = Viewport::parse(asked.value("view"), MAP_SIZE_PIXELS)
         .map(|window| viewport::apply_pan_or_zoom(window, asked.value("go")));
     let read = ctx.read_transaction(move |tx| {
-        let own = place::get_by_code(tx, code, today)?;
-        let (line, layers) = (place::ancestors(tx, own.id)?, map::list_active_layers(tx)?);
+        let (line, layers) = (place::get_with_ancestors_by_code(tx, code, today)?, map::list_active_layers(tx)?);
+        let own = line.first().cloned().ok_or(store::Error::Missing)?;
         let window = if chosen.is_some() {
             chosen
         } else {

@@ -93,8 +93,10 @@ pub async fn read_picked_point(ctx: &RequestContext, f: &mut FormState) -> Resul
             .or(point.or(near).map(|at| viewport_around_point(at, PICKER_SIZE_PIXELS)))
             .map(|own| viewport::apply_pan_or_zoom(own, &go));
         if window.is_none() {
-            let own = code.map(|code| place::get_by_code(tx, code, today)).unwrap_or_else(|| place::get_root(tx))?;
-            let line = place::ancestors(tx, own.id)?;
+            let line = match code {
+                Some(code) => place::get_with_ancestors_by_code(tx, code, today)?,
+                None => vec![place::get_root(tx)?],
+            };
             window = viewport::find_viewport_for_place(tx, &line, &layers, PICKER_SIZE_PIXELS)?;
         }
         Ok((point, window.map(|window| BaseMap::load(tx, &layers, window)?.with_facility_landmarks(tx)).transpose()?))
