@@ -76,8 +76,9 @@ fn prune_folder(
     pruned.whole_at = whole.map(|(_, at)| at);
     if let Some(newest) = nights.last().filter(|newest| whole.is_none_or(|(path, _)| path != *newest)) {
         folder.request_full_read();
+        // Nothing is kept too long, so the exit code stays 0.
         if *newest >= limit {
-            pruned.problems.push(format!("the newest night, {}, is damaged; make a backup", newest.display()));
+            pruned.said = format!("The newest night, {}, is damaged; make a backup.\n", newest.display());
         }
     }
     let mut deleted = 0;
@@ -92,7 +93,7 @@ fn prune_folder(
     crate::backup::sync_folder(&limit).context("the folder of nights")?;
     let swept = delete_unreferenced_chunks(&folder, &list_referenced_chunks(&folder)?, &mut pruned.problems);
     let swept = swept.with_context(|| format!("the pieces in {}", folder.chunks_dir().display()))?;
-    pruned.said = format!("Old nights deleted: {deleted}. Pieces deleted: {swept}.\n");
+    pruned.said = format!("{}Old nights deleted: {deleted}. Pieces deleted: {swept}.\n", pruned.said);
     Ok(())
 }
 
