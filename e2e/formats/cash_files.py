@@ -1,6 +1,6 @@
 """Reads the files of a cash book without our code: cash_files.py FOLDER. It fails at the first fault.
 
-openpyxl reads each workbook. Where LibreOffice is installed, it calculates each one anew and saves it into FOLDER/office.
+openpyxl reads each workbook. Where LibreOffice Calc is installed, it calculates each one anew and saves it into FOLDER/office.
 An audit bundle is checked from its specification alone.
 """
 
@@ -42,14 +42,29 @@ def results_follow(path: Path) -> int:
     return len(found)
 
 
+def resave_workbooks(office: str, books: list[Path], target: Path) -> None:
+    profile = f"-env:UserInstallation={(target.parent / 'profile').as_uri()}"
+    subprocess.run([office, profile, "--headless", "--convert-to", "xlsx", "--outdir", target, *books], check=True, capture_output=True)
+
+
+def find_calc(folder: Path) -> str | None:
+    """LibreOffice without Calc exits with 0 and saves nothing, so try it on an empty workbook."""
+    office, empty = shutil.which("soffice"), folder / "empty.xlsx"
+    if not office:
+        return None
+    openpyxl.Workbook().save(empty)
+    resave_workbooks(office, [empty], folder / "probe")
+    empty.unlink()
+    return office if (folder / "probe" / empty.name).exists() else None
+
+
 def office_agrees(office: str, folder: Path, books: list[Path]) -> None:
     bare, saved = folder / "bare", folder / "office"
     bare.mkdir()
     for path in books:
         # openpyxl saves formulas without their results, so LibreOffice has to calculate them.
         openpyxl.load_workbook(path).save(bare / path.name)
-    profile = f"-env:UserInstallation={(folder / 'profile').as_uri()}"
-    subprocess.run([office, profile, "--headless", "--convert-to", "xlsx", "--outdir", saved, *bare.iterdir()], check=True, capture_output=True)
+    resave_workbooks(office, list(bare.iterdir()), saved)
     for path in books:
         ours, theirs = values(path), values(saved / path.name)
         for place in formulas(path):
@@ -91,7 +106,7 @@ def main(folder: Path) -> None:
     books = sorted(folder.glob("*.xlsx"))
     count = sum(map(results_follow, books))
     assert count > 0
-    office = shutil.which("soffice")
+    office = find_calc(folder)
     if office:
         office_agrees(office, folder, books)
     rows = bundle_holds(folder / "audit.zip")

@@ -79,7 +79,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     // The Python script creates this folder when LibreOffice has recalculated the workbooks.
     const resaved = join(folder, "office");
     await step("LibreOffice gets the same sums, and the tables that it saved come back without a difference", () => compareTables(resaved), {
-      skipBecause: !existsSync(resaved) && "LibreOffice (soffice) is not installed",
+      skipBecause: !existsSync(resaved) && "LibreOffice Calc is not installed",
     });
     await step("a pasted journal is previewed and booked", async () => {
       await keeper.goto(files);
