@@ -11,6 +11,8 @@ use crate::str_enum;
 use crate::time::Day;
 use uuid::Uuid;
 
+const STEP_IN_DAYS: i32 = 15;
+
 pub use crate::lifecycle::work::PendingTaskKind;
 
 /// How many days ahead a deadline or an activity counts as near.
@@ -137,6 +139,13 @@ impl PendingTask {
                 | PendingTaskAddressee::Program
         );
         Self { whom, audience: if hidden { PendingTaskVisibility::Addressee } else { self.audience }, ..self }
+    }
+    /// The township's task to step in, which shows once this one is more than `grace_days` late.
+    pub fn escalate_to_township(&self, kind: PendingTaskKind, grace_days: i32) -> Option<Self> {
+        let from = self.due?.plus_days(grace_days + 1);
+        let task =
+            Self { kind, barred: None, ..self.clone() }.with_addressee(PendingTaskAddressee::Post(StaffRole::Township));
+        Some(task.with_first_shown_day(from).with_due_day(from.plus_days(STEP_IN_DAYS)))
     }
     pub fn with_visibility(self, audience: PendingTaskVisibility) -> Self {
         Self { audience, ..self }

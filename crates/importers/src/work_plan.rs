@@ -13,14 +13,19 @@ use table::{Cell, Column, Row, Table};
 /// As many tasks as a programme's page lists.
 pub const ROWS_MAX: usize = 200;
 
-const EVERYDAY_KIND_NAMES: [(OrganisationKind, &str); 6] = [
+const EVERYDAY_KIND_NAMES: [(OrganisationKind, &str); 9] = [
     (OrganisationKind::Intellectuals, "知联会"),
     (OrganisationKind::NewStrata, "新联会"),
     (OrganisationKind::NewStrata, "新阶联"),
     (OrganisationKind::Chamber, "总商会"),
     (OrganisationKind::Worthies, "乡贤联谊会"),
     (OrganisationKind::VillagersCouncil, "理事会"),
+    (OrganisationKind::Office, "部门"),
+    (OrganisationKind::Office, "县直单位"),
+    (OrganisationKind::LeadingGroup, "议事协调机构"),
 ];
+
+const HARMLESS_REMARKS: [&str; 7] = ["", "无", "正常", "在册", "已成立", "正常运转", "筹备中"];
 
 pub const ORGANISATION_COLUMNS: &[Column] = &[
     Column::needed(&["名称", "组织名称", "单位名称", "分会名称", "name"]),
@@ -87,6 +92,15 @@ fn parse_rows<T>(
     if errors.is_empty() { Ok(rows) } else { Err(errors) }
 }
 
+/// The cell, or the nearest one above it if it says 同上.
+fn resolve_ditto<'t>(table: &'t Table, row: &'t Row, column: usize) -> Option<Cell<'t>> {
+    let upwards = table.rows.iter().rev().filter(|other| other.number <= row.number);
+    upwards
+        .map_while(|other| table.cell(other, column))
+        .find(|cell| cell.text != "同上")
+        .or_else(|| table.cell(row, column))
+}
+
 fn parse_day_cell(cell: Cell<'_>) -> Result<Day, RowError> {
     crate::roll::age::parse_day(cell.text).ok_or_else(|| RowError::at_cell(cell, "row-error-whole-day"))
 }
@@ -109,12 +123,12 @@ pub fn parse_organisations(
     let (index, mut seen) = (PlaceIndex::new(places), BTreeMap::new());
     let mut parents: BTreeMap<_, _> = register.iter().map(|one| (one.name.clone(), one.kind)).collect();
     parse_rows(table, |row, first| {
-        let filled = |column: usize| table.cell(row, column).filter(|cell| !cell.text.is_empty());
+        let filled = |column: usize| resolve_ditto(table, row, column).filter(|cell| !cell.text.is_empty());
         let name = Some(parse_text_cell(first, NAME_CHARS_MAX)?)
             .filter(|name| !name.is_empty())
             .ok_or_else(|| RowError::at_cell(first, "row-error-name-missing"))?;
         let place = match (filled(2), filled(3)) {
-            (Some(cell), _) => index.find_place(cell, table.text(row, 3), scope)?,
+            (Some(cell), _) => index.find_place(cell, filled(3).map_or("", |cell| cell.text), scope)?,
             (None, Some(cell)) => index.find_township(cell, scope)?,
             (None, None) => scope,
         };
@@ -122,8 +136,9 @@ pub fn parse_organisations(
             return Err(RowError::at_cell(first, "row-error-name-repeated").with_other_row(other));
         }
         let mut names = labels.iter().map(|(kind, label)| (*kind, label.as_str())).chain(EVERYDAY_KIND_NAMES);
-        let typed =
-            names.find(|(_, label)| table.text(row, 1).trim_end_matches("分会") == *label).map(|(kind, _)| kind);
+        let typed = names
+            .find(|(_, label)| filled(1).map_or("", |cell| cell.text).trim_end_matches("分会") == *label)
+            .map(|(kind, _)| kind);
         if let Some(cell) = filled(4).filter(|cell| {
             !parents.contains_key(cell.text) && seen.keys().any(|(_, above)| *above == text::plain(cell.text))
         }) {
@@ -142,11 +157,18 @@ pub fn parse_organisations(
                 typed
             }
         };
-        let founded = filled(5).map(parse_day_cell).transpose()?;
+        let founded = filled(5).filter(|cell| !cell.text.contains("筹")).map(parse_day_cell).transpose()?;
         if let Some(cell) = filled(5).filter(|_| founded > Some(today)) {
             return Err(RowError::at_cell(cell, "row-error-founded-later"));
         }
-        let remark = mask_long_numbers(table.text(row, 7));
+        // A bracket in the name can hold a remark too: （已撤销）.
+        let bracket = name.split(['(', '（', ')', '）']).nth(1);
+        let remark = [table.text(row, 7)]
+            .into_iter()
+            .chain(bracket)
+            .find(|text| !HARMLESS_REMARKS.contains(text) || (founded.is_some() && text.contains("筹")))
+            .map(mask_long_numbers)
+            .unwrap_or_default();
         Ok(OrganisationRow {
             number: row.number,
             name,
@@ -163,7 +185,8 @@ pub fn parse_organisations(
 
 pub fn parse_tasks(table: &Table, register: &[Organisation]) -> Result<Vec<TaskRow>, Vec<RowError>> {
     parse_rows(table, |row, first| {
-        let cell = |column: usize| table.cell(row, column).unwrap_or(first);
+        let cell = |column: usize| resolve_ditto(table, row, column).unwrap_or(first);
+        let text = |column: usize| resolve_ditto(table, row, column).map_or("", |cell| cell.text);
         let find = |column: usize, name: &str| {
             let mut named = register.iter().filter(|one| one.name == name.trim());
             named.next().filter(|_| named.next().is_none()).ok_or_else(|| RowError {
@@ -171,19 +194,19 @@ pub fn parse_tasks(table: &Table, register: &[Organisation]) -> Result<Vec<TaskR
                 ..RowError::at_cell(cell(column), "row-error-not-in-register")
             })
         };
-        let helpers = table
-            .text(row, 2)
+        let helpers = text(2)
             .split(['、', '，', ',', '；', ';', '\n'])
             .filter(|name| !matches!(name.trim(), "" | "无" | "/" | "—"));
+        let dropped = ["撤销", "取消", "暂缓", "作废", "已完成"].into_iter().find(|word| first.text.contains(word));
         Ok(TaskRow {
             number: row.number,
             goal: first.text.replace('\n', " "),
-            owner: find(1, table.text(row, 1))?.clone(),
+            owner: find(1, text(1))?.clone(),
             helpers: helpers.map(|name| find(2, name).map(|one| one.id)).collect::<Result<_, _>>()?,
             due: parse_deadline(cell(3).text).ok_or_else(|| RowError::at_cell(cell(3), "row-error-whole-day"))?,
-            document: table.text(row, 4).to_owned(),
-            funding: table.text(row, 5).to_owned(),
-            remark: mask_long_numbers(table.text(row, 6)),
+            document: text(4).to_owned(),
+            funding: text(5).to_owned(),
+            remark: mask_long_numbers(dropped.unwrap_or(table.text(row, 6))),
         })
     })
 }

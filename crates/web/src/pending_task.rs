@@ -50,7 +50,7 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         K::ActivityCome | K::ActivityReport => format!("/organisations/{of}"),
         K::TaskDo | K::ProgrammeClose => format!("/programmes/{of}"),
         K::ActivityAttend => format!("/activities/{of}/details"),
-        K::ProposalTakeUp => format!("/ideas/{of}"),
+        K::ProposalLate | K::ProposalTakeUp => format!("/ideas/{of}"),
         K::PetitionCheck => format!("/ideas/{of}"),
         K::PetitionConvene => format!("/ideas/{of}"),
         K::FindingAnswer => format!("/m/{}/findings", wait.number.as_ref()?),
@@ -73,7 +73,7 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         | K::DistributionPay
         | K::DistributionRead => format!("/distributions/{of}"),
         K::UpkeepAwardDecide | K::UpkeepAwardReceive => format!("/upkeep-awards/{of}"),
-        K::CashConfirm | K::TransferConfirm => format!("/cashbooks/{of}"),
+        K::CashLate | K::CashConfirm | K::TransferConfirm => format!("/cashbooks/{of}"),
         K::RetentionPay => format!("/projects/{of}/procedure"),
         _ => format!("/m/{}", wait.number.as_ref()?),
     })
@@ -222,7 +222,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         K::NeedSort | K::SurveyWords => "wait-go-sort",
         K::AnswerHand | K::NotificationDeliver | K::BillHand => "wait-go-deliver",
         K::FollowUpCarry => "wait-go-ask",
-        K::StepIn | K::MonthDoubt | K::MonthGap => "wait-go-step-in",
+        K::StepIn | K::MonthDoubt | K::CashLate | K::ProposalLate | K::MonthGap => "wait-go-step-in",
         K::QuestionTell => "wait-go-call",
         K::PointSettle
         | K::PromiseKeep

@@ -177,6 +177,7 @@ refusals! {
         Unnamed { till: String, n: usize } => Conflict("refusal-month-unnamed").values(till, n),
         Guessed { till: String, n: usize } => Conflict("refusal-month-guessed").values(till, n),
         NoPair => Invalid("refusal-month-no-pair").field("lines"),
+        BothDirections => Invalid("refusal-month-both-directions").field("lines"),
         Unequal { book: Fen, bank: Fen } => Invalid("refusal-month-unequal").field("lines").values(book, bank),
         /// The last digits of the statement's account and of the till.
         OtherAccount { found: String, own: String } => Invalid("refusal-month-other-account").field("file").values(found, own),
@@ -482,7 +483,11 @@ impl Waits for MonthEnd {
             }
             _ => Vec::new(),
         };
-        [own, self.list_review_tasks(*is_latest)].concat()
+        let late = own.iter().filter_map(|task| {
+            task.escalate_to_township(PendingTaskKind::CashLate, civic::cash::cashbook::LATE_BOOK_GRACE_DAYS)
+        });
+        let late = late.map(|task| task.with_page(self.cashbook)).collect();
+        [own, late, self.list_review_tasks(*is_latest)].concat()
     }
 }
 

@@ -9,6 +9,8 @@ use civic::time::Day;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+const DISCARDED_LINES_MAX: usize = 20;
+
 civic::str_enum! {
     #[derive(Serialize, Deserialize)]
     pub enum PairGround = "month-pair" {
@@ -35,6 +37,9 @@ pub struct PairDecision {
     pub ground: Option<PairGround>,
     pub by: AccountId,
     pub on: Day,
+    /// Day and signed fen of bank lines that had no sure pair when the person replaced their statement.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub discarded: Vec<(Day, i64)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +57,14 @@ impl Pair {
     }
 
     pub fn is_unconfirmed_guess(&self) -> bool {
-        self.confirmed.is_none() && matches!(self.ground, PairGround::Amount | PairGround::Sum)
+        self.confirmed.is_none()
+            && (matches!(self.ground, PairGround::Amount | PairGround::Sum) || self.find_unbilled_debit().is_some())
+    }
+
+    /// A reversal corrects the book and moves no money, so a debit that it explains has left the bank without a bill.
+    pub fn find_unbilled_debit(&self) -> Option<&UnmatchedLine> {
+        let reverses_income = self.book.iter().any(|one| one.reverses && one.signed_fen() < 0);
+        self.bank.iter().find(|one| reverses_income && one.signed_fen() < 0)
     }
 
     pub fn list_keys(&self) -> Vec<String> {
@@ -232,9 +244,15 @@ impl MonthEnd {
             None if !holds || found.matched.is_none() || made.list_keys().len() != keys.len().max(2) => {
                 return Err(MonthEndRefusal::NoPair);
             }
-            // Money that left the bank and came back is two events that the book lacks.
             None if made.book.is_empty() && made.bank.iter().all(|one| !one.carried) => {
                 return Err(MonthEndRefusal::NoPair);
+            }
+            // Money that left the bank and came back is two events, and must not cancel out inside another pair.
+            None if [true, false]
+                .iter()
+                .all(|is_in| made.bank.iter().any(|one| !one.carried && (one.signed_fen() > 0) == *is_in)) =>
+            {
+                return Err(MonthEndRefusal::BothDirections);
             }
             None => &made,
         };
@@ -248,8 +266,55 @@ impl MonthEnd {
             old.keys == keys || (old.ground.is_some() && old.keys.iter().any(|key| keys.contains(key)))
         };
         self.pairs.retain(|old| old.till != till || !is_replaced(old));
-        self.pairs.push(PairDecision { till, keys, ground: holds.then_some(pair.ground), by, on });
+        self.pairs.push(PairDecision {
+            till,
+            keys,
+            ground: holds.then_some(pair.ground),
+            by,
+            on,
+            discarded: Vec::new(),
+        });
         Ok(self)
+    }
+
+    /// Keeps the doubtful lines of `before` that the till's new statement lacks, so that the checker still sees them.
+    pub fn record_discarded_lines(mut self, before: &AccountReconciliation, (by, on): (AccountId, Day)) -> Self {
+        let till = before.till.id;
+        let unsure = before
+            .pairs
+            .iter()
+            .filter(|one| !matches!(one.ground, PairGround::Serial | PairGround::Day))
+            .flat_map(|one| &one.bank);
+        let lines = before.unmatched.iter().chain(unsure).filter(|one| !one.carried && !one.kind.is_only_in_book());
+        let mut discarded = self.list_lines_missing_from_statement(till, lines.map(|one| (one.day, one.signed_fen())));
+        discarded.truncate(DISCARDED_LINES_MAX);
+        if !discarded.is_empty() {
+            self.pairs.push(PairDecision { till, keys: Vec::new(), ground: None, by, on, discarded });
+        }
+        self
+    }
+
+    pub fn list_discarded_lines(&self, till: TillId) -> Vec<(Day, i64)> {
+        self.list_lines_missing_from_statement(
+            till,
+            self.pairs.iter().filter(|one| one.till == till).flat_map(|one| one.discarded.iter().copied()),
+        )
+    }
+
+    /// The largest first.
+    fn list_lines_missing_from_statement(
+        &self,
+        till: TillId,
+        lines: impl Iterator<Item = (Day, i64)>,
+    ) -> Vec<(Day, i64)> {
+        let present = self
+            .statement_for_account(till)
+            .into_iter()
+            .flat_map(|one| &one.lines)
+            .map(|line| (line.day, line.amount.as_i64()));
+        let mut missing = Vec::from_iter(&lines.collect::<BTreeSet<_>>() - &present.collect());
+        missing.sort_by_key(|(_, fen)| -fen.abs());
+        missing
     }
 
     pub fn serialise_pairs(&self) -> String {

@@ -1,6 +1,7 @@
 //! Reads the bank's answer to a batch. Its account numbers are in no column that is read.
 
 use super::distribution::Distribution;
+use super::remarks::{copy_warning_words, find_warning_word};
 use civic::money::Fen;
 use civic::people::table::{RowError, mask_long_numbers};
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,10 +12,15 @@ pub const ANSWER_COLUMNS: &[Column<'static>] = &[
     Column::needed(&["金额", "代发金额", "交易金额", "发放金额", "amount"]),
     Column::needed(&["结果", "处理结果", "交易结果", "代发结果", "状态", "交易状态", "处理状态", "result"]),
     Column::optional(&["户名", "姓名", "收款户名", "收款人", "收款人姓名", "name"]),
+    Column::optional(&["备注", "说明", "失败原因", "remark"]),
 ];
 const PAID_WORDS: &str =
     "成功 交易成功 处理成功 代发成功 入账成功 转账成功 发放成功 已成功 已入账 已到账 ok paid success";
 const FAILED_WORDS: &str = "失败 退回 退汇 退票 不成功 未成功 不符 不存在 销户 冻结 有误 fail returned";
+
+pub fn keep_answer_warnings(table: &mut Table) {
+    copy_warning_words(table, 2, FAILED_WORDS);
+}
 
 /// Returns the numbers of the paid and of the failed lines. `holders` has each line's name: banks sometimes number rows anew.
 pub fn read_answer(
@@ -41,7 +47,15 @@ pub fn read_answer(
                 faults.push(fault(1, "row-error-payout-differs"))
             }
             _ if is_other_name() => faults.push(fault(3, "row-error-payout-differs")),
+            _ if PAID_WORDS.split(' ').any(|word| result.starts_with(word))
+                && find_warning_word(&result, FAILED_WORDS).is_some() =>
+            {
+                faults.push(fault(2, "row-error-payout-remark"))
+            }
             _ if FAILED_WORDS.split(' ').any(|word| result.contains(word)) => failed.extend([n]),
+            _ if find_warning_word(&text(4), FAILED_WORDS).is_some() => {
+                faults.push(fault(4, "row-error-payout-remark"))
+            }
             _ if PAID_WORDS.split(' ').any(|word| result == word) => paid.extend([n]),
             _ => faults.push(fault(2, "row-error-payout-result")),
         }

@@ -226,13 +226,19 @@ impl Waits for Distribution {
         let duty = if self.is_public() { duty } else { duty.with_visibility(PendingTaskVisibility::Staff) };
         // A meeting and a member who cannot be reached take their own time.
         let due = self.moved_on.period_end(STEP_DAYS);
-        let duty = if matches!(self.state, State::Shown | State::Paying) { duty } else { duty.with_due_day(due) };
-        let dispute = self.lines.iter().any(|line| line.state == LineState::Disputed).then(|| {
-            PendingTask::new_staff_task(PendingTaskKind::DistributionDispute, self.village)
-                .with_visibility(PendingTaskVisibility::Staff)
-                .with_pending_since_day(self.moved_on)
-                .with_due_day(due)
-        });
+        let awaits_booking = self.lines.iter().any(|line| matches!(line.state, LineState::Sent | LineState::Missing));
+        let duty = if matches!(self.state, State::Shown | State::Paying) && !awaits_booking {
+            duty
+        } else {
+            duty.with_due_day(due)
+        };
+        let dispute =
+            self.lines.iter().any(|line| matches!(line.state, LineState::Disputed | LineState::Missing)).then(|| {
+                PendingTask::new_staff_task(PendingTaskKind::DistributionDispute, self.village)
+                    .with_visibility(PendingTaskVisibility::Staff)
+                    .with_pending_since_day(self.moved_on)
+                    .with_due_day(due)
+            });
         let invite = |(_, until)| {
             PendingTask::new_participation_opportunity(
                 PendingTaskKind::DistributionRead,

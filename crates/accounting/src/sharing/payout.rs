@@ -18,6 +18,8 @@ civic::str_enum! {
         Failed = "failed",
         /// Booked as paid, but the township is looking into it.
         Disputed = "disputed",
+        /// The township found that it never arrived, so the village must book it back.
+        Missing = "missing",
     }
 }
 
@@ -139,6 +141,8 @@ impl Distribution {
             _ if line.batch != batch => Err(SharingRefusal::OtherBatch { n }),
             // Otherwise one person could pay a line twice.
             (LineState::Paid, true) => Err(SharingRefusal::Confirmed { n }),
+            // Only the township ends its inquiry.
+            (state @ LineState::Disputed, true) => Err(SharingRefusal::Line { n, state }),
             (_, true) => Ok(PayoutLine { state: LineState::Failed, ..line }),
             (LineState::Sent, false) => Ok(PayoutLine { state: LineState::Paid, ..line }),
             (state @ LineState::Failed, false) => Err(SharingRefusal::Line { n, state }),
@@ -146,16 +150,20 @@ impl Distribution {
         })
     }
 
-    pub fn set_disputed(
+    /// The township opens an inquiry into paid lines, or ends it with `Paid` or `Missing`.
+    pub fn record_inquiry(
         self,
         numbers: &BTreeSet<usize>,
-        is_disputed: bool,
+        state: LineState,
         today: Day,
     ) -> Result<Self, SharingRefusal> {
-        let (old, state) =
-            if is_disputed { (LineState::Paid, LineState::Disputed) } else { (LineState::Disputed, LineState::Paid) };
         self.change_lines(numbers, today, |n, line| {
-            if line.state == old {
+            if matches!(
+                (line.state, state),
+                (LineState::Paid, LineState::Disputed)
+                    | (LineState::Disputed, LineState::Missing)
+                    | (LineState::Disputed | LineState::Missing, LineState::Paid)
+            ) {
                 Ok(PayoutLine { state, ..line })
             } else {
                 Err(SharingRefusal::Line { n, state: line.state })

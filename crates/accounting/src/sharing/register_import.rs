@@ -1,6 +1,7 @@
 //! Reads the collective's own table of shares, and compares it with the register.
 
 use super::holding::{Certificate, HOLDINGS_MAX, Holding, format_hundredths, parse_hundredths, to_certificate_key};
+use super::remarks::{copy_warning_words, find_warning_word};
 use civic::id::HouseholdId;
 use civic::people::table::{RowError, find_total_row_count_mismatch, mask_long_numbers, parse_text_cell};
 use std::collections::BTreeMap;
@@ -13,9 +14,17 @@ pub const REGISTER_COLUMNS: &[Column<'static>] = &[
     Column::optional(&["成员人数", "成员数", "人数", "家庭人口", "members"]).once(),
     Column::optional(&["组", "组别", "村民小组", "小组", "塆组", "group"]),
     Column::optional(&["户名", "household"]),
+    Column::optional(&["备注", "状态", "说明", "remark"]),
 ];
 const COL_SHARES: usize = 2;
+const COL_REMARK: usize = 6;
+/// With one of these, the row may no longer name who holds the shares.
+const CHANGE_WORDS: &str = "退股 退出 注销 作废 已故 亡故 病故 死亡 去世 迁出 转让 转给 冻结 争议 暂停 不参与";
 const CELL_CHARS_MAX: usize = 40;
+
+pub fn keep_register_warnings(table: &mut Table) {
+    copy_warning_words(table, 1, CHANGE_WORDS);
+}
 
 #[derive(Clone, Debug)]
 pub struct RegisterRow {
@@ -44,7 +53,15 @@ fn read_row(table: &Table, row: &Row) -> Result<RegisterRow, RowError> {
         )
     };
     let (number, holder, members) = (table::narrow(&text(0)?), text(1)?, text(3)?);
-    if number.is_empty() || is_personal_number(&number) || number.to_lowercase().contains("e+") {
+    if let Some(at) =
+        [1, COL_REMARK].into_iter().find(|at| find_warning_word(table.text(row, *at), CHANGE_WORDS).is_some())
+    {
+        return Err(fault(at, "row-error-holding-remark"));
+    }
+    if number.is_empty() {
+        return Err(fault(0, "row-error-certificate-missing"));
+    }
+    if is_personal_number(&number) || number.to_lowercase().contains("e+") {
         return Err(fault(0, "row-error-certificate"));
     }
     if holder.is_empty() || holder.chars().filter(|c| c.is_numeric()).count() > 6 {
@@ -57,8 +74,9 @@ fn read_row(table: &Table, row: &Row) -> Result<RegisterRow, RowError> {
     if count.is_none() && !members.is_empty() {
         return Err(fault(3, "row-error-members"));
     }
-    let is_collective =
-        ["集体", "合作社", "村委会", "collective"].iter().any(|word| holder.to_lowercase().contains(word));
+    let is_collective = ["集体", "合作社", "村委会", "机动", "预留", "collective"]
+        .iter()
+        .any(|word| holder.to_lowercase().contains(word));
     Ok(RegisterRow {
         certificate: Certificate { number, holder, members: count, shares, is_collective },
         group: text(4)?,
@@ -139,8 +157,11 @@ pub fn compare_with_register(rows: Vec<(Certificate, Option<HouseholdId>)>, regi
     let mut left: BTreeMap<&str, &Holding> =
         register.iter().map(|one| (to_certificate_key(&one.certificate.number).1, one)).collect();
     let mut changes = RegisterChanges::default();
-    for (new, household) in rows {
-        match left.remove(to_certificate_key(&new.number).1) {
+    for (mut new, household) in rows {
+        let old = left.remove(to_certificate_key(&new.number).1);
+        // A table without this column says nothing about it.
+        new.members = new.members.or(old.and_then(|old| old.certificate.members));
+        match old {
             // Excel drops leading zeros, which is no change.
             Some(old) if new == Certificate { number: new.number.clone(), ..old.certificate.clone() } => {
                 changes.relinked.extend((old.household != household).then(|| Holding { household, ..old.clone() }));

@@ -37,7 +37,7 @@ pub fn describe_resource(trade: Trade, units: i64, w: &Locale) -> String {
 pub fn propose_matches(all: &[ListedResource], trade: Trade, today: Day, w: &Locale) -> ProposedMatches {
     let mut asked: BTreeMap<ResourceId, i64> = BTreeMap::new();
     for offer in all {
-        for question in offer.one.introductions.iter().filter(|one| one.awaits_answer(today)) {
+        for question in offer.one.list_publicly_open_questions(today) {
             for id in [offer.one.id, question.want] {
                 *asked.entry(id).or_default() += question.units;
             }

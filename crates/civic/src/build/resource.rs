@@ -225,6 +225,14 @@ impl Resource {
             .filter(|_| self.trade == want.trade && want.side == ResourceSide::Want)
     }
 
+    /// The questions that others see as open. A resident's no looks like silence until the last day.
+    pub fn list_publicly_open_questions(&self, today: Day) -> impl Iterator<Item = &Introduction> {
+        let hides_refusal = move |one: &Introduction| self.resident.is_some() && !one.is_agreed() && today <= one.until;
+        self.introductions
+            .iter()
+            .filter(move |one| self.count_units_left(today) > 0 && (one.awaits_answer(today) || hides_refusal(one)))
+    }
+
     pub fn find_introduction(&self, want: ResourceId) -> Option<&Introduction> {
         self.introductions.iter().rfind(|one| one.want == want)
     }
@@ -263,7 +271,9 @@ impl Resource {
             .find(|one| one.want == want.id && one.awaits_answer(today))
             .ok_or(ResourceRefusal::NotAsked)?;
         asked.state = if agrees { IntroductionState::Agreed } else { IntroductionState::Declined };
-        asked.units = self.count_units_possible(asked, want, today).max(1);
+        if agrees {
+            asked.units = self.count_units_possible(asked, want, today).max(1);
+        }
         let units = asked.units;
         Ok((if agrees { after.add_agreed_units(units, today)? } else { after }, units))
     }
@@ -368,10 +378,14 @@ impl Waits for Resource {
         else {
             return Vec::new();
         };
-        let asked = self.introductions.iter().filter(|one| one.state == IntroductionState::Asked).map(|one| {
-            PendingTask::new_participation_opportunity(PendingTaskKind::OfferAnswer, whom, self.place, one.until)
-                .with_visibility(PendingTaskVisibility::Addressee)
-        });
+        let asked = self
+            .introductions
+            .iter()
+            .filter(|one| one.state == IntroductionState::Asked && self.agreed < self.units)
+            .map(|one| {
+                PendingTask::new_participation_opportunity(PendingTaskKind::OfferAnswer, whom, self.place, one.until)
+                    .with_visibility(PendingTaskVisibility::Addressee)
+            });
         asked
             .chain(self.resident.map(|_| PendingTask::new_background_worker_task(self.place, self.until.plus_days(1))))
             .collect()

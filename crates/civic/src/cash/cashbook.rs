@@ -15,6 +15,8 @@ use uuid::Uuid;
 /// No national rule gives a figure, so this one holds until the township sets the book's own.
 const DEFAULT_CASH_LIMIT: Fen = Fen::new(500_000);
 const CASH_CHECK_DAYS: u16 = 5;
+/// How long a village may be late with its book before the township gets a task.
+pub const LATE_BOOK_GRACE_DAYS: i32 = 15;
 
 str_enum! {
     /// A legal body of a village. Each keeps its own books and bank accounts (财农〔2021〕121号 art. 33).
@@ -121,6 +123,10 @@ impl Waits for Cashbook {
         let cash = self.drawn.map(|(amount, since)| task(PendingTaskKind::CashConfirm, Some(amount), since));
         cash.into_iter()
             .chain(self.unchecked.map(|(_, since)| task(PendingTaskKind::TransferConfirm, None, since)))
+            .flat_map(|own| {
+                [Some(own.clone()), own.escalate_to_township(PendingTaskKind::CashLate, LATE_BOOK_GRACE_DAYS)]
+            })
+            .flatten()
             .collect()
     }
 }

@@ -45,6 +45,11 @@ impl FundKind {
             (_, CashCategory::LandCompensation) => Err(CashRefusal::LandApart),
             (Self::Reserve, _) => Err(CashRefusal::ReserveApart),
             _ if is_held != (self == Self::Held) => Err(CashRefusal::HeldApart),
+            (Self::Own, _) => Ok(()),
+            (_, CashCategory::Receptions)
+            | (Self::Land, CashCategory::Pay | CashCategory::Office | CashCategory::Meetings) => {
+                Err(CashRefusal::NotFromEarmark)
+            }
             _ => Ok(()),
         }
     }

@@ -99,6 +99,7 @@ refusals! {
         DividendApart => Invalid("refusal-cash-dividend-apart").field("purse"),
         LandApart => Invalid("refusal-cash-land-apart").field("purse"),
         ReserveApart => Invalid("refusal-cash-reserve-apart").field("purse"),
+        NotFromEarmark => Invalid("refusal-cash-not-from-earmark").field("purse"),
         NoPayment => Invalid("refusal-cash-no-payment").field("corrects"),
     } wraps {
         /// A text field failed validation.

@@ -371,8 +371,14 @@ impl Waits for Conversation {
         let look = look.with_due_day(self.until).with_last_shown_day(self.until);
         let confirm = PendingTask { kind: PendingTaskKind::StatementConfirm, ..look.clone() }
             .with_addressee(PendingTaskAddressee::Post(StaffRole::Supervision));
+        // The committee's silence must not do what its refusal alone cannot.
+        let confirm = if backlog.refused {
+            confirm
+        } else {
+            confirm.with_first_shown_day(self.until.plus_days(-2 * LAST_DAYS_WITHOUT_NEW_STATEMENTS))
+        };
         waits.extend(look.into_vec_if(backlog.unread));
-        waits.extend(confirm.into_vec_if(backlog.refused));
+        waits.extend(confirm.into_vec_if(backlog.refused || backlog.unread));
         waits
     }
 }

@@ -75,6 +75,8 @@ refusals! {
         TooMany { max: usize } => Conflict("refusal-option-too-many").values(max),
         /// The topic's state does not allow this.
         TopicState { at: TopicState } => Conflict("refusal-option-topic-state").values(at),
+        /// Voters could take it for the residents' proposal of that title.
+        ProposalTitle => Invalid("refusal-option-proposal-title").field("title"),
         /// The option belongs to another topic.
         OtherTopic => Conflict("refusal-option-other-topic"),
         /// The option was already withdrawn.
@@ -98,6 +100,13 @@ pub struct OptionForm<'a> {
     pub upkeep: &'a str,
     /// Describes whether and how the option can be carried out.
     pub feasibility: &'a str,
+}
+
+/// Refuses the title of a residents' proposal for an option of the committee, whatever its punctuation.
+pub fn check_title_is_no_proposal(title: &str, others: &[TopicOption]) -> Result<(), OptionRefusal> {
+    let letters = |text: &str| text.replace(|c: char| !c.is_alphanumeric(), "");
+    let is_taken = others.iter().any(|one| one.is_proposed && one.is_active() && letters(&one.title) == letters(title));
+    if is_taken { Err(OptionRefusal::ProposalTitle) } else { Ok(()) }
 }
 
 /// Adds an option. `others` holds all of the topic's options, including withdrawn ones.

@@ -247,12 +247,11 @@ impl Proposal {
         } else {
             PendingTaskKind::ProposalTakeUp
         };
-        let due = self.take_up_deadline();
-        PendingTask::new_staff_task(kind, self.place)
-            .with_matter(matter)
-            .with_title(&self.title)
-            .with_due_day(due)
-            .into_vec_if(due.is_some() && !is_taken_up)
+        let Some(due) = self.take_up_deadline().filter(|_| !is_taken_up) else { return Vec::new() };
+        let task =
+            PendingTask::new_staff_task(kind, self.place).with_matter(matter).with_title(&self.title).with_due_day(due);
+        let late = task.escalate_to_township(PendingTaskKind::ProposalLate, 0);
+        [task].into_iter().chain(late).collect()
     }
 
     pub(super) fn write_facts(&self, sheet: &mut AuditFieldWriter<'_>) {

@@ -273,6 +273,10 @@ str_enum! {
         MonthDoubt = "month_doubt",
         /// The book and the bank or the cash differ.
         MonthGap = "month_gap",
+        /// A village is late with closing or checking its book.
+        CashLate = "cash_late",
+        /// A committee is late with a backed proposal or a petition.
+        ProposalLate = "proposal_late",
         /// A second person must see the cash that was drawn.
         CashConfirm = "cash_confirm",
         /// A contractor's retention falls due.
@@ -394,7 +398,8 @@ impl PendingTaskKind {
             Self::RetentionPay => Action::KeepCash,
             Self::CashConfirm => Action::CheckAccount,
 
-            Self::MonthDoubt | Self::MonthGap => Action::OverseeCash,
+            Self::MonthDoubt | Self::MonthGap | Self::CashLate => Action::OverseeCash,
+            Self::ProposalLate => Action::StepIn,
             Self::SelectionConfirm => Action::HostSurvey,
             Self::SelectionObjection => Action::HostSurvey,
             Self::SelectionPost => Action::HostSurvey,

@@ -49,6 +49,7 @@ str_enum! {
         Cases = "cases",
         LatePromises = "late_promises",
         AbandonedPromises = "abandoned_promises",
+        WaitingProposals = "waiting_proposals",
         DroppedTasks = "dropped_tasks",
         SplitConversations = "split_conversations",
         PanelDifferences = "panel_differences",
@@ -85,6 +86,7 @@ impl ReportFigure {
             Self::Cases | Self::ShareHouseholds => AnnualReportSection::Share,
             Self::LatePromises
             | Self::AbandonedPromises
+            | Self::WaitingProposals
             | Self::DroppedTasks
             | Self::SplitConversations
             | Self::PanelDifferences

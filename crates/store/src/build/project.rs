@@ -235,9 +235,8 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Project>>
         ),
         args![matter],
     )?;
-    // These statements are simpler, and a project's own page has run them already.
-    if projects.len() < 2 {
-        return projects.into_iter().map(|one| one.load_children(tx)).collect();
+    if projects.is_empty() {
+        return Ok(projects);
     }
     let lines: Vec<BudgetLineRecord> = tx.fetch_all(
         sql!(

@@ -82,3 +82,17 @@ pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Purse>
         args![project],
     )
 }
+
+/// The funds of the published projects and the facilities at one place.
+pub fn list_by_place(tx: &mut Tx<'_>, book: CashbookId, place: civic::id::PlaceId) -> Result<Vec<FundWithTitle>> {
+    tx.fetch_all(
+        sql!(
+            Purse,
+            "SELECT {u}, COALESCE(p.title, f.name) FROM purse u
+             LEFT JOIN project p ON p.county_id = u.county_id AND p.id = u.project_id AND p.published_on IS NOT NULL
+             LEFT JOIN facility f ON f.county_id = u.county_id AND f.id = u.facility_id
+             WHERE u.county_id = $1 AND u.cashbook_id = $2 AND COALESCE(p.place_id, f.place_id) = $3 ORDER BY u.id LIMIT 5000"
+        ),
+        args![book, place],
+    )
+}

@@ -1,5 +1,5 @@
-//! Typed movements that wait for a second person: they lift an earmark, state what a project paid before the book, or
-//! move money to another bank account.
+//! Typed movements that wait for a second person: they lift an earmark, state what a project paid before the book,
+//! move money to another bank account, or reverse income of a closed month or after more than a day.
 
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::cash::cashbook::Cashbook;
@@ -15,6 +15,8 @@ fn list_from_number(tx: &mut Tx<'_>, book: CashbookId, first: i64) -> Result<Vec
              AND CASE WHEN m.cause = 'opening' AND m.cause_id IS NOT NULL THEN m.project_id IS NOT NULL AND m.reverses_id IS NULL
                  AND NOT EXISTS (SELECT 1 FROM movement r WHERE r.county_id = $1 AND r.reverses_id = m.id)
              ELSE p.kind <> 'own' AND (m.reverses_id IS NOT NULL OR m.cause = 'correction')
+                     OR m.to_purse_id IS NULL AND EXISTS (SELECT 1 FROM movement o WHERE o.county_id = $1 AND o.id = m.reverses_id
+                         AND (o.month < m.month OR o.recorded_at + 86400000 < m.recorded_at))
              OR 2 = (SELECT COUNT(*) FROM till t WHERE t.county_id = $1 AND t.id IN (m.from_till_id, m.to_till_id) AND t.kind = 'bank') END
              ORDER BY m.number LIMIT 5"),
         args![book, first],

@@ -97,3 +97,15 @@ pub fn insert_note(uow: &mut UnitOfWork<'_, '_>, to: &TopicOption, note: &Advise
     let after = uow.get(to.id)?;
     uow.update(&after, AuditVerb::Answer).map(drop)
 }
+
+/// The options of a meeting's motions that are residents' proposals.
+pub fn list_proposed_in_meeting(tx: &mut Tx<'_>, meeting: civic::id::MeetingId) -> Result<Vec<TopicOption>> {
+    tx.fetch_all(
+        sql!(
+            TopicOption,
+            "SELECT {o} FROM motion m CROSS JOIN topic_option o
+             WHERE m.county_id = $1 AND m.meeting_id = $2 AND o.county_id = $1 AND o.id = m.option_id AND o.is_proposed LIMIT 100"
+        ),
+        args![meeting],
+    )
+}

@@ -106,12 +106,12 @@ pub fn list_by_organisation(tx: &mut Tx<'_>, id: OrganisationId) -> Result<Vec<M
     )
 }
 
-/// Lists the names that a village gave to its talks, the last used first.
+/// Lists the names that a village's staff gave to its talks, the last used first.
 pub fn list_form_names(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<String>> {
     let rows: Vec<(String,)> = tx.fetch_all(
         sql!(
             "SELECT form_name FROM meeting WHERE county_id = $1 AND village_id = $2 AND held_on IS NOT NULL AND organisation_id IS NULL
-               AND form_name IS NOT NULL
+               AND form_name IS NOT NULL AND caller IS NULL
                AND panel_id IS NULL AND state <> 'cancelled'
              GROUP BY form_name ORDER BY MAX(created_at) DESC LIMIT 8"
         ),

@@ -43,6 +43,13 @@ entity_table! {
 impl Entity for Activity {
     type Id = ActivityId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, _: civic::record::AuditVerb) -> Result<()> {
+        if self.state == civic::people::activity::ActivityState::Struck {
+            crate::programme::involvement::remove_struck_evidence(uow, self)?;
+        }
+        Ok(())
+    }
 }
 
 /// An activity with the names needed for a list row.

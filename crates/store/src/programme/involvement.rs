@@ -1,11 +1,16 @@
 //! Finds the records in which a task's organisations took part, so that only those count as its evidence.
 
+use crate::UnitOfWork;
 use crate::people::place;
 use crate::{Result, Tx, args, sql};
+use civic::decide::promise::source::PromiseSource;
+use civic::decide::promise::{Promise, PromiseState};
 use civic::id::MatterId;
+use civic::people::activity::Activity;
 use civic::people::organisation::{Organisation, OrganisationKind};
 use civic::programme::evidence::EvidenceLink;
 use civic::programme::work_plan::Task;
+use civic::record::AuditVerb;
 use uuid::Uuid;
 
 /// The owner, the helpers, and their branches.
@@ -28,6 +33,7 @@ pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink
                UNION SELECT o.id FROM task_organisation l CROSS JOIN organisation o
                  WHERE l.county_id = $1 AND l.task_id = $2 AND o.county_id = $1 AND o.parent_id = l.organisation_id)
              SELECT 'activity', id FROM activity WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own) AND state = 'held'
+                 AND held_on >= (SELECT from_on FROM programme WHERE county_id = $1 AND id = $3)
              UNION SELECT 'base', base_id FROM practice_base_organisation WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own)
              UNION SELECT 'case', id FROM matter_case WHERE county_id = $1 AND state = 'published' AND matter_id IN (
                SELECT matter_id FROM responsibility WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own))
@@ -37,7 +43,7 @@ pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink
                AND c.state = 'published'
              ORDER BY 1 DESC, 2 DESC LIMIT 20"
         ),
-        args![task.id],
+        args![task.id, task.programme],
     )?;
     Ok(rows.into_iter().filter_map(|(kind, id)| EvidenceLink::parse(&format!("{kind}:{id}"))).collect())
 }
@@ -81,4 +87,43 @@ pub fn involves_task_organisations(tx: &mut Tx<'_>, link: EvidenceLink, task: &T
         }
     }
     Ok(own.iter().any(|one| hosts.contains(&one.id)))
+}
+
+/// Whether the event behind `link` has taken place, and not before the task's programme began.
+pub fn happened_during_programme(tx: &mut Tx<'_>, link: EvidenceLink, task: &Task) -> Result<bool> {
+    // A base lists its work itself, so one of those records must count on its own.
+    if let EvidenceLink::Base(id) = link {
+        for own in tx.get(id)?.links.into_iter().filter(|own| !matches!(own, EvidenceLink::Base(_))) {
+            if involves_task_organisations(tx, own, task)? && happened_during_programme(tx, own, task)? {
+                return Ok(true);
+            }
+        }
+        return Ok(false);
+    }
+    let from = tx.get(task.programme)?.from;
+    Ok(super::evidence::resolve_links(tx, &[link])?.pop().is_some_and(|one| one.day.is_none_or(|day| from <= day)))
+}
+
+/// Takes a struck activity out of every task's evidence, and reopens a task that has no other.
+pub(crate) fn remove_struck_evidence(uow: &mut UnitOfWork<'_, '_>, struck: &Activity) -> Result<()> {
+    let (link, parent) = (EvidenceLink::Activity(struck.id), uow.get(struck.organisation)?.parent);
+    let tasks: Vec<Task> = uow.tx.fetch_all(
+        sql!(
+            Task,
+            "SELECT DISTINCT {t} FROM task_organisation l CROSS JOIN task t WHERE l.county_id = $1 AND l.organisation_id IN ($2, $3)
+               AND t.county_id = $1 AND t.id = l.task_id AND t.evidence LIKE $4 LIMIT 1000"
+        ),
+args![struck.organisation, parent, format!("%{}%", struck.id)])?;
+    for mut task in tasks {
+        task.evidence.retain(|other| *other != link);
+        uow.update(&task, AuditVerb::Correct)?;
+        // The task follows its promise.
+        if task.evidence.is_empty()
+            && let Some(kept) = crate::decide::promise::find_by_source(uow.tx, PromiseSource::Task(task.id))?
+                .filter(Promise::is_fulfilled)
+        {
+            uow.update(&Promise { state: PromiseState::Open, ended: None, ..kept }, AuditVerb::Change)?;
+        }
+    }
+    Ok(())
 }

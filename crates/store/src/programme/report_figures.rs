@@ -139,7 +139,7 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
             own in_matter!("r.matter_id")),
         F::Surveys => {
             figure!(from "survey r LEFT JOIN matter m ON m.county_id = $1 AND m.id = r.matter_id", at "r.place_id",
-            shows "r.closed_on, COALESCE(r.title, m.title), r.id", if "r.closed_on BETWEEN $3 AND $4",
+            shows "r.closed_on, COALESCE(r.title, m.title), r.id", if "r.template <> 'selection' AND r.closed_on BETWEEN $3 AND $4",
             own concat!(own!("r.organisation_id"), " OR ", in_matter!("m.id")))
         }
         F::Cases => {
@@ -150,6 +150,9 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
         F::LatePromises => figure!(from "promise r", at "r.place_id",
             shows "r.due_on, r.what, r.id", if "r.state <> 'void' AND r.due_on < $4 AND COALESCE(r.ended_on, '9999') > $4",
             own concat!(own!("r.organisation_id"), " OR r.source_id IN (SELECT id FROM task WHERE county_id = $1 AND ", own!("owner_id"), ")")),
+        F::WaitingProposals => figure!(from "idea r", at "r.place_id",
+            shows "r.backed_on, r.title, r.id", if "r.state = 'shown' AND r.backed_on <= $4 AND r.option_id IS NULL AND r.meeting_id IS NULL",
+            own "1 = 0"),
         F::AbandonedPromises => figure!(from "promise r", at "r.place_id",
             shows "r.ended_on, r.what, r.id", if "r.state = 'given_up' AND r.ended_on BETWEEN $3 AND $4",
             own own!("r.organisation_id")),

@@ -207,9 +207,14 @@ impl BillDetail {
                 w.t2("bill-over-contract", "billed", billed, "most", most)
             }
         });
+        let passed = self
+            .bill
+            .find_passed_thresholds(&self.facing.limits)
+            .filter(|(_, steps)| staff && (steps.tender || steps.county));
         split
             .into_iter()
             .chain(overrun)
+            .chain(passed.map(|(sum, _)| w.t1("bill-past-tender", "sum", w.format_money(&sum))))
             .chain(self.bill.is_paid_before_approval().then(|| w.t("bill-paid-early")))
             .collect()
     }

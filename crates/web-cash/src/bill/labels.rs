@@ -6,7 +6,12 @@ use civic::time::Day;
 
 /// A note's day, author and kind, without its text.
 pub(super) fn format_note_heading(w: &Locale, note: &BillHistoryEntry, today: Day) -> String {
-    let who = note.body.map_or_else(|| w.enum_label(note.post), |body| w.enum_label(body));
+    let who = match note.body {
+        Some(body) => w.enum_label(body),
+        // The program referred it, and no person.
+        None if note.kind == civic::cash::bill::BillHistoryEntryKind::Referred && note.words.is_none() => String::new(),
+        None => w.enum_label(note.post),
+    };
     w.join_list(&[&w.format_day(&note.on, &today), &who, &w.enum_label(note.kind)])
 }
 

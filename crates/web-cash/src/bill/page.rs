@@ -124,8 +124,12 @@ pub(super) async fn render_bill_page(
     let role = one.next_signer_role().filter(|role| could(role.required_permission()));
     let agrees = state == BillState::Signing && one.approver.is_none() && could(Action::ApproveBill);
     let past_limit = one.check_spending_limits(&facing.limits, find_approving_post(ctx, &path)).err();
-    let is_used_up = matches!(past_limit, Some(BillRefusal::ResolutionUsed { .. }));
-    let names_resolution = agrees && (is_used_up || (facing.review.band.resolution && !facing.resolved));
+    let lacks_decided_sum =
+        matches!(past_limit, Some(BillRefusal::ResolutionUsed { .. } | BillRefusal::NeedsDecidedSum { .. }));
+    // Other bills of a wrongly chosen resolution can be what passes the threshold.
+    let may_be_wrong = one.resolution.is_some() && matches!(past_limit, Some(BillRefusal::NeedsProject { .. }));
+    let names_resolution =
+        agrees && (lacks_decided_sum || may_be_wrong || (facing.review.band.resolution && !facing.resolved));
     let (account, own) = (ctx.account().ok().filter(|_| role.is_some()), one.clone());
     let (signer, resolutions) = ctx
         .read_transaction(move |tx| {
@@ -190,7 +194,7 @@ pub(super) async fn render_bill_page(
         state: web::parts::bill::state_label(&w, one),
         reason: one.notes.last().filter(|_| staff && came_back).and_then(|note| note.words.clone()),
         warnings: detail.warnings(&w, staff),
-        signatures: detail.signature_views(&w, |day| w.format_day(day, &today), role),
+        signatures: detail.signature_views(&w, |day| w.format_day(day, &today), role.filter(|_| !is_for_township)),
         papers: if staff { detail.attachment_views(&w) } else { Vec::new() },
         facts: detail.detail_rows(&w, &found.names, staff),
         review: detail.describe_required_review(&w, staff),

@@ -17,7 +17,17 @@ use web::{FormState, RequestContext, idempotent_write};
 
 /// Says how far the book is closed, what the bank had then, and what did not add up.
 pub(super) fn describe_status(book: &Cashbook, status: &ReconciliationStatus, w: &Locale, today: Day) -> String {
-    let Some(month) = book.closed else { return w.t("cash-never-closed") };
+    let open = Month::from_day(book.first_open_day());
+    let unclosed = (open.last_day() < today).then(|| {
+        if status.open_gap == Fen::default() {
+            w.t1("cash-month-open", "month", month_name(w, open))
+        } else {
+            w.t2("cash-month-open-gap", "month", month_name(w, open), "money", w.format_money(&status.open_gap))
+        }
+    });
+    let Some(month) = book.closed else {
+        return w.join_list(&[&w.t("cash-never-closed"), &unclosed.unwrap_or_default()]);
+    };
     let gap =
         |since: Day| w.t2("cash-gap", "money", w.format_money(&status.gap), "days", i64::from(since.days_until(today)));
     let parts = [
@@ -25,6 +35,7 @@ pub(super) fn describe_status(book: &Cashbook, status: &ReconciliationStatus, w:
         status.bank.map(|sum| w.t1("cash-bank-had", "money", w.format_money(&sum))),
         Some(status.gap_since.map_or_else(|| w.t("cash-no-gap"), gap)),
         (status.doubts > 0).then(|| w.t1("cash-doubts", "n", status.doubts)),
+        unclosed,
     ];
     w.join_list(&parts.iter().flatten().map(String::as_str).collect::<Vec<_>>())
 }

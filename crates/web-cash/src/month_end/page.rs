@@ -98,6 +98,9 @@ fn build_month_page(
         month: month_name(&w, end.month),
         lead: match (open, obstacles.is_empty()) {
             (true, true) if compared.iter().any(|one| !one.conflicts.is_empty()) => w.t("month-ready-with-alarm"),
+            (true, true) if compared.iter().any(|one| !end.list_discarded_lines(one.till.id).is_empty()) => {
+                w.t("month-ready-with-discarded")
+            }
             (true, true) => w.t("month-ready"),
             (true, false) => w.t("month-not-ready"),
             _ => describe_state(end, &w, today),

@@ -5,6 +5,7 @@ use super::{
     MonthEndData, ReconciliationView, account_reconciliation_href, build_reconciliation_view,
     load_authorised_reconciliation, month_end_href,
 };
+use accounting::month_end::MonthEnd;
 use accounting::month_end::comparison::{AccountReconciliation, UnmatchedLine};
 use accounting::month_end::difference::DifferenceKind;
 use accounting::month_end::{BANK_FEE_WITHOUT_BILL_FEN_MAX, MonthEndRefusal, bank_line};
@@ -16,6 +17,7 @@ use axum::response::Response;
 use civic::build::import::statement;
 use civic::build::import::statement_review::review_statement;
 use civic::cash::till::CashOrBankKind;
+use civic::id::TillId;
 use civic::money::Fen;
 use civic::record::AuditVerb;
 use store::cash::month_end;
@@ -173,6 +175,19 @@ pub(super) async fn show_account_reconciliation(
     page.render_ok()
 }
 
+/// Saves `next`, with a trace of the doubtful bank lines that only `old` had.
+fn save_statement(
+    uow: &mut store::UnitOfWork<'_, '_>,
+    (old, next): (&MonthEnd, &MonthEnd),
+    till: TillId,
+    verb: AuditVerb,
+) -> Result<()> {
+    // An explanation can be removed afterwards, so explained lines count too.
+    let before = month_end::reconcile_one_account(uow.tx, &MonthEnd { differences: Vec::new(), ..old.clone() }, till)?;
+    let traced = next.clone().record_discarded_lines(&before, (uow.actor.account.ok_or(Error::Forbidden)?, uow.today));
+    Ok(uow.update(&traced, verb).map(drop)?)
+}
+
 /// Saves the closing balance that staff typed in for a bank account, or the cash counted in a cash box.
 pub(super) async fn save_closing_balance(
     ctx: RequestContext,
@@ -191,7 +206,7 @@ pub(super) async fn save_closing_balance(
         {
             return Err(Error::invalid("month-alarm-stays", Some("balance")));
         }
-        uow.update(&next, AuditVerb::Count)?;
+        save_statement(uow, (&old, &next), till, AuditVerb::Count)?;
         let agrees = month_end::reconcile_one_account(uow.tx, &next, till)?.reason_month_cannot_close().is_none();
         Ok(if agrees { month_end_href(id) } else { account_reconciliation_href(id, till) })
     })
@@ -238,7 +253,7 @@ pub(super) async fn import_bank_export(
         {
             return Err(Error::invalid("month-alarm-missing", Some("file")));
         }
-        uow.update(&next, AuditVerb::Import)?;
+        save_statement(uow, (&end, &next), till.id, AuditVerb::Import)?;
         Ok(format!(
             "{}?new={}&known={}&outside={}",
             account_reconciliation_href(id, till.id),

@@ -1,7 +1,7 @@
 //! What became of a batch: from the bank's file, or typed.
 
 use super::load_distribution;
-use accounting::sharing::bank_answer::{ANSWER_COLUMNS, read_answer};
+use accounting::sharing::bank_answer::{ANSWER_COLUMNS, keep_answer_warnings, read_answer};
 use accounting::sharing::distribution::Distribution;
 use app::Result;
 use app::cash::payout;
@@ -9,6 +9,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use std::collections::BTreeSet;
 use store::cash::distribution;
+use web::read_reviewed_table_upload;
 use web::{FormState, RequestContext};
 
 async fn parse_answer(
@@ -31,7 +32,10 @@ async fn parse_answer(
     if is_typed {
         f.add_error("numbers", w.t("sharing-answer-either"));
     }
-    let (text, own, one) = (web::read_table_upload(ctx, f, ANSWER_COLUMNS).await?, one.clone(), one.clone());
+    let text =
+        read_reviewed_table_upload(ctx, f, ANSWER_COLUMNS, one.village.uuid(), |table, _| keep_answer_warnings(table))
+            .await?;
+    let (own, one) = (one.clone(), one.clone());
     let holders: Vec<String> = ctx
         .read_transaction(move |tx| {
             Ok(distribution::list_holdings(tx, &own)?.into_iter().map(|it| it.certificate.holder).collect())

@@ -52,6 +52,7 @@ fn find_next_step_key(data: &DistributionData) -> &'static str {
         DistributionState::Resolved => "sharing-next-file",
         DistributionState::Closed => "sharing-next-report",
         DistributionState::Withdrawn => "distribution-state-withdrawn",
+        _ if data.one.lines.iter().any(|line| line.state == LineState::Missing) => "sharing-next-missing",
         _ if data.bill.as_ref().is_some_and(payout::is_payable) => "sharing-next-pay",
         _ => "sharing-sign-first",
     }
@@ -104,6 +105,7 @@ pub(super) async fn build_manage_page(
             (
                 it.number.to_string(),
                 w.join_list(&[
+                    &w.t1("sharing-batch-number", "n", it.number),
                     &w.format_day(&it.day, &today),
                     &w.format_money(&it.amount),
                     it.reference.as_deref().unwrap_or_default(),

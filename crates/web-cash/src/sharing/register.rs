@@ -2,7 +2,8 @@
 
 use accounting::sharing::holding::{Certificate, format_hundredths};
 use accounting::sharing::register_import::{
-    REGISTER_COLUMNS, RegisterChanges, RegisterRow, compare_with_register, link_households, read_register,
+    REGISTER_COLUMNS, RegisterChanges, RegisterRow, compare_with_register, keep_register_warnings, link_households,
+    read_register,
 };
 use app::cash::load::CashbookWithPlace;
 use app::cash::sharing;
@@ -16,6 +17,7 @@ use sha2::{Digest, Sha256};
 use store::cash::holding;
 use web::parts::cashbook::load_authorised_cashbook;
 use web::parts::import_upload::{ImportPageConfig, parse_upload};
+use web::read_reviewed_table_upload;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 const GROUND_CHARS_MAX: usize = 60;
@@ -111,7 +113,10 @@ fn show_preview(
 
 pub(super) async fn import_register(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
     let ((loaded, post), w) = (load_authorised_cashbook(&ctx, &id).await?, ctx.locale());
-    let text = web::read_table_upload(&ctx, &mut f, REGISTER_COLUMNS).await?;
+    let owner = ctx.authorised_place().map(|id| id.uuid()).unwrap_or_default();
+    let text =
+        read_reviewed_table_upload(&ctx, &mut f, REGISTER_COLUMNS, owner, |table, _| keep_register_warnings(table))
+            .await?;
     let terms = f.parse_day("from", &w).zip(f.parse_single_line_text("ground", GROUND_CHARS_MAX, &w));
     if terms.as_ref().is_some_and(|(_, ground)| ground.chars().count() < 4) {
         f.add_error("ground", w.t("shares-ground-hint"));

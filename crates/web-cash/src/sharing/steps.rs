@@ -5,6 +5,7 @@ use super::{DistributionData, load_distribution};
 use accounting::sharing::SharingRefusal;
 use accounting::sharing::distribution::{Distribution, DistributionState};
 use accounting::sharing::holding::parse_hundredths;
+use accounting::sharing::payout::LineState;
 use accounting::sharing::payout::PayoutLine;
 use accounting::sharing::plan::{PlanTerms, YearResult};
 use app::cash::{payout, sharing};
@@ -204,8 +205,13 @@ pub(super) async fn take_township_step(
         }
         "dispute" => {
             save_step(at, (Some(f.clone()), f), |uow, one, f| {
+                let state = match f.value("settled") {
+                    "1" => LineState::Paid,
+                    "missing" => LineState::Missing,
+                    _ => LineState::Disputed,
+                };
                 one.parse_numbers(f.value("numbers"))
-                    .and_then(|numbers| one.set_disputed(&numbers, !f.has_value("settled", "1"), uow.today))
+                    .and_then(|numbers| one.record_inquiry(&numbers, state, uow.today))
                     .refuse()
             })
             .await

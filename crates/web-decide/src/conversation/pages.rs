@@ -131,6 +131,7 @@ pub(super) async fn show_conversation(
         (n > 0).then(|| (w.enum_label(*fault), n))
     };
     let (open, here) = (one.check_accepts_answers(today).is_ok(), loaded.href());
+    let unreviewed = loaded.statements.iter().filter(|one| !open && one.state == StatementState::Waiting).count();
     let page = ConversationPage {
         number: loaded.about.number(),
         place: format_full_place_name(&loaded.about.line),
@@ -149,9 +150,13 @@ pub(super) async fn show_conversation(
         picture: files.as_ref().filter(|(_, svg)| !svg.is_empty()).map(|_| format!("{here}/map.svg")),
         file: files.as_ref().map(|_| format!("{here}/result.json")),
         asked: if one.outcome.is_none() { shown().map(|one| one.text.clone()).collect() } else { Vec::new() },
-        declined: civic::token::StrEnum::ALL.iter().filter_map(declined).collect(),
+        declined: civic::token::StrEnum::ALL
+            .iter()
+            .filter_map(declined)
+            .chain((unreviewed > 0).then(|| (w.t("conversation-unreviewed"), unreviewed)))
+            .collect(),
         answer: (open && ctx.should_show_button(Action::JoinConversation, &path)).then(|| format!("{here}/answer")),
-        keep: ctx.is_allowed(Action::KeepConversation, &path).then(|| format!("{here}/keep")),
+        keep: (open && ctx.is_allowed(Action::KeepConversation, &path)).then(|| format!("{here}/keep")),
         thanks: open && asked.has_value("said", "1"),
         added: asked.has_value("added", "1"),
         v: PageLayout::for_place(&ctx, &loaded.about.line),

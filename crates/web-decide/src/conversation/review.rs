@@ -35,7 +35,8 @@ fn build_review_page(
     let waiting = loaded
         .statements
         .iter()
-        .filter(|one| one.state == StatementState::Waiting && one.fault.is_some() == is_confirmation(ctx));
+        .filter(|one| one.state == StatementState::Waiting && (one.fault.is_none() || is_confirmation(ctx)))
+        .filter(|_| loaded.one.check_accepts_answers(ctx.today).is_ok());
     Page(StatementReviewPage {
         title: loaded.one.title.clone(),
         here: loaded.href(),
@@ -83,17 +84,18 @@ pub(super) async fn review_statement(
         return build_review_page(&ctx, &loaded, f).render_unprocessable();
     };
     let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let of = uow.get(own)?;
+        of.check_accepts_answers(uow.today).refuse()?;
         let statements = conversation::list_statements(uow.tx, own)?;
         let one = statements.iter().find(|one| one.position == position).ok_or(Error::NotFound)?;
         let mut after = one.approve_or_decline(found).refuse()?;
         // A refusal takes two bodies.
         match (confirms, found, one.fault) {
-            (true, _, None) => return Err(Error::Forbidden),
+            (true, Some(_), None) => return Err(Error::invalid("conversation-committee-first", Some("find"))),
             (false, Some(_), _) => after.state = StatementState::Waiting,
             _ => {}
         }
         conversation::update_statement_review_result(uow.tx, own, &after)?;
-        let of = uow.get(own)?;
         uow.update(&of, AuditVerb::Sort)?;
         Ok(format!("/conversations/{own}/{}", if confirms { "refusals" } else { "keep" }))
     })
@@ -104,7 +106,7 @@ pub(super) async fn review_statement(
     build_review_page(&ctx, &loaded, f).render_unprocessable()
 }
 
-/// Whether the supervision committee is checking the committee's refusals.
+/// Whether the supervision committee is checking what the committee refused or left unread.
 fn is_confirmation(ctx: &RequestContext) -> bool {
     ctx.route == "/conversations/{id}/refusals"
 }

@@ -7,6 +7,7 @@ use civic::decide::attendance::{Attendance, AttendanceState, QuorumHeadcount};
 use civic::decide::convocation::MeetingNotice;
 use civic::decide::meeting::{Meeting, MeetingKind, MeetingState};
 use civic::decide::motion::{Motion, MotionVoteCount};
+use civic::decide::option::TopicOption;
 use civic::decide::roll::VoterRegister;
 use civic::id::{MeetingId, PlaceId, ResidentId};
 use civic::lifecycle::matter::Matter;
@@ -34,6 +35,8 @@ pub(super) struct MeetingData {
     pub roll: Option<VoterRegister>,
     pub sums: AttendanceTotals,
     pub motions: Vec<Motion>,
+    /// The motions' options that residents proposed.
+    proposals: Vec<TopicOption>,
     pub counts: Vec<MotionVoteCount>,
     pub successor: Option<Meeting>,
 }
@@ -51,11 +54,14 @@ pub(super) fn load_meeting(tx: &mut Tx<'_>, id: MeetingId) -> Result<MeetingData
     };
     let mut matters = meeting::list_agenda_matters(tx, id)?;
     matters.sort_by_key(|one| meeting.matters.iter().position(|id| *id == one.id));
+    let motions = motion::list_by_meeting(tx, id)?;
+    let has_options = motions.iter().any(|one| one.option.is_some());
     Ok(MeetingData {
+        proposals: if has_options { store::decide::option::list_proposed_in_meeting(tx, id)? } else { Vec::new() },
         line: place::ancestors(tx, meeting.place)?,
         matters,
         calls: convocation::list_by_meeting(tx, id)?,
-        motions: motion::list_by_meeting(tx, id)?,
+        motions,
         counts: motion_count::list_by_meeting(tx, id)?,
         successor: meeting::find_reconvened_meeting(tx, id)?,
         roll,
@@ -164,7 +170,21 @@ impl MeetingData {
             Some(main) => self.motions.iter().find(|one| one.id == main),
             None => motion.amended.as_ref().map(|_| motion),
         };
-        matter.into_iter().chain(first.map(|first| w.t1("motion-first-put", "text", &first.text))).collect()
+        // The organiser types the text, so its own claim to be a proposal proves nothing.
+        let origin = if motion.amended.is_none() && self.proposals.iter().any(|one| Some(one.id) == motion.option) {
+            Some("proposal-motion-verbatim")
+        } else {
+            motion
+                .current_wording()
+                .replace(|c: char| !c.is_alphanumeric(), "")
+                .contains("提议")
+                .then_some("proposal-motion-typed")
+        };
+        matter
+            .into_iter()
+            .chain(origin.map(|key| w.t(key)))
+            .chain(first.map(|first| w.t1("motion-first-put", "text", &first.text)))
+            .collect()
     }
 }
 

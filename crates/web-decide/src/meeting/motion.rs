@@ -47,11 +47,13 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
     if let Some(option) = &option {
         let zh = ctx.app.locale(app::Lang::Zh);
         let cost = zh.format_money(&option.cost).replace(',', "");
-        let title = proposal.as_ref().map_or_else(
-            || option.title.clone(),
-            |one| zh.t2("proposal-motion", "title", &one.title, "words", one.words.replace('\n', " ")),
-        );
-        let own_words = zh.t3("motion-from-option", "title", title, "cost", cost, "pays", &option.pays);
+        let own_words = match &proposal {
+            // The committee wrote who pays, and could sink the proposal with it.
+            Some(one) => {
+                zh.t3("proposal-motion", "title", &one.title, "words", one.words.replace('\n', " "), "cost", cost)
+            }
+            None => zh.t3("motion-from-option", "title", &option.title, "cost", cost, "pays", &option.pays),
+        };
         if fields.value("text").trim().is_empty() {
             fields = fields.with_replaced_value("text", own_words);
         } else if proposal.is_some() && fields.value("text") != own_words {

@@ -37,7 +37,7 @@ struct PromisePage {
     saved: bool,
     history: HistoryLink,
     origin: String,
-    /// The organisation that made the last report.
+    /// Who wrote last, where an organisation is involved.
     reporter: Option<String>,
     promise: PromiseView,
     /// The promise's full text, if it is too long for the heading.
@@ -87,7 +87,10 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
     );
     view.reports |=
         one.can_be_marked_done() && web::parts::matrix_permissions::can_report_promise_progress(&ctx, one).await?;
+    let is_given = one.organisation.is_some_and(|id| one.was_given_to(id));
     let links = [
+        super::report::can_hand_back(one, &ctx)
+            .then(|| (format!("/promises/{}/done", one.id), w.t("promise-hand-back"))),
         source.map(|href| (href, w.t("promise-see-source"))),
         about.and_then(|about| Some((format!("/m/{}", about.number?), about.title?))),
         Some((format!("/promises?at={}", placed.place_code()), w.t1("promises-of", "name", placed.place_name()))),
@@ -99,7 +102,7 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
             .filter(|_| revised || corrects),
         saved: query.has_value("saved", "1"),
         origin: format_promise_day_and_source(one, &ctx),
-        reporter,
+        reporter: reporter.or_else(|| is_given.then(|| w.t("promise-village-staff"))),
         whole: (view.what != one.what).then(|| one.what.clone()),
         promise: if judges { view.with_verdict_form(one, &ctx, None) } else { view },
         links: links.into_iter().flatten().collect(),

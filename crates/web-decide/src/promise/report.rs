@@ -30,8 +30,13 @@ struct PromiseReportPage {
     /// with its error.
     dropped: bool,
     hands_back: bool,
+    reports: bool,
     /// The task behind the promise, which needs evidence first.
     task: Option<civic::id::TaskId>,
+}
+
+pub(super) fn can_hand_back(one: &Promise, ctx: &RequestContext) -> bool {
+    one.can_be_handed_back() && ctx.acting_organisation().is_some_and(|own| one.was_given_to(own.id))
 }
 
 /// A promise, with the current user's staff role that is responsible for fulfilling it.
@@ -69,7 +74,8 @@ impl PromiseWithResponsibleRole {
             promise: PromiseView::new(one, ctx, &[]),
             gives_up,
             task: if let PromiseSource::Task(id) = one.source { Some(id) } else { None },
-            hands_back: ctx.acting_organisation().is_some_and(|own| one.was_given_to(own.id)),
+            hands_back: can_hand_back(one, ctx),
+            reports: one.can_be_marked_done(),
             dropped,
         })
     }
@@ -108,7 +114,7 @@ impl PromiseWithResponsibleRole {
 /// Shows the forms for reporting on a promise, or redirects to the promise's page if nothing is left to fulfil.
 pub(super) async fn show_report_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let owed = PromiseWithResponsibleRole::load_authorised(&ctx, &id).await?;
-    if !owed.placed.noun.can_be_marked_done() {
+    if !owed.placed.noun.can_be_marked_done() && !can_hand_back(&owed.placed.noun, &ctx) {
         return Ok(redirect_see_other(&format!("/promises/{}", owed.placed.noun.id)));
     }
     owed.build_page(&ctx, FormState::empty(&ctx.app)).render_ok()
@@ -173,7 +179,7 @@ pub(super) async fn hand_promise_back(
         // The talk's page must not go on saying that the organisation will do it.
         if let PromiseSource::Point(id) = one.source {
             let mut point = uow.get(id)?;
-            point.taken_by = Some(holder.clone());
+            (point.taken_by, point.outcome, point.reason) = (Some(holder.clone()), None, None);
             uow.update(&point, AuditVerb::Change)?;
         }
         one.hand_back(note.clone()).refuse()

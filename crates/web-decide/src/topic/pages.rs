@@ -54,7 +54,7 @@ struct OptionView {
     title: String,
     cost: String,
     sides: Vec<(String, String)>,
-    withdraw: String,
+    withdraw: Option<String>,
     form: String,
 }
 
@@ -90,6 +90,8 @@ struct PrepareTopicData {
     line: Vec<Place>,
     topic: Option<Topic>,
     options: Vec<TopicOption>,
+    /// The options that only a meeting can set aside.
+    backed: Vec<OptionId>,
     case: DecidingBodyContext,
     /// Other matters for which the same step can be recorded.
     others: Vec<Matter>,
@@ -103,6 +105,13 @@ enum RejectedForm {
     Step(FormState),
 }
 
+fn list_backed_options(tx: &mut Tx<'_>, matter: civic::id::MatterId) -> Result<Vec<OptionId>> {
+    Ok(store::intake::proposal::list_by_matter(tx, matter)?
+        .iter()
+        .filter_map(|(idea, one)| one.backed.and(idea.option))
+        .collect())
+}
+
 fn load_prepare_data(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<PrepareTopicData> {
     let matter = matter::get_by_number(tx, number)?;
     let line = place::ancestors(tx, matter.place)?;
@@ -111,7 +120,9 @@ fn load_prepare_data(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<PrepareTo
     let options = option::list_by_matter(tx, matter.id)?;
     let case = competence::load_context(tx, matter.id)?;
     let others = list_related_matters(tx, &matter, &line)?;
-    Ok(PrepareTopicData { matter, line, topic, options, case, others })
+    let backed =
+        if options.iter().any(|one| one.is_proposed) { list_backed_options(tx, matter.id)? } else { Vec::new() };
+    Ok(PrepareTopicData { backed, matter, line, topic, options, case, others })
 }
 
 /// Lists the undecided matters that share a meeting with this matter, then the other topics of its village.
@@ -220,7 +231,7 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
             .into_iter()
             .map(|(k, text)| (w.t(&format!("option-{k}")), text.clone()))
             .collect(),
-            withdraw: format!("/m/{number}/option/{}/withdraw", o.id),
+            withdraw: (!loaded.backed.contains(&o.id)).then(|| format!("/m/{number}/option/{}/withdraw", o.id)),
             form: ctx.new_idempotency_key(),
         })
         .collect();
@@ -361,6 +372,7 @@ async fn add_option(ctx: RequestContext, Path(number): Path<String>, mut fields:
             feasibility: typed.value("feasibility"),
         };
         let id = uow.new_id();
+        option_law::check_title_is_no_proposal(form.title, &others).refuse()?;
         let added = option_law::add_option(id, &own, &others, &form, uow.today)?;
         uow.insert(&added, AuditVerb::Create)?;
         Ok(to.clone())
@@ -387,10 +399,7 @@ async fn withdraw_option(
     idempotent_write(&ctx, post, &fields, move |uow| {
         let standing = uow.get(id)?;
         let own = uow.get(standing.topic)?;
-        if store::intake::proposal::list_by_matter(uow.tx, standing.matter)?
-            .iter()
-            .any(|(idea, one)| idea.option == Some(id) && one.backed.is_some())
-        {
+        if list_backed_options(uow.tx, standing.matter)?.contains(&id) {
             return Err(ProposalRefusal::Backed).refuse();
         }
         let withdrawn = standing.withdraw(&own, uow.today).refuse()?;

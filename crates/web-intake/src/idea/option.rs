@@ -127,6 +127,7 @@ pub(super) async fn create_option_from_idea(
             feasibility: typed.value("feasibility"),
         };
         let (topic, others) = (uow.get(topic)?, option::list_by_topic(uow.tx, topic)?);
+        law::check_title_is_no_proposal(form.title, &others).refuse()?;
         let added = law::add_option(uow.new_id(), &topic, &others, &form, uow.today)?;
         uow.insert(&added, AuditVerb::Create)?;
         idea::link_to_option(uow, id, added.id)?;

@@ -322,6 +322,9 @@ async fn render_need_receipt_page(
     .map(|(_, key)| w.t(key));
     let open = !receipt_only;
     let raised = open && need.state == NeedState::Raised;
+    let copy = need.clone();
+    let is_proposal = need.door == NeedEntryPoint::Idea
+        && ctx.read_transaction(move |tx| app::intake::proposal::find_live_proposal(tx, &copy)).await?.is_some();
     let (id, own) = (need.id, ctx.clone());
     let case = if need.is_complaint() {
         ctx.read_transaction(move |tx| find_accessible_complaint(tx, &own, id)).await?
@@ -371,7 +374,11 @@ async fn render_need_receipt_page(
         rule: describe_deadline_rule(&need, &rules, &w).filter(|_| need.is_open()),
         answer: build_answer_view(&need, answer.as_ref(), &w, today).filter(|_| open),
         handed: hand_over::describe_hand_over(&need, &w, today).filter(|_| open),
-        desks: pass::build_handling_level_options(if open { need.escalation_targets() } else { &[] }, &line, &w),
+        desks: pass::build_handling_level_options(
+            if open && !is_proposal { need.escalation_targets() } else { &[] },
+            &line,
+            &w,
+        ),
         href: format!("/s/{}", code.to_digit_string()),
         case: case.map(|need| format!("/complaints/{}", need.id)),
         withdraws: raised,

@@ -73,6 +73,8 @@ fn describe_status(one: &Proposal, needed: i64, is_taken_up: bool, ctx: &Request
         )),
         None => Some(w.t("refusal-proposal-closed")),
     });
+    let late = one.take_up_deadline().filter(|day| !is_taken_up && *day < ctx.today);
+    lines.extend(late.map(|day| w.t1("proposal-late", "n", day.days_until(ctx.today))));
     lines
 }
 

@@ -4,7 +4,7 @@ use app::intake::proposal::{load_support_threshold, send_proposal};
 use app::{Error, Result};
 use askama::Template;
 use axum::response::Response;
-use civic::id::{IdeaId, MatterId, PlaceId, ResidentId};
+use civic::id::{IdeaId, MatterId, PlaceId};
 use civic::intake::proposal::{PROPOSALS_PER_DAY_MAX, Proposal, ProposalKind};
 use civic::lifecycle::code::PublicNumber;
 use civic::people::place::{Place, find_village};
@@ -94,13 +94,14 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
     build_page(&ctx, &load_target(&ctx, &f).await?, f).render_ok()
 }
 
-/// The name under which the committee reads the need. A text about staff goes without one.
-fn load_author_name(tx: &mut Tx<'_>, who: ResidentId, village: PlaceId, one: &Proposal) -> Result<String> {
+/// A text about staff goes without a name, and only after its author was offered the township instead.
+fn check_text_about_staff(tx: &mut Tx<'_>, village: PlaceId, one: &Proposal, f: &FormState) -> Result<()> {
     let staff = store::people::standing::list_village_staff_names(tx, village, one.since)?;
-    if app::intake::need::find_named_post(&format!("{}\n{}", one.title, one.words), &staff).is_some() {
-        return Err(Error::invalid("proposal-names-staff", Some("named")));
+    match app::intake::need::find_named_post(&format!("{}\n{}", one.title, one.words), &staff) {
+        Some(_) if f.has_value("named", "1") => Err(Error::invalid("proposal-names-staff", Some("named"))),
+        Some(_) if !f.has_value("anyway", "1") => Err(Error::invalid("proposal-about-staff", Some("anyway"))),
+        _ => Ok(()),
     }
-    Ok(tx.get(who)?.name)
 }
 
 pub(super) async fn submit_proposal(ctx: RequestContext, mut f: FormState) -> Result<Response> {
@@ -124,7 +125,8 @@ pub(super) async fn submit_proposal(ctx: RequestContext, mut f: FormState) -> Re
         if !store::limit::try_consume_attempt(uow.tx, &limited, uow.now, DAY_MS, PROPOSALS_PER_DAY_MAX)? {
             return Err(Error::invalid("proposal-enough-today", None));
         }
-        let name = named.map(|who| load_author_name(uow.tx, who, village, &one)).transpose()?;
+        check_text_about_staff(uow.tx, village, &one, &typed)?;
+        let name = named.map(|who| uow.get(who)).transpose()?.map(|who| who.name);
         let (need, _) = send_proposal(uow, one, matter, named.zip(name.as_deref()), due.clone())?;
         Ok(format!("/s/{}?sent=1", need.code.to_digit_string()))
     })

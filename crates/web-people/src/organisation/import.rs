@@ -100,7 +100,14 @@ pub(super) async fn import_organisations(ctx: RequestContext, mut f: FormState) 
             page.questions.push(RowQuestion::new(
                 &w,
                 row.number,
-                describe(&row),
+                w.join_list(&[
+                    &describe(&row),
+                    &w.t(if row.remark.is_empty() {
+                        "organisation-import-why-kind"
+                    } else {
+                        "organisation-import-why-remark"
+                    }),
+                ]),
                 w.enum_select_options(OrganisationKind::ALL),
             ));
         }

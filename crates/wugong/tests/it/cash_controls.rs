@@ -81,7 +81,8 @@ fn the_payee_rule_holds_on_each_line_of_a_list() {
         let cash = cash::opened(town, "1000");
         let form = bill_form(town, cash, "500").set("payee", "");
         form.clone().set("person", "村干部").send().is(422).says("每个人的名字");
-        let form = form.set("payees", "序号\t姓名\t金额\n1\t江远城\t200\n2、柳村官 300");
+        let form = form.set("payees", "序号\t姓名\t金额\n1\t江远城\t200\n2、柳村官 300\n合计 500");
+        form.clone().set("witness", "网格员柳村官").send().is(422);
         form.clone().set("witness", "无").send().is(422).says("签了字的人");
         form.clone().set("amount", "501").send().is(422).says("名单加起来");
         let path = bill::sent(&form);
@@ -258,5 +259,82 @@ fn a_doubt_waits_with_the_township_until_it_publishes_a_finding() {
         township.get(&month).form_ending("/review").set("finding", "回单已经补齐").send().is(303);
         town.visitor().get(&format!("{}/months", cash.path())).says("回单已经补齐");
         township.get(&cash.path()).hides("还没有答复");
+    });
+}
+
+#[test]
+fn no_label_takes_a_large_bill_past_the_county_or_the_assembly() {
+    on_both(|town| {
+        let (cash, township) = (cash::opened(town, "900000"), town.staff(StaffRole::Township, town.township));
+        town.staff(StaffRole::County, town.root).get("/work").says("多大的开支都只在村里签字");
+        crate::procedure::adopt(town, &[("township", "2万"), ("county", "20万")]);
+        let form = bill_form(town, cash, "300000").set("purpose", "材料及人工");
+        for item in form.values("item").into_iter().filter(|item| !["", "held_paid_out"].contains(item)) {
+            form.clone().set("item", item).send().is(422).says("立项目");
+        }
+        let form = form.set("item", "welfare").set("payee", "");
+        form.clone().set("person", "戊建筑有限公司").send().is(422).says("不能写成个人");
+        form.clone().set("person", "江远城").send().is(422).says("立项目");
+        form.clone().set("payees", "江远城 299999\n葛长河 1").send().is(422).says("立项目");
+        let path = bill::sent(&form.set("payees", "江远城 150000\n葛长河 150000"));
+        bill::step(&town.staff(StaffRole::Supervision, town.village), &path, "check").send().is(303);
+        township.get("/work").click("材料及人工").says("写明钱数的决议").says("请看清票据");
+        let fields = [("edition", "0"), ("csrf", &township.csrf()), ("form", &town.id::<()>().to_string())];
+        township.post(&format!("{path}/approve"), &fields).is(422);
+        for purse in [FundPurpose::Public(None), FundPurpose::Land] {
+            let purse = cash.put_in(town, purse, "1000").to.unwrap().purse.to_string();
+            let form = bill_form(town, cash, "800").set("purse", &purse);
+            form.clone().set("item", "receptions").send().says("专款不能用来接待");
+            form.set("item", "welfare").set("purpose", "招待检查组").send().says("专款不能用来接待");
+        }
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_bookkeeper_cannot_hide_a_gap_by_pairing_replacing_waiting_or_reversing() {
+    on_both(|town| {
+        let cash = cash::opened(town, "10000");
+        let rent = bill::sent(
+            &enter(&committee(town), cash, "in").set("item", "rent").set("amount", "800").set("words", "塘租"),
+        );
+        town.at("2026-05-02 9:00");
+        let rows = "2026-04-13,800,,10800,A1\n2026-04-20,,5000,5800,A2\n2026-04-28,5000,,10800,A3";
+        let till = send_statement(town, cash, "6688", rows).is(303).follow();
+        let undo = till.forms().into_iter().rfind(|form| form.action.ends_with("/pair")).unwrap();
+        let join = undo.press("step", "undo").is(303).follow().form_ending("/pair");
+        join.values("lines")
+            .into_iter()
+            .fold(join.clone(), |form, key| form.tick("lines", key))
+            .send()
+            .is(422)
+            .says("一进一出");
+        till.form_ending("/balance").set("balance", "10000").send().is(303);
+        town.staff(StaffRole::Supervision, town.village).get(&open_month(town, cash)).says("4月20日 −5,000");
+        town.visitor().get(&cash.path()).says("跟账上差800元");
+        town.at("2026-06-15 9:00");
+        assert_eq!(
+            town.staff(StaffRole::Township, town.township).get("/work").says("过期没封").click("资金账").path,
+            cash.path()
+        );
+        committee(town).get(&rent).form_ending("/reverse").set("words", "记错").send().is(303);
+        town.visitor().get(&cash.path()).says("还没有核对");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_reversal_explains_no_debit_of_the_bank() {
+    on_both(|town| {
+        let (cash, who) = (cash::opened(town, "10000"), committee(town));
+        let rent = bill::sent(&enter(&who, cash, "in").set("item", "rent").set("amount", "8000").set("words", "塘租"));
+        who.get(&rent).form_ending("/reverse").set("words", "记错").send().is(303);
+        town.at("2026-05-02 9:00");
+        let till =
+            send_statement(town, cash, "6688", "2026-04-13,,8000,2000,A1\n2026-04-16,8000,,10000,A2").is(303).follow();
+        till.says("系统猜的").form_ending("/pair").send().is(303);
+        let month = open_month(town, cash);
+        committee(town).get(&month).form_ending("/close").send().is(303);
+        town.staff(StaffRole::Supervision, town.village).get(&month).says("4月13日 −8,000").says("账上只有冲销");
     });
 }

@@ -77,7 +77,17 @@ fn people_say_what_they_think_and_only_sums_stay() {
         add("再加一句").send().is(303);
         add("又加一句").send().is(422).says("每人最多加3句");
 
-        let shown = over(town, &one).says("12人说了看法").says("11人同意，1人不同意，0人说不准");
+        people[2].get(&format!("{one}/answer")).form_ending("/statement").set("text", "先公开账").send().is(303);
+        town.at(&format!("{} 9:00", town.today().plus_days(5)));
+        let unread = town
+            .staff(civic::people::standing::StaffRole::Supervision, town.village)
+            .get("/work")
+            .click("审核")
+            .form_ending("/refusals");
+        unread.clone().set("find", "person").send().is(422);
+        unread.set("find", "show").send().is(303);
+        let shown =
+            over(town, &one).says("没有问到大家：1句").says("12人说了看法").says("11人同意，1人不同意，0人说不准");
         shown.says("12人同意，0人不同意");
         town.visitor().get(&format!("/m/{number}")).ok().says("大家怎么看：巷子里的水该怎么排");
         assert_eq!(town.verify().problems, []);

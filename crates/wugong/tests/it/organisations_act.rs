@@ -119,6 +119,9 @@ fn an_associations_talk_promises_only_for_itself_and_a_given_promise_can_be_hand
             .follow()
             .says("井台会");
         let back = chamber.get("/work/organisation").ok().click("捐十盏灯").ok().form_ending("/hand-back");
+        let done = back.action.replace("hand-back", "done");
+        staff.get(&done).form(&done).set("note", "装好了").send().is(303).follow().says("据村里记的");
+        let back = chamber.get(done.trim_end_matches("/done")).click("退回去").form_ending("/hand-back");
         back.send().is(422);
         back.set("reason", "没有商量过").send().is(303).follow().says("官桥镇商会退回：没有商量过");
         chamber.get("/work/organisation").ok().hides("捐十盏灯");
@@ -205,7 +208,20 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
             town.public_matter(town.village, "村口修桥"),
         );
         show.clone().set("evidence", &number).send().is(422).says("都没有参加");
+        let base = committee(town).get("/bases/new?at=429990101201").form("/bases/new").set("host", &id.to_string());
+        let base = base.set("name", "挂牌基地").set("theme", "care").set("services", "看护").send().is(303);
+        show.clone().set("evidence", base.location()).send().is(422).says("基地要列有");
         show.clone().tick("ticked_links", show.boxes()[0].1).send().is(303).follow().click("帮着量水沟").ok();
+        chamber
+            .get(show.boxes()[0].1.trim_end_matches("/details"))
+            .form_ending("/strike")
+            .set("reason", "记错了")
+            .send()
+            .is(303);
+        close.send().is(422).says("还有没办结的任务");
+        crate::organisation::activity(&chamber, &format!("/organisations/{id}"), "service", "").is(303);
+        let show = chamber.get("/work/organisation").click("下村服务一次").form_ending("/show").set("way", "whole");
+        show.clone().tick("ticked_links", show.boxes().last().unwrap().1).send().is(303);
         group
             .get(&programme)
             .click("纳入的事项")
@@ -285,9 +301,27 @@ fn a_register_may_use_the_everyday_names_of_kinds() {
         let county = town.staff(StaffRole::County, town.root);
         let table = |kind| format!("名称,类别,所在乡镇,总会\n县知联会,{kind},,\n官桥分会,{kind},官桥镇,县知联会");
         import(&county, "/organisations/import", &table("联谊")).is(422).says("那一行的类别");
+        let untidy = "名称,类别,成立时间,状态\n甲商会,商会,筹备中,正常\n乙商会,同上,,\n丙商会（已撤销）,同上,,\n丁商会,同上,2026-01-05,筹备中";
+        import(&county, "/organisations/import", untidy).ok().says("新增2条").says("已撤销，有备注");
         confirm(
             &import(&county, "/organisations/import", &table("知联会")).ok().says("党外知识分子联谊会").hides("用不上"),
         )
         .is(303);
+    });
+}
+
+#[test]
+fn a_council_shows_only_the_money_of_its_own_place() {
+    on_both(|town| {
+        let (cash, (staff, _, project)) = (crate::cash::opened(town, "7777"), crate::project::building(town));
+        cash.put_in(town, civic::cash::purse::FundPurpose::Public(Some(crate::cash::project_id(&project))), "650");
+        for (at, name, shown) in
+            [("429990101201-H01", "柳塆理事会", "账上还有650元"), ("429990101201-H02", "邻塆理事会", "现在没有")]
+        {
+            town.visitor()
+                .get(&crate::organisation::enter(&staff, at, "villagers_council", name))
+                .says(shown)
+                .hides("7,777");
+        }
     });
 }

@@ -31,7 +31,7 @@ fn a_base_works_once_it_served_somebody_and_people_met_over_it() {
         let form = || committee.get(&format!("{page}/keep")).ok().form_ending("/change");
         form().set("links", "我们帮了很多人").send().is(422).says("没有找到公开的");
         form().set("links", &format!("{number}\nhttps://wugong.test{talk}?x=1")).send().is(303);
-        let shown = town.visitor().get(&page).ok().says("帮着办的事，1件").says("在这里商量过，1次");
+        let shown = town.visitor().get(&page).ok().says("帮着办的事，1件").says("自己列的商量会，1次");
         shown.click("果树烂根").ok().says(&number);
         start().is(303).follow().ok().says("在办事");
         // What works goes on naming whom it serves, and what stands in the form stands there again.

@@ -101,7 +101,11 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .follow()
             .says("标题是村民的提议")
             .hides("户支持");
-        staff.get(&options.path.replace("options", "prepare")).form_ending("/withdraw").send().says("要由会议来定");
+        let twin = staff.get(&options.path.replace("options", "prepare")).hides("不提这一种了").form_ending("/option");
+        twin.set("option_title", "公开水塘承包款。").send().is(422).says("另起一个");
+        let option = ids(town, "SELECT option_id FROM idea WHERE county_id = $1")[0];
+        let withdraw = options.path.replace("options", &format!("option/{option}/withdraw"));
+        staff.post(&withdraw, &[("form", &town.id::<()>().to_string()), ("csrf", &csrf)]).says("要由会议来定");
         staff
             .get(&options.path.replace("options", "prepare"))
             .form_ending("/topic")
@@ -109,7 +113,7 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .send()
             .is(422)
             .says("提议的原话");
-        anybody.get(&slip).ok().says("照原话公开").says("已经列为方案").hides("还没答复您的主意");
+        anybody.get(&slip).ok().says("照原话公开").hides("交给乡镇").says("已经列为方案").hides("还没答复您的主意");
         let (_, variant) =
             shown(town, &proposal_form(&people[1], &page.replace("/ideas/", "?varies="), "每季度公开一次"));
         anybody.get(&variant).says("还不到5户").says("公开水塘承包款");
@@ -132,6 +136,7 @@ fn only_the_township_declines_and_the_author_appeals_once() {
         form().set("words", &"长".repeat(301)).send().is(422);
         form().set("words", "有事打13912345678").send().is(422);
         form().set("words", "村主任不公开").tick("named", "1").send().is(422).says("去掉这个勾");
+        form().set("words", "村主任不公开").send().is(422).click("改向乡镇反映").ok();
         let slip = form().set("words", "喻红霞包的塘").send().is(303).location().to_owned();
         let (supervision, township) =
             (town.staff(StaffRole::Supervision, town.village), town.staff(StaffRole::Township, town.township));
@@ -220,9 +225,24 @@ fn a_meeting_votes_on_the_proposers_own_words() {
         let option = ids(town, "SELECT id FROM topic_option WHERE county_id = $1 AND is_proposed")[0].to_string();
         let motion = staff.get(&format!("{meeting}/motions")).form_ending("/motions").set("option", &option);
         motion.clone().set("text", "不修了").send().is(422).says("照原话表决");
-        motion.set("text", "").send().is(303).follow().says("每年收了多少");
+        motion
+            .set("text", "")
+            .send()
+            .is(303)
+            .follow()
+            .says("贴出来。）。村委会估算最多花900元")
+            .says("由系统照村民提议")
+            .hides("会议组织者写的")
+            .hides("谁出钱：村集体");
         crate::room::count_form(&staff, &meeting, ["6", "0", "0"]).send().is(303);
         town.visitor().get(&slip).says("先修排水沟");
+        staff
+            .get(&format!("{meeting}/motions"))
+            .form_ending("/motions")
+            .set("text", "村民的提 议：每户交钱")
+            .send()
+            .is(303);
+        town.visitor().get(&meeting).says("会议组织者写的");
     });
 }
 
@@ -268,5 +288,19 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
             .send()
             .is(303);
         room().form_ending("/close").send().is(303);
+    });
+}
+
+#[test]
+fn a_backed_proposal_that_the_committee_ignores_reaches_the_township_and_the_report() {
+    on_both(|town| {
+        let people = households(town, 5);
+        let (_, page) = shown(town, &proposal_form(&people[0], "", "公开水塘承包款"));
+        people.iter().for_each(|who| support(who, &page));
+        pass_night(town);
+        town.staff(StaffRole::Township, town.township).get("/work").hides("公开水塘承包款");
+        town.at("2026-05-02 9:00");
+        town.staff(StaffRole::Township, town.township).get("/work").click("公开水塘承包款").says("已经过期4天");
+        crate::annual_report::report_form(&committee(town)).send().is(303).follow().says("还没办的提议、联名1条");
     });
 }

@@ -67,6 +67,7 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         introduce(&staff, &want(&staff, "matter", "excavator", "1"), "1").is(303);
         answer(&chamber, "yes").is(303);
         chamber.get("/offers/own").hides("行，我答应");
+        chamber.get("/work/organisation").hides("想请您帮忙");
         staff.get("/work").says("有人答应帮忙了");
         staff.get(&format!("{project}/book")).click("记账和核对").says("挖掘机");
         town.staff(StaffRole::Committee, town.village_2).get(&road).says("已说定4天").hides("从清单上撤下");
@@ -124,5 +125,20 @@ fn only_the_helper_who_entered_an_offer_sees_whose_it_is() {
             help(who);
             assert_eq!(who.get("/offers/own").ok().text().contains("泥瓦工"), sees);
         }
+    });
+}
+
+#[test]
+fn a_residents_no_looks_like_silence() {
+    on_both(|town| {
+        town.public_matter(town.hamlet, "装路灯");
+        let (staff, electrician) = (committee(town), crate::survey::households(town, 1).remove(0));
+        offer(&electrician, "wiring", "2").send().is(303);
+        let wants = ["2", "1"].map(|units| want(&staff, "matter", "wiring", units));
+        introduce(&staff, &wants[0], "2").is(303);
+        let read = || wants.each_ref().map(|path| staff.get(path).text());
+        let before = read();
+        answer(&electrician, "no").is(303);
+        assert_eq!(read(), before);
     });
 }

@@ -316,8 +316,12 @@ fn only_own_free_money_is_shared_and_a_changed_figure_is_shown_anew() {
         cash.put_in(town, FundPurpose::Public(None), "230000");
         cash.put_in(town, FundPurpose::Land, "150000");
         bill::approved(town, cash.id, "", bill::own(town, cash), "15000");
-        for (old, new, why) in [("13.5", "14", "合计不对"), ("002", "1", "写过了"), ("2.5", "2.505", "不是股数")]
-        {
+        for (old, new, why) in [
+            ("13.5", "14", "合计不对"),
+            ("002", "1", "写过了"),
+            ("2.5", "2.505", "不是股数"),
+            ("葛长1", "葛长1（已故）", "现在归谁"),
+        ] {
             import_form(town, cash, &REGISTER.replace(old, new)).send().is(422).says(why);
         }
         let (plan, _) = begin(town, cash, REGISTER, ("200000", "0"));
@@ -374,5 +378,49 @@ fn a_scheme_pays_for_last_years_upkeep_into_the_facilitys_purse() {
         form.set("amount", "300").send().is(303);
         assert_eq!(balance(town, cash, purse), 50_000);
         assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn only_the_township_ends_its_inquiry() {
+    on_both(|town| {
+        let (plan, _) = lay_sent_batch(town, cash::opened(town, "100"));
+        let (who, township) = (committee(town), town.staff(StaffRole::Township, town.township));
+        for (heading, cell) in [("备注", "已退汇"), ("附言", "退回"), ("退回标志", "是")] {
+            step(&who, &plan, "answer")
+                .set("table", &format!("序号,金额,结果,{heading}\n1,1,成功,{cell}"))
+                .send()
+                .is(422)
+                .says("问清银行");
+        }
+        step(&who, &plan, "answer").tick("others", "1").send().is(303);
+        step(&township, &plan, "dispute").set("numbers", "2").send().is(303);
+        step(&who, &plan, "answer").set("numbers", "2").send().is(422).says("乡镇在查");
+        step(&township, &plan, "dispute")
+            .set("numbers", "2")
+            .press("settled", "missing")
+            .is(303)
+            .follow()
+            .says("再补发");
+        step(&who, &plan, "answer").set("numbers", "2").send().is(303).follow().hides("再补发");
+    });
+}
+
+#[test]
+fn a_column_that_a_new_register_lacks_changes_no_certificate() {
+    on_both(|town| {
+        let cash = cash::opened(town, "100");
+        import_form(town, cash, "股权证号,户主,股数,人数\n1,甲一,1,4\n2,乙二,1,3")
+            .send()
+            .form_ending("/import")
+            .send()
+            .is(303);
+        import_form(town, cash, "股权证号,户主,股数\n1,甲一,1\n2,乙二,2").send().says("原来是（1）");
+        for heading in ["备注", "变动情况"] {
+            let send =
+                |remark| import_form(town, cash, &format!("股权证号,户主,股数,{heading}\n1,甲一,1,{remark}")).send();
+            send("已退股").is(422).says("现在归谁");
+            send("未退股").hides("现在归谁");
+        }
     });
 }

@@ -40,5 +40,6 @@ pub fn format_status_line(one: &Promise, w: &Locale, day: impl Fn(&Day) -> Strin
         }
         PromiseState::GivenUp | PromiseState::Void => w.enum_label(one.state),
     };
-    w.join_list(&[&responsible_body_name(one, w), &due, &state])
+    let given = if one.is_noted_for_another() { w.t("promise-given") } else { String::new() };
+    w.join_list(&[&responsible_body_name(one, w), &due, &state, &given])
 }

@@ -65,3 +65,4 @@ final-account-givers-say = The givers' consent: { $text }
 refusal-final-account-givers = { $money } of gifts is left. Another use needs the givers' consent: say how they gave it.
 refusal-final-account-no-spending = The cash book holds no spending of this project. Enter and pay its bills first.
 refusal-closing-unpaid = Bills that are not paid and not in this account: { $n }.
+final-account-see-cashbook = Money from before the book is checked on the cash book. To correct it, have supervision send this account back.

@@ -110,3 +110,4 @@ refusal-resource-pair = These two cannot be introduced now.
 refusal-resource-not-asked = This was dealt with, or has lapsed.
 operator-instead-offer = Nothing is needed: the question stands in the offerer's own things.
 offer-noted = Noted. After a yes, call the number at the foot of this page to agree on a day.
+offer-withdraw-agreed = Withdraw, and take back my yes

@@ -76,3 +76,5 @@ conversation-few-sided = Too few took a side: { $n }
 conversation-verdict-rule = A statement is an open difference once the smaller side is a quarter of those who took a side.
 refusal-conversation-too-late = The last three days take no new statements, because few would see them.
 conversation-refused-by-committee = { $text } (refused by the committee: { $why })
+conversation-unreviewed = Still not reviewed on the last day, and so put to nobody
+conversation-committee-first = The committee has not read this one. Supervision can show it, but a refusal begins with the committee.

@@ -34,7 +34,7 @@ promise-came-late = { $n ->
 }
 promise-disputed = the raiser said "not yet" on { $day }
 promise-expected = now expected on { $day }
-promise-note-is = They said: { $note }
+promise-note-is = Note: { $note }
 promise-photo-alt = The photo taken when it was called done
 promise-saved = Saved.
 promise-answer-day = Promised by which day
@@ -81,3 +81,5 @@ promise-hand-back-why = Why (public)
 promise-hand-back-send = Hand back
 promise-back-with-committee = Handed back to the committee
 promise-handed-back = Handed back by { $name }: { $reason }
+promise-given = as the village noted
+promise-village-staff = the village

@@ -1,7 +1,7 @@
 # Links to what is public here already
 link-meeting = meeting
 link-posting = posting
-link-unknown = Nothing public was found for "{ $line }". Write the number of a matter, or the address of the page of a meeting or a posting, one a line.
+link-unknown = Nothing public was found for "{ $line }". Write a matter's number or a page's address, one a line. Planned and struck activities do not count.
 link-too-many = { $max } lines at most
 # Programmes: what county and township invite places to
 programmes-title = Programmes
@@ -114,3 +114,6 @@ row-error-parent-association = Row { $row }, column { $column }: No association 
 row-error-not-in-register = Row { $row }, column { $column }: The register has no “{ $found }”, or more than one.
 activity-before-matter = That matter did not exist on the day of the activity. Check the day and the number.
 row-error-parent-kind = Row { $row }, column { $column }: “{ $found }” can be a parent only if its own row gives the kind 商会, 知联会, 新联会 or 乡贤会.
+task-evidence-outside = One of these has not happened, was struck, or is older than the programme. A base must list something that you did in that time.
+organisation-import-why-remark = it has a remark; choose its kind if it still exists
+organisation-import-why-kind = its kind is unclear; choose one

@@ -65,3 +65,4 @@ final-account-givers-say = 捐钱的人的意见：{ $text }
 refusal-final-account-givers = 捐的钱还剩{ $money }。改作别的用，要捐钱的人同意；请写清楚是怎么同意的。
 refusal-final-account-no-spending = 资金账里还没有这个项目的支出。请先报账、付款，再写决算。
 refusal-closing-unpaid = 还有{ $n }张报账单没有付，没有算进这份决算。
+final-account-see-cashbook = 建账以前的钱在账本首页核对。要改那些数，先请监委会退回这份决算。

@@ -110,3 +110,4 @@ refusal-resource-pair = 这两条现在牵不上。
 refusal-resource-not-asked = 这一条已经处理过，或者过期了。
 operator-instead-offer = 不用补发，本人在“我的”里看得到。
 offer-noted = 记下了。答应了的，请打这一页最下面的电话约日子。
+offer-withdraw-agreed = 撤下，答应了的也不去了

@@ -76,3 +76,5 @@ conversation-few-sided = 表态的人太少的：{ $n }句
 conversation-verdict-rule = 表了态的人里，少的一边够四分之一，就算看法不一。
 refusal-conversation-too-late = 最后三天不再添新的说法，不然没几个人看得到。
 conversation-refused-by-committee = { $text }（村委会不想公开：{ $why }）
+conversation-unreviewed = 到截止村里还没处理，没有问到大家
+conversation-committee-first = 村委会还没看这一句。监委会可以直接放出来；不放，要村委会先提。

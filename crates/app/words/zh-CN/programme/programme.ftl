@@ -1,7 +1,7 @@
 # 链接到已经公开的页面
 link-meeting = 会议
 link-posting = 公示
-link-unknown = 没有找到公开的“{ $line }”。写事项编号，或者会议、公示页面的网址，一行一个。
+link-unknown = 没有找到公开的“{ $line }”。写事项编号或页面的网址，一行一个。还没办的、划掉的活动不算。
 link-too-many = 最多{ $max }行
 # 活动：县里、乡镇邀各处一起做的事
 programmes-title = 共同缔造活动
@@ -114,3 +114,6 @@ row-error-parent-association = 第{ $row }行第{ $column }列：找不到同类
 row-error-not-in-register = 第{ $row }行第{ $column }列：登记的单位里没有“{ $found }”，或者不止一个。
 activity-before-matter = 活动那天，还没有这件事。请核对日子和编号。
 row-error-parent-kind = 第{ $row }行第{ $column }列：“{ $found }”那一行的类别要写商会、知联会、新联会或乡贤会，它才能当总会。
+task-evidence-outside = 里面有的记录还没办、已经划掉，或者早于这项工作，不能当依据。基地要列有你们这期间参加的事。
+organisation-import-why-remark = 有备注，还在的请选类别
+organisation-import-why-kind = 看不出类别，请选一个

@@ -5,6 +5,7 @@ use crate::cash::movement::CashCategory;
 use crate::money::{Fen, sum_amounts};
 use crate::people::standing::StaffRole;
 use crate::rules::thresholds::ProjectCostThresholds;
+use crate::rules::thresholds::RequiredApprovalSteps;
 use crate::time::Day;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -14,36 +15,93 @@ pub struct SpendingLimits {
     pub thresholds: Option<ProjectCostThresholds>,
     /// The approved bills of the same project. Without a project: those with the same payee, purpose, resolution, job or facility.
     pub related: Fen,
+    /// The part of `related` that bought something: paid to firms or to the same person, and not from money held for others.
+    pub related_purchases: Fen,
+    /// One household can be owed any sum of this.
+    pub is_land_compensation: bool,
     /// The budget with which the bill's project passed the thresholds.
     pub budget: Fen,
+}
+
+impl super::BillInvoiceDetails {
+    /// The handler picks the category, so a vague one does not outweigh the words.
+    fn has_vague_category(&self) -> bool {
+        matches!(self.item, CashCategory::OtherSpending | CashCategory::Welfare | CashCategory::Office)
+    }
+
+    /// The category by which an earmarked purse takes or refuses the bill.
+    pub fn category_for_earmark(&self) -> CashCategory {
+        let entertains =
+            ["接待", "招待", "宴请", "烟酒"].iter().any(|word| self.purpose.replace("接待中心", "").contains(word));
+        if entertains && self.has_vague_category() { CashCategory::Receptions } else { self.item }
+    }
 }
 
 impl Bill {
     /// Whether it pays for building or repairs outside a project.
     pub fn is_unplanned_works(&self) -> bool {
-        // The handler picks the category, so a vague one does not outweigh the words.
-        let is_vague =
-            matches!(self.says.item, CashCategory::OtherSpending | CashCategory::Welfare | CashCategory::Office);
-        let builds = ["盖", "修", "工程", "施工", "新建", "建筑", "硬化"].iter().any(|word| {
-            self.says.purpose.contains(word) || self.says.public_payee().is_some_and(|firm| firm.contains(word))
-        });
+        let builds = self.says.purpose.starts_with('建')
+            || ["盖", "修", "工程", "施工", "新建", "建筑", "硬化"].iter().any(|word| {
+                self.says.purpose.contains(word) || self.says.public_payee().is_some_and(|firm| firm.contains(word))
+            });
         self.project.is_none()
-            && (matches!(self.says.item, CashCategory::Works | CashCategory::Upkeep) || (is_vague && builds))
+            && (matches!(self.says.item, CashCategory::Works | CashCategory::Upkeep)
+                || (self.says.has_vague_category() && builds))
     }
 
-    /// Works past a threshold need a project with its approvals and offers. Any other label needs the township as approver.
+    /// The sum with its related bills and the steps for it, if it passes a threshold that no project's budget has passed.
+    pub fn find_passed_thresholds(&self, limits: &SpendingLimits) -> Option<(Fen, RequiredApprovalSteps)> {
+        let (rule, sum) = (
+            limits.thresholds?,
+            sum_amounts([self.says.amount, limits.related]).max(self.says.whole.unwrap_or_default()),
+        );
+        let steps = rule.required_steps_for_amount(sum.max(limits.budget));
+        (steps != rule.required_steps_for_amount(limits.budget)).then_some((sum, steps))
+    }
+
+    /// Whether firms, or one person, get so much that the county must approve. Many small wages are no such purchase.
+    fn is_large_purchase(&self, limits: &SpendingLimits) -> bool {
+        let says = &self.says;
+        let is_owed = says.item == CashCategory::Dividend || (says.personal && limits.is_land_compensation);
+        let largest_line = says.payees.lines().filter_map(|line| Fen::parse_yuan(line.rsplit_once(' ')?.1)).max();
+        let sum = largest_line
+            .unwrap_or(sum_amounts([says.amount, limits.related_purchases]).max(says.whole.unwrap_or_default()));
+        !is_owed && limits.thresholds.is_some_and(|rule| rule.required_steps_for_amount(sum).county)
+    }
+
+    /// Works past a threshold need a project with its approvals and offers. The handler picks the label, so other bills meet limits too.
     pub fn check_spending_limits(&self, limits: &SpendingLimits, approver: StaffRole) -> Result<(), BillRefusal> {
-        let sum = sum_amounts([self.says.amount, limits.related]).max(self.says.whole.unwrap_or_default());
-        let passes = |rule: ProjectCostThresholds| {
-            rule.required_steps_for_amount(sum.max(limits.budget)) != rule.required_steps_for_amount(limits.budget)
-        };
-        let is_past_threshold = limits.thresholds.is_some_and(passes);
-        match limits.resolution_left.filter(|left| self.says.amount > *left) {
-            _ if is_past_threshold && self.is_unplanned_works() => Err(BillRefusal::NeedsProject { sum }),
-            Some(left) => Err(BillRefusal::ResolutionUsed { left }),
-            None if is_past_threshold && approver != StaffRole::Township => Err(BillRefusal::NeedsTownship { sum }),
-            None => Ok(()),
+        // Money held for others has its own purse, and is not the village's to decide.
+        let is_plain = self.project.is_none() && self.says.item != CashCategory::HeldPaidOut;
+        match (self.find_passed_thresholds(limits), limits.resolution_left) {
+            (Some((sum, _)), _) if self.is_unplanned_works() || (is_plain && self.is_large_purchase(limits)) => {
+                Err(BillRefusal::NeedsProject { sum })
+            }
+            (_, Some(left)) if self.says.amount > left => Err(BillRefusal::ResolutionUsed { left }),
+            (Some((sum, steps)), None) if is_plain && (steps.tender || steps.county) => {
+                Err(BillRefusal::NeedsDecidedSum { sum })
+            }
+            (Some((sum, _)), _) if approver != StaffRole::Township => Err(BillRefusal::NeedsTownship { sum }),
+            _ => Ok(()),
         }
+    }
+
+    /// Gives the township its task as soon as a bill that only it may approve is ready for that.
+    pub fn refer_if_past_threshold(mut self, limits: &SpendingLimits, (post, on): (StaffRole, Day)) -> Self {
+        if self.next_signer_role() == Some(SignerRole::Approver)
+            && !self.is_referred_to_township()
+            && self.notes.len() < super::BILL_HISTORY_ENTRIES_MAX
+            && self.find_passed_thresholds(limits).is_some()
+        {
+            self.notes.push(super::BillHistoryEntry {
+                kind: BillHistoryEntryKind::Referred,
+                body: None,
+                on,
+                post,
+                words: None,
+            });
+        }
+        self
     }
 
     pub fn is_referred_to_township(&self) -> bool {

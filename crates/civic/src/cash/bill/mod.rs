@@ -247,6 +247,9 @@ refusals! {
         /// Other bills and projects have used up the resolution's sum.
         ResolutionUsed { left: Fen } => Conflict("refusal-bill-resolution-used").values(left),
         NeedsProject { sum: Fen } => Invalid("refusal-bill-needs-project").field("amount").values(sum),
+        /// A person's name is not published, so this would hide the firm.
+        FirmAsPerson => Invalid("refusal-bill-firm-as-person").field("payee"),
+        NeedsDecidedSum { sum: Fen } => Conflict("refusal-bill-needs-decided-sum").values(sum),
         NeedsTownship { sum: Fen } => Conflict("refusal-bill-needs-township").values(sum),
         /// The payee stands for several people, so nobody can tell who may sign.
         Unlisted => Invalid("refusal-bill-unlisted").field("payees"),

@@ -17,6 +17,10 @@ pub(super) fn is_group_name(name: &str) -> bool {
     GROUP_WORDS.iter().any(|word| name.contains(word))
 }
 
+pub(super) fn is_firm_name(name: &str) -> bool {
+    ["公司", "集团", "合作社", "工程队", "施工队", "经营部"].iter().any(|word| name.ends_with(word))
+}
+
 /// Whether a text could be somebody's name, and not only fills the field.
 pub(super) fn is_name(typed: &str) -> bool {
     let letters: String = typed.to_lowercase().chars().filter(|c| c.is_alphabetic()).collect();
@@ -37,7 +41,10 @@ pub(super) fn parse_payees(typed: &str) -> Result<Vec<(String, Fen)>, BillRefusa
     };
     let lines = (1..)
         .zip(typed.lines())
-        .filter(|(_, text)| !(text.trim().is_empty() || text.contains("姓名") && text.contains("金额")));
+        .filter(|(_, text)| !(text.trim().is_empty() || text.contains("姓名") && text.contains("金额")))
+        .filter(|(_, text)| {
+            !["合计", "总计", "小计"].iter().any(|word| text.replace(char::is_whitespace, "").contains(word))
+        });
     lines
         .map(|(line, text)| {
             parse(text).filter(|_| line <= PAYEES_MAX).ok_or(BillRefusal::PayeeLine { line, max: PAYEES_MAX })

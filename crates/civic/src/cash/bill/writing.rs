@@ -1,6 +1,6 @@
 //! Creating and rewriting a bill, with checks against paying one invoice twice.
 
-use super::payees::{format_payees, is_group_name, is_name, parse_payees};
+use super::payees::{format_payees, is_firm_name, is_group_name, is_name, parse_payees};
 use super::{
     ApprovalPath, BILL_ATTACHMENTS_MAX, BILL_HISTORY_ENTRIES_MAX, BILL_LINE_CHARS_MAX, Bill, BillAttachment,
     BillHistoryEntry, BillHistoryEntryKind, BillRefusal, BillState, BillSubjectKind, Signature, Signer,
@@ -160,6 +160,11 @@ impl BillForm {
                 Err(BillRefusal::Unlisted)
             }
             (None, Some(person), []) if is_group_name(&person) => Err(BillRefusal::Unlisted),
+            (None, person, listed)
+                if person.iter().chain(listed.iter().map(|(name, _)| name)).any(|name| is_firm_name(name)) =>
+            {
+                Err(BillRefusal::FirmAsPerson)
+            }
             (Some(firm), None, []) => Ok((firm, false, String::new())),
             (None, Some(person), []) => Ok((person, true, String::new())),
             (None, None, [_, ..]) if total.is_some_and(|total| total != sum) => Err(BillRefusal::PayeeSum { sum }),
@@ -290,7 +295,13 @@ pub fn create_bill(
         faults.push(BillRefusal::Papers);
     }
     let witness = text::parse_optional_line(&form.witness, BILL_LINE_CHARS_MAX).ok().flatten();
-    if witness.as_deref().is_some_and(|name| text::looks_same(name, &handler.name) || says.is_payable_to(name)) {
+    // A title or a remark such as （代） makes nobody a second person.
+    let typed = form.witness.trim();
+    let mut names = typed.split(['(', '（', ')', '）']).chain([typed, typed.trim_end_matches(['代', '签'])]);
+    let has_title = typed.chars().count() > 4 && handler.name.chars().count() > 1 && typed.contains(&handler.name);
+    if has_title
+        || names.any(|name| !name.is_empty() && (text::looks_same(name, &handler.name) || says.is_payable_to(name)))
+    {
         faults.push(BillRefusal::Witness);
     }
     if !faults.is_empty() {
@@ -344,6 +355,7 @@ impl Bill {
             post,
             words: None,
         });
+        notes.extend(fresh.notes.iter().cloned());
         Ok(Self { notes, created_at: self.created_at, version: self.version, ..fresh })
     }
 }

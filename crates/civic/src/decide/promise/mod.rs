@@ -266,10 +266,33 @@ impl Promise {
         self.organisation == Some(organisation) && self.post != StaffRole::Organisation
     }
 
-    /// Returns the promise to the post that gave it away. Its day stays.
+    /// Whether staff wrote down somebody else's word, also under a name that the register does not know.
+    pub fn is_noted_for_another(&self) -> bool {
+        let names_another = matches!(self.source, PromiseSource::Point(_))
+            && self.who.as_ref().is_some_and(|who| !who.contains("村委"));
+        self.post != StaffRole::Organisation && (self.organisation.is_some() || names_another)
+    }
+
+    /// The post that gave the promise away may also have reported it as done or given up.
+    pub fn can_be_handed_back(&self) -> bool {
+        !matches!(self.state, PromiseState::Confirmed | PromiseState::Void)
+    }
+
+    /// Returns the promise, open, to the post that gave it away. Its day stays.
     pub fn hand_back(&self, note: String) -> Result<Self, PromiseRefusal> {
-        self.check_open()?;
-        Ok(Self { organisation: None, who: None, expected: None, note: Some(note), ..self.clone() })
+        if !self.can_be_handed_back() {
+            return Err(PromiseRefusal::NotOpen { state: self.state });
+        }
+        Ok(Self {
+            state: PromiseState::Open,
+            ended: None,
+            photo: None,
+            organisation: None,
+            who: None,
+            expected: None,
+            note: Some(note),
+            ..self.clone()
+        })
     }
 
     /// Records a resident's verdict. Several residents can have raised one matter, and a confirmation by one does not

@@ -8,6 +8,7 @@ use civic::build::award::remaining_amount;
 use civic::build::procedure::is_budget_committed;
 use civic::build::project::ProjectState;
 use civic::cash::bill::{Bill, SpendingLimits};
+use civic::cash::purse::FundPurpose;
 use civic::id::ProjectId;
 use civic::money::{Fen, sum_amounts};
 use civic::rules::Rules;
@@ -74,14 +75,18 @@ pub(super) fn load_spending_limits(tx: &mut Tx<'_>, rules: &Rules, bill: &Bill, 
     } else {
         in_force.spending_rule().map(|it| it.value).unwrap_or_default().together_days
     };
-    let related = tx.fetch_number(
+    let sums: Option<(Fen, Fen)> = tx.fetch_optional(
         sql!(
-            "SELECT COALESCE(CAST(SUM(amount_fen) AS BIGINT), 0) FROM bill WHERE county_id = $1 AND place_id = $2 AND approved_on >= $3 AND id <> $4
+            "SELECT COALESCE(CAST(SUM(amount_fen) AS BIGINT), 0),
+                 COALESCE(CAST(SUM(CASE WHEN item <> 'held_paid_out' AND (NOT personal OR payee_key = $5) THEN amount_fen END) AS BIGINT), 0)
+             FROM bill WHERE county_id = $1 AND place_id = $2 AND approved_on >= $3 AND id <> $4
              AND project_id IS NULL AND state NOT IN ('withdrawn', 'returned')
              AND (payee_key = $5 OR purpose = $6 OR resolution_id = $7 OR subject_id = $8 OR facility_id = $9)"
         ),
         args![bill.place, today.plus_days(-i32::from(days)), bill.id, bill.says.payee_fingerprint(),
             bill.says.purpose.as_str(), bill.resolution, bill.subject.map(|(_, id)| id), bill.facility],
     )?;
-    Ok(SpendingLimits { related: Fen::new(related), ..limits })
+    let (related, related_purchases) = sums.unwrap_or_default();
+    let is_land_compensation = bill.says.personal && tx.get(bill.says.purse)?.earmark == FundPurpose::Land;
+    Ok(SpendingLimits { related, related_purchases, is_land_compensation, ..limits })
 }

@@ -66,20 +66,20 @@ fn build_bill(
     (id, number): (BillId, i64),
 ) -> BillStepResult<Bill> {
     let says = allowed!(all form.validate(ground, uow.today));
-    allowed!(uow.get(says.purse)?.earmark.kind().check_takes_category(says.item));
+    allowed!(uow.get(says.purse)?.earmark.kind().check_takes_category(says.category_for_earmark()));
     let twins = lists::load_possible_duplicates(uow.tx, ground.place, &says, &papers)?;
     let order = load_rule_in_force(uow.tx, rules, ground.place, uow.today)?.0.order;
     let handler = load_acting_signer(uow, ground.place)?;
     let stamp = (id, number, uow.now, uow.today);
     let bill = allowed!(all law::create_bill((form, says, papers), (ground, &twins, order), &handler, stamp));
-    // Nobody should collect signatures for works that no approver can pass.
-    if bill.is_unplanned_works() {
-        allowed!(bill.check_spending_limits(
-            &super::limits::load_spending_limits(uow.tx, rules, &bill, uow.today)?,
-            StaffRole::Township
-        ));
+    // Nobody should collect signatures for a bill that no approver can pass.
+    let limits = super::limits::load_spending_limits(uow.tx, rules, &bill, uow.today)?;
+    match bill.check_spending_limits(&limits, StaffRole::Township) {
+        Err(refusal) if bill.is_unplanned_works() || matches!(refusal, BillRefusal::NeedsProject { .. }) => {
+            Ok(Err(vec![refusal]))
+        }
+        _ => Ok(Ok(bill.refer_if_past_threshold(&limits, actor_role_and_day(uow)?))),
     }
-    Ok(Ok(bill))
 }
 
 /// Creates a bill. The file rows of `papers` must already exist.
@@ -175,7 +175,8 @@ pub fn sign_bill(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: BillId, role: 
     let old = uow.get(id)?;
     let (signer, facing) = (load_acting_signer(uow, old.place)?, load_requirements(uow.tx, rules, &old, uow.today)?);
     let terms = (&facing.review, facing.rule.as_ref(), facing.resolved);
-    let mut bill = allowed!(old.sign((role, &signer), terms, uow.today));
+    let mut bill = allowed!(old.sign((role, &signer), terms, uow.today))
+        .refer_if_past_threshold(&facing.limits, actor_role_and_day(uow)?);
     if role == SignerRole::Approver {
         allowed!(old.check_spending_limits(&facing.limits, actor_role_and_day(uow)?.0));
     }

@@ -1,4 +1,4 @@
-//! How each book stood against the bank when its last month was closed.
+//! How each book stood against the bank when its last month was closed, and in the month after.
 
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::{CashbookId, PlaceId};
@@ -17,6 +17,8 @@ pub struct ReconciliationStatus {
     pub doubts: i64,
     /// In the cash boxes today, by the book.
     pub cash: Fen,
+    /// How far the balances that were stated for the open month differ from the book.
+    pub open_gap: Fen,
 }
 
 impl FromRow for ReconciliationStatus {
@@ -28,6 +30,7 @@ impl FromRow for ReconciliationStatus {
             gap_since: row.get()?,
             doubts: row.get()?,
             cash: row.get()?,
+            open_gap: row.get()?,
         })
     }
 }
@@ -43,7 +46,11 @@ pub fn list_within_place(tx: &mut Tx<'_>, place: PlaceId, rows_max: u32) -> Resu
              (SELECT MIN(d.arose_on) FROM month_end_difference d WHERE d.county_id = $1 AND d.month_end_id = m.id),
              (SELECT COUNT(*) FROM month_end e WHERE e.county_id = $1 AND e.cashbook_id = b.id AND e.verdict = 'doubted' AND e.reviewed_on IS NULL),
              (SELECT COALESCE(CAST(SUM(c.change_fen) AS BIGINT), 0) FROM cash_cell c CROSS JOIN till t
-              WHERE c.county_id = $1 AND c.cashbook_id = b.id AND t.county_id = $1 AND t.id = c.till_id AND t.kind <> 'bank')
+              WHERE c.county_id = $1 AND c.cashbook_id = b.id AND t.county_id = $1 AND t.id = c.till_id AND t.kind <> 'bank'),
+                    (SELECT COALESCE(CAST(SUM(ABS(s.balance_fen - (SELECT COALESCE(CAST(SUM(c.change_fen) AS BIGINT), 0) FROM cash_cell c
+                         WHERE c.county_id = $1 AND c.cashbook_id = b.id AND c.till_id = s.till_id AND c.month <= e.month))) AS BIGINT), 0)
+                     FROM month_end e CROSS JOIN month_end_till s
+                     WHERE e.county_id = $1 AND e.cashbook_id = b.id AND e.state = 'open' AND s.county_id = $1 AND s.month_end_id = e.id)
              FROM place p CROSS JOIN cashbook b LEFT JOIN month_end m ON m.county_id = $1 AND m.cashbook_id = b.id AND m.month = b.closed_month
              WHERE p.county_id = $1 AND (p.id = $2 OR p.township_id = $2 OR p.root_id = $2) AND b.county_id = $1 AND b.village_id = p.id
              ORDER BY b.id LIMIT $3"

@@ -38,6 +38,7 @@ struct DeskPage {
     /// The HTML of the open dangers.
     dangers: String,
     lacks_clocks: bool,
+    lacks_thresholds: bool,
     calendar_reminders: Vec<crate::record::MissingCalendarReminder>,
     lacks_factor_rule: bool,
     setup: Option<ListItemLinkView>,
@@ -191,6 +192,14 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     Page(DeskPage {
         dangers: web::parts::danger::list::render_danger_rows(ctx, &loaded.line, None, DANGERS_MAX).await?,
         lacks_clocks: crate::record::needs_deadline_setup(ctx).await?,
+        lacks_thresholds: ctx.is_allowed(civic::people::standing::Action::ActivateRules, &[place.id])
+            && ctx
+                .app
+                .rules(ctx.county.id)
+                .await?
+                .rules_in_force_at(&[place.id], ctx.today)
+                .works_thresholds()
+                .is_none(),
         calendar_reminders: crate::record::list_calendar_reminders(ctx).await?,
         lacks_factor_rule: web_people::needs_second_factor_policy(ctx).await?,
         // The periodic disclosures stand on a new village's desk from its first day, so the desk is never quite empty.

@@ -90,8 +90,8 @@ fn describe_proposal(one: &Resource, all: &[ListedResource], ctx: &RequestContex
     let mut proposed = propose_matches(all, one.trade, ctx.today, &w);
     let questions = all
         .iter()
-        .flat_map(|offer| &offer.one.introductions)
-        .filter(|asked| asked.want == one.id && asked.awaits_answer(ctx.today));
+        .flat_map(|offer| offer.one.list_publicly_open_questions(ctx.today))
+        .filter(|asked| asked.want == one.id);
     let mut covered: i64 = questions.map(|asked| asked.units).sum();
     let mut lines =
         Vec::from_iter((covered > 0).then(|| w.t1("resource-asked", "units", format_units(one.trade, covered, &w))));

@@ -50,6 +50,8 @@ struct QuestionView {
     /// The last day to answer, or how to reach the village after a yes.
     note: String,
     awaits_answer: bool,
+    /// Whether withdrawing the offer takes this agreement back.
+    ends_with_offer: bool,
 }
 
 #[derive(Template)]
@@ -58,6 +60,16 @@ struct OwnOffersPage {
     v: PageLayout,
     f: FormState,
     offers: Vec<(ResourceId, String, Vec<QuestionView>)>,
+}
+
+impl OwnOffersPage {
+    fn format_withdraw_label(&self, questions: &[QuestionView]) -> String {
+        self.v.t(if questions.iter().any(|one| one.ends_with_offer) {
+            "offer-withdraw-agreed"
+        } else {
+            "resource-withdraw"
+        })
+    }
 }
 
 fn build_question(
@@ -91,6 +103,7 @@ fn build_question(
         ),
         note,
         awaits_answer,
+        ends_with_offer: asked.state == IntroductionState::Agreed && want.one.project.is_none(),
     })
 }
 

@@ -81,7 +81,7 @@ pub(super) fn format_record_url(figure: ReportFigure, FigureRecord { page, numbe
         F::TasksDone | F::DroppedTasks | F::OpenTasks => format!("/programmes/{page}"),
         F::Matters => format!("/m/{number}"),
         F::Talks | F::PanelAdvice | F::PanelDifferences => format!("/talks/{page}"),
-        F::Proposals => format!("/ideas/{page}"),
+        F::Proposals | F::WaitingProposals => format!("/ideas/{page}"),
         F::AdvisedOptions => format!("/m/{number}/options"),
         F::Resolutions => format!("/r/{page}"),
         F::Projects | F::ProjectsAccepted => format!("/projects/{page}"),

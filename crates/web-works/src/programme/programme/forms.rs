@@ -362,6 +362,9 @@ pub(super) async fn record_task_evidence(
                 if !store::programme::involvement::involves_task_organisations(uow.tx, *link, &before)? {
                     return Err(Error::invalid("task-evidence-unrelated", None));
                 }
+                if !store::programme::involvement::happened_during_programme(uow.tx, *link, &before)? {
+                    return Err(Error::invalid("task-evidence-outside", None));
+                }
             }
             let new = before.record_evidence(&links, done, uow.today).refuse()?;
             uow.update(&new, AuditVerb::Change)?;
