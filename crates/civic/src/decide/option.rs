@@ -76,7 +76,7 @@ refusals! {
         /// The topic's state does not allow this.
         TopicState { at: TopicState } => Conflict("refusal-option-topic-state").values(at),
         /// Voters could take it for the residents' proposal of that title.
-        ProposalTitle => Invalid("refusal-option-proposal-title").field("title"),
+        ProposalTitle => Invalid("refusal-option-proposal-title").field("option_title"),
         /// The option belongs to another topic.
         OtherTopic => Conflict("refusal-option-other-topic"),
         /// The option was already withdrawn.
@@ -194,7 +194,7 @@ fn validate_and_build_option(
     make: impl FnOnce(String, Fen, [String; 4]) -> TopicOption,
 ) -> Result<TopicOption, Vec<OptionRefusal>> {
     let title = faults.take_value_or_add_error(
-        text::parse_line(form.title, OPTION_TITLE_CHARS_MAX).map_err(TextFieldError::for_field("title")),
+        text::parse_line(form.title, OPTION_TITLE_CHARS_MAX).map_err(TextFieldError::for_field("option_title")),
     );
     let cost = faults.take_value_or_add_error(Fen::parse_yuan(form.cost).ok_or(OptionRefusal::Cost));
     let mut side = |typed, field| {
@@ -283,7 +283,7 @@ pub(crate) mod tests {
         let empty = OptionForm { title: "", cost: "不贵", benefits: "", pays: "", upkeep: "", feasibility: "" };
         let faults = option.rewrite(&topic(), &empty).unwrap_err();
         let fields: Vec<_> = faults.iter().filter_map(Refuse::field).collect();
-        assert_eq!(fields, ["title", "cost", "benefits", "pays", "upkeep", "feasibility"]);
+        assert_eq!(fields, ["option_title", "cost", "benefits", "pays", "upkeep", "feasibility"]);
     }
 
     #[test]

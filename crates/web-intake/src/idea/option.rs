@@ -138,10 +138,5 @@ pub(super) async fn create_option_from_idea(
     if let Some(done) = f.catch_refusal_as_field_error(written, "topic", &ctx)? {
         return Ok(done);
     }
-    // Validation reports errors of the `option_title` field under the name `title`.
-    let mut shown = FormState::from_pairs(f.pairs().to_vec());
-    for (name, sentence) in f.errors() {
-        shown.add_error(if name == "title" { "option_title" } else { name }, sentence.clone());
-    }
-    build_option_page(&ctx, &loaded, shown).render_unprocessable()
+    build_option_page(&ctx, &loaded, f).render_unprocessable()
 }

@@ -238,7 +238,7 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
                 id,
                 NeedFormKind::Merge,
                 &fields,
-                Error::invalid(refusal.key(), Some("into")),
+                Error::invalid(refusal.key(), Some("number")),
             )
             .await;
         }
@@ -248,7 +248,7 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
                 id,
                 NeedFormKind::Merge,
                 &fields,
-                Error::invalid("field-choose", Some("into")),
+                Error::invalid("field-choose", Some("number")),
             )
             .await;
         }
@@ -258,7 +258,7 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
         let need = need::get_excluding_complaints(uow.tx, id)?;
         check_handler_is_not_named(uow, &need)?;
         let into = find_matter_following_merge(uow.tx, &number)?
-            .ok_or_else(|| Error::invalid("need-number-unknown", Some("into")))?;
+            .ok_or_else(|| Error::invalid("need-number-unknown", Some("number")))?;
         // A handler of one village may not merge into another village's matter.
         let there = place::ancestor_ids(uow.tx, into.place)?;
         if !own.is_allowed(Action::HandleNeeds, &there) {

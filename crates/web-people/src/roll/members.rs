@@ -639,6 +639,8 @@ pub(super) async fn end_membership(
         return Err(Error::NotFound);
     }
     let w = ctx.locale();
+    // All rows share the form state, so only this one may show its error.
+    fields = fields.with_replaced_value("ending", id.to_string());
     let Some(until) = fields.parse_day("until", &w) else {
         return build_members_page(&ctx, &village, kind, fields, false).await?.render_unprocessable();
     };

@@ -512,6 +512,12 @@ fn one_field(town: &Town, form: &Form, wrong: &mut Vec<String>) {
         } else {
             secret || !beside.is_empty() || back.html().contains("bad-sum")
         };
+        let html = back.html();
+        for target in html.split("href=\"#").skip(1).filter_map(|rest| rest.split('"').next()) {
+            if !html.contains(&format!("id=\"{target}\"")) {
+                wrong.push(format!("the link to #{target} leads to no field"));
+            }
+        }
         let kept = secret || keeps(&back, name, odd);
         if !(400..500).contains(&status) || !said || !kept {
             let odd: String = odd.chars().take(4).collect();
