@@ -283,7 +283,9 @@ impl MonthEnd {
         let unsure = before
             .pairs
             .iter()
-            .filter(|one| !matches!(one.ground, PairGround::Serial | PairGround::Day))
+            .filter(|one| {
+                !matches!(one.ground, PairGround::Serial | PairGround::Day) || one.find_unbilled_debit().is_some()
+            })
             .flat_map(|one| &one.bank);
         let lines = before.unmatched.iter().chain(unsure).filter(|one| !one.carried && !one.kind.is_only_in_book());
         let mut discarded = self.list_lines_missing_from_statement(till, lines.map(|one| (one.day, one.signed_fen())));

@@ -330,8 +330,15 @@ fn a_reversal_explains_no_debit_of_the_bank() {
         let rent = bill::sent(&enter(&who, cash, "in").set("item", "rent").set("amount", "8000").set("words", "塘租"));
         who.get(&rent).form_ending("/reverse").set("words", "记错").send().is(303);
         town.at("2026-05-02 9:00");
-        let till =
-            send_statement(town, cash, "6688", "2026-04-13,,8000,2000,A1\n2026-04-16,8000,,10000,A2").is(303).follow();
+        let upload = || {
+            send_statement(town, cash, "6688", "2026-04-13,,8000,2000,A1\n2026-04-16,8000,,10000,A2").is(303).follow()
+        };
+        upload().form_ending("/balance").set("balance", "10000").send().is(303);
+        town.staff(StaffRole::Supervision, town.village)
+            .get(&open_month(town, cash))
+            .says("4月13日 −8,000")
+            .hides("账上只有冲销");
+        let till = upload();
         till.says("系统猜的").form_ending("/pair").send().is(303);
         let month = open_month(town, cash);
         committee(town).get(&month).form_ending("/close").send().is(303);
