@@ -8,7 +8,7 @@ use civic::time::Day;
 pub(super) fn format_note_heading(w: &Locale, note: &BillHistoryEntry, today: Day) -> String {
     let who = match note.body {
         Some(body) => w.enum_label(body),
-        // The program referred it, and no person.
+        // An automatic referral has no author.
         None if note.kind == civic::cash::bill::BillHistoryEntryKind::Referred && note.words.is_none() => String::new(),
         None => w.enum_label(note.post),
     };

@@ -132,7 +132,7 @@ struct ReconciliationView {
     gap: Option<String>,
     book: String,
     matched: Option<String>,
-    /// Each serial number with two amounts, and what the bookkeeper changed by hand.
+    /// Warnings for the person who checks the month.
     alarms: Vec<String>,
 }
 
@@ -164,12 +164,7 @@ fn build_reconciliation_view(
         differences: differences.collect(),
         gap: (found.gap != Fen::default()).then(|| format_signed_amount(found.gap)),
         book: found.book.to_string(),
-        alarms: found
-            .conflicts
-            .iter()
-            .map(|one| pairs::describe_conflict(one, w))
-            .chain(pairs::describe_manual_changes(end, found, w, today))
-            .collect(),
+        alarms: pairs::list_alarms(end, found, w, today),
         matched: (lines > 0).then(|| match found.matched {
             Some(n) if n == lines => w.t1("month-all-matched", "n", lines),
             Some(n) => w.t2("month-some-matched", "n", lines, "matched", n),

@@ -36,32 +36,27 @@ pub(super) fn describe_line(one: &UnmatchedLine, ctx: &RequestContext) -> String
     ])
 }
 
-pub(super) fn describe_conflict(one: &Pair, w: &Locale) -> String {
+fn describe_conflict(one: &Pair, w: &Locale) -> String {
     let ([book, bank], name) =
         (one.sum_sides().map(format_signed_amount), one.book.first().and_then(|line| describe_unmatched_line(line, w)));
     w.t3("month-conflict", "name", name.unwrap_or_default(), "book", book, "bank", bank)
 }
 
-pub(super) fn describe_manual_changes(
-    end: &MonthEnd,
-    found: &AccountReconciliation,
-    w: &Locale,
-    today: Day,
-) -> Vec<String> {
+pub(super) fn list_alarms(end: &MonthEnd, found: &AccountReconciliation, w: &Locale, today: Day) -> Vec<String> {
     let by_hand = found.pairs.iter().filter(|one| one.confirmed.is_some()).count();
     let describe =
         |(day, fen): (Day, i64)| format!("{} {}", w.format_day(&day, &today), format_signed_amount(Fen::new(fen)));
     let gone: Vec<_> = end.list_discarded_lines(found.till.id).into_iter().map(describe).collect();
     let gone = w.join_list(&gone.iter().map(String::as_str).collect::<Vec<_>>());
     let unbilled = found.pairs.iter().filter_map(Pair::find_unbilled_debit);
-    [
-        (by_hand > 0).then(|| w.t1("month-pairs-by-hand", "n", by_hand)),
-        (!gone.is_empty()).then(|| w.t1("month-discarded", "lines", gone)),
-    ]
-    .into_iter()
-    .flatten()
-    .chain(unbilled.map(|one| w.t1("month-unbilled-debit", "line", describe((one.day, one.signed_fen())))))
-    .collect()
+    found
+        .conflicts
+        .iter()
+        .map(|one| describe_conflict(one, w))
+        .chain((by_hand > 0).then(|| w.t1("month-pairs-by-hand", "n", by_hand)))
+        .chain((!gone.is_empty()).then(|| w.t1("month-discarded", "lines", gone)))
+        .chain(unbilled.map(|one| w.t1("month-unbilled-debit", "line", describe((one.day, one.signed_fen())))))
+        .collect()
 }
 
 pub(super) async fn build_pair_views(ctx: &RequestContext, all: &[Pair], skipped: usize) -> Result<Vec<PairView>> {

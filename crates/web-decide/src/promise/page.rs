@@ -37,7 +37,7 @@ struct PromisePage {
     saved: bool,
     history: HistoryLink,
     origin: String,
-    /// Who wrote last, where an organisation is involved.
+    /// The author of the last report: an organisation, or the village's staff.
     reporter: Option<String>,
     promise: PromiseView,
     /// The promise's full text, if it is too long for the heading.
