@@ -62,7 +62,6 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
 
   await step("two thirds of all members agree, and the township files it", async () => {
     await link(p, "sharing-convene").click();
-    await send(formTo("topic"), { title: "去年的收益怎么分", background: "方案已经公示。", affected: "全体成员" });
     await link(p, "prepare-meeting").click();
     await p.locator("[name=convener]").selectOption("collective_board");
     await send(p.locator("form:has([name=venue])"), { venue: "村部", held_on: await day(11), accounts_on: await day() });
@@ -76,7 +75,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     const [present] = /\d+/.exec(await p.locator(".tally").innerText());
     await p.goto(`${meeting}/motions`);
     await p.locator("[name=ballot_mode]").selectOption("hands");
-    await send(formTo("motions"), { text: "照方案分28000元" });
+    await send(formTo("motions"));
     await send(formTo("count"), { in_favour: present, against: "0", abstained: "0", teller: "柳会计", scrutineer: "任师傅" });
     await p.goto(`${matter}/resolve`);
     await send(formTo("resolve"), { who_acts: "理事会", deadline: await day(30) });

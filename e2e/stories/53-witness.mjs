@@ -26,7 +26,7 @@ export async function run({ page, mode, open, sql, step, shot, axe, noSideways, 
   await step("the sheet's code gives its figures and a proof file", async () => {
     await page.goto("/postings?at=429921100201");
     await page.goto(`${await page.locator('main a[href^="/postings/"]').last().getAttribute("href")}/print`);
-    await page.locator("a.signed").click();
+    await page.locator("a.proof-link").click();
     await says(page, t("witness-held", { name: "江临市" }));
     await shot("held", page);
     await look(page);

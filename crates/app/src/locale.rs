@@ -246,6 +246,14 @@ impl Locale {
             (Lang::En, false) => format!("{} {} {}", day.day(), english_month_name(*day), day.year()),
         }
     }
+    /// Says how far a deadline is. Today is not counted, and negative `days` are overdue.
+    pub fn format_days_left(&self, days: i32) -> String {
+        match days {
+            0 => self.t("need-clock-today"),
+            ..0 => self.t1("days-over", "n", -days),
+            _ => self.t1("days-left", "n", days),
+        }
+    }
     /// Formats a day with its year, for documents.
     pub fn format_full_day(&self, day: &Day) -> String {
         match self.lang {

@@ -39,3 +39,15 @@ fn bundle_stylesheets() -> Option<String> {
 pub fn stylesheet_css() -> String {
     style_asset().map(|a| String::from_utf8_lossy(&a.bytes).into_owned()).unwrap_or_default()
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn no_two_components_share_a_class_name() {
+        let (css, mut seen) = (super::stylesheet_css(), std::collections::BTreeSet::new());
+        for (class, rule) in css.lines().filter_map(|line| line.strip_prefix('.')?.split_once('{')) {
+            assert!(!rule.contains("display:") || seen.insert(class), ".{class} is laid out twice");
+        }
+        assert!(seen.contains("signed"));
+    }
+}

@@ -19,6 +19,12 @@ pub fn describe_matter_state(
     w: &Locale,
     today: Day,
 ) -> String {
+    if matches!(matter.stages.current_stage(), None | Some(Stage::Build))
+        && let Some(text) =
+            built.distribution.as_ref().and_then(|one| app::cash::sharing_timeline::describe_payout(one, w))
+    {
+        return text;
+    }
     let undone = matter.plan == DecisionStageState::Disclosed
         && matches!(matter.stages.current_stage(), None | Some(Stage::Build));
     if undone && matter.kind != MatterKind::Works && are_promises_abandoned(promises) {

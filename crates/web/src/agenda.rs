@@ -57,9 +57,7 @@ impl PendingTaskView {
     pub fn from_pending_task(one: &ListedPendingTask, ctx: &RequestContext) -> Self {
         let (w, today) = (ctx.locale(), ctx.today);
         let left = match one.due.filter(|_| !is_dated_by_event(one.kind)).map(|due| today.days_until(due)) {
-            Some(0) => w.t("need-clock-today"),
-            Some(days) if days < 0 => w.t1("days-over", "n", days.abs()),
-            Some(days) if days <= 2 * DUE_SOON_DAYS => w.t1("days-left", "n", days),
+            Some(days) if days <= 2 * DUE_SOON_DAYS => w.format_days_left(days),
             _ => String::new(),
         };
         Self {

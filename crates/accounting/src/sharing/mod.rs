@@ -29,7 +29,10 @@ civic::refusals! {
         TooEarly { day: Day } => Conflict("refusal-sharing-too-early").values(day),
         /// Only the members decide, or their representatives where the charter says so.
         Body => Conflict("refusal-sharing-body"),
-        OtherSum { sum: Fen } => Conflict("refusal-sharing-other-sum").values(sum),
+        NoSum { sum: Fen } => Conflict("refusal-sharing-no-sum").values(sum),
+        OtherSum { sum: Fen, other: Fen } => Conflict("refusal-sharing-other-sum").values(sum, other),
+        Declines { word: String } => Conflict("refusal-sharing-declines").values(word),
+        OtherPurpose => Conflict("refusal-sharing-other-purpose"),
         FewMembers { members: i64, holdings: i64 } => Conflict("refusal-sharing-few-members").values(members, holdings),
         Numbers { max: usize } => Invalid("refusal-sharing-numbers").field("numbers").values(max),
         Line { n: usize, state: payout::LineState } => Invalid("refusal-sharing-line").field("numbers").values(n, state),

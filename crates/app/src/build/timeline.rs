@@ -39,6 +39,8 @@ pub struct BuildStageRecords {
     /// The confirmed award payments.
     pub payments: Vec<Payment>,
     pub accounts: Vec<FinalAccount>,
+    /// An allocation is carried out by this instead of a project.
+    pub distribution: Option<accounting::sharing::distribution::Distribution>,
 }
 
 /// Loads the build-stage data of a matter and of the matters merged into it.
@@ -64,6 +66,7 @@ pub fn load_build_stage_records(tx: &mut Tx<'_>, matter: MatterId) -> store::Res
         claims: claim::list_by_matter(tx, matter)?,
         payments: claim::list_matter_payments(tx, matter)?,
         accounts: final_account::list_by_matter(tx, matter)?,
+        distribution: None,
     })
 }
 

@@ -11,4 +11,5 @@ pub mod month_end;
 pub mod names;
 pub mod payout;
 pub mod sharing;
+pub mod sharing_timeline;
 pub mod slots;

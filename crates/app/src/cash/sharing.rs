@@ -1,6 +1,6 @@
 //! The steps of a distribution that read other rows or set money apart.
 
-use crate::{Error, OrRefuse, Result};
+use crate::{Error, Locale, OrRefuse, Result};
 use accounting::sharing::SharingRefusal;
 use accounting::sharing::distribution::{Distribution, DistributionState};
 use accounting::sharing::plan::PlanTerms;
@@ -12,10 +12,12 @@ use civic::cash::purse::FundPurpose;
 use civic::decide::competence::{DecidingBodyAnswerRound, DecidingBodyAnswers};
 use civic::decide::resolution::Resolution;
 use civic::id::{MatterId, ResolutionId};
+use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::money::Fen;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::rules::{DecisionSubject, RulesInForce};
+use civic::stage::MatterKind;
 use civic::time::Day;
 use store::cash::{self, balance, distribution, holding, purse};
 use store::lifecycle::matter;
@@ -77,6 +79,35 @@ pub fn draft_plan(
     let planned = one.record_plan(terms, holdings, percent, rules.day()).refuse()?;
     check_money_is_there(tx, &planned)?;
     Ok(planned)
+}
+
+/// Shows the plan for `days`, and opens its matter for discussion so that a meeting can be called.
+pub fn show_plan(uow: &mut UnitOfWork<'_, '_>, one: Distribution, days: u16, zh: &Locale) -> Result<Distribution> {
+    if is_plan_stale(uow.tx, &one)? {
+        return Err(Error::invalid("sharing-stale", None));
+    }
+    let about = matter::get_following_merge(uow.tx, one.matter)?;
+    if about.plan < DecisionStageState::Topic {
+        crate::decide::topic::get_or_open_topic(uow, &about, &zh.t("sharing-about"), &zh.t("sharing-affected"))?;
+    }
+    uow.touch_matter_last_activity(one.matter)?;
+    one.show(days, uow.today).refuse()
+}
+
+/// Only an allocation can have a distribution, so other matters cost no query.
+pub fn find_distribution(tx: &mut Tx<'_>, about: &Matter) -> store::Result<Option<Distribution>> {
+    if about.kind == MatterKind::Allocation { distribution::find_by_matter(tx, about.id) } else { Ok(None) }
+}
+
+/// The words of a motion that adopts the plan.
+pub fn format_motion(one: &Distribution, zh: &Locale) -> Option<String> {
+    let total = zh.format_money(&one.plan.as_ref()?.total).replace(',', "");
+    Some(zh.t2("sharing-motion", "year", one.year.to_string(), "total", total))
+}
+
+/// Says why a resolution with this `text` would not adopt the plan.
+pub fn describe_unfit_wording(one: &Distribution, text: &str, w: &Locale, today: Day) -> Option<String> {
+    one.check_wording(text, &importers::cues::list_amounts(text)).err().map(|why| w.refusal_message(&why, &today))
 }
 
 /// Lists the resolutions that hold today and were passed after the days on show.
@@ -163,7 +194,7 @@ pub fn check_allocation_is_paid(tx: &mut Tx<'_>, id: ResolutionId) -> Result<()>
     let about = matter::get_following_merge(tx, resolution.matter)?;
     let is_paid = match distribution::find_by_matter(tx, about.id)? {
         Some(one) => one.state == DistributionState::Closed,
-        None if about.kind != civic::stage::MatterKind::Allocation => true,
+        None if about.kind != MatterKind::Allocation => true,
         // Stalls and plots are allocated too, and their resolutions can name a rent.
         None => {
             let pays = ["分红", "发", "分给", "分到", "分配"].iter().any(|word| resolution.text.contains(word))

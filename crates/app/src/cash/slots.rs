@@ -15,6 +15,14 @@ pub struct MovementSourceDocument {
     pub handler: Option<String>,
     /// The signatures, as (translation key of the role, name).
     pub signers: Vec<(String, String)>,
+    pub is_paid_before_approval: bool,
+}
+
+impl MovementSourceDocument {
+    /// The remark that must stand wherever the signers are named, or else they seem to have signed first.
+    pub fn describe_late_approval(&self, w: &crate::Locale) -> Option<String> {
+        self.is_paid_before_approval.then(|| w.t("bill-approved-late"))
+    }
 }
 
 /// Loads the documents behind one page of cash book entries, with one query per kind of document.

@@ -289,10 +289,6 @@ impl PublicNotice {
     pub fn is_display_period_over(&self, today: Day) -> bool {
         today > self.until
     }
-    /// The remaining days of the posting period, including today unless it is the day of posting, which does not count.
-    pub fn display_days_left(&self, today: Day) -> i32 {
-        today.max(self.posted_on.plus_days(1)).days_until(self.until).saturating_add(1).max(0)
-    }
     pub fn accepts_objections_on(&self, day: Day) -> bool {
         self.posted_on <= day && day <= self.objections_until
     }
@@ -447,8 +443,6 @@ mod tests {
             assert_eq!(posting.accepts_objections_on(today), after <= 15, "{today}");
             assert_eq!(take_down_public_notice(&posting, today, today).is_ok(), after > 15, "{today}");
         }
-        assert_eq!(posting.display_days_left(parse_day("2026-04-28")), 1);
-        assert_eq!(posting.display_days_left(parse_day("2026-04-29")), 0);
     }
 
     #[test]

@@ -4,6 +4,7 @@ use super::{job_or_work_order_url, labels};
 use app::cash::bill::bill_url;
 use app::cash::load::{CashbookWithPlace, load_cashbook_with_place};
 use app::cash::names::{account_display_name, fund_display_name};
+use app::decide::resolution::objection_status::ObjectionStatus;
 use app::{App, Error, Lang, Locale, Result};
 use civic::cash::bill::{Bill, SignerRole};
 use civic::cash::till::Till;
@@ -67,17 +68,21 @@ pub(super) struct BillDetail {
     photos: Vec<bool>,
     project: Option<String>,
     resolution: Option<String>,
+    objections: Option<ObjectionStatus>,
 }
 
 impl BillDetail {
     pub(super) fn load_by_id(tx: &mut Tx<'_>, rules: &Rules, id: BillId, today: Day) -> Result<Self> {
         let bill = tx.get(id)?;
         let is_photo = |tx: &mut Tx<'_>, file| files::get(tx, file).map(|file| file.media_type.starts_with("image/"));
+        let resolution = bill.resolution.map(|id| tx.get(id)).transpose()?;
+        let unpaid = resolution.as_ref().filter(|_| bill.paid.is_none());
         Ok(Self {
+            objections: unpaid.map(|one| ObjectionStatus::load(tx, one, today)).transpose()?.flatten(),
             facing: bill::load_requirements(tx, rules, &bill, today)?,
             photos: bill.papers.iter().map(|one| is_photo(tx, one.file)).collect::<store::Result<_>>()?,
             project: bill.project.map(|id| tx.get(id)).transpose()?.map(|one| one.plan.title),
-            resolution: bill.resolution.map(|id| tx.get(id)).transpose()?.map(|one| one.text),
+            resolution: resolution.map(|one| one.text),
             bill,
         })
     }
@@ -214,6 +219,7 @@ impl BillDetail {
         split
             .into_iter()
             .chain(overrun)
+            .chain(self.objections.map(|status| status.describe(w)))
             .chain(passed.map(|(sum, _)| w.t1("bill-past-tender", "sum", w.format_money(&sum))))
             .chain(self.bill.is_paid_before_approval().then(|| w.t("bill-paid-early")))
             .collect()

@@ -112,6 +112,7 @@ impl MovementDisplayData {
             &w.format_day(&one.day, &today),
             &handler,
             &signers,
+            &paper.and_then(|paper| paper.describe_late_approval(w)).unwrap_or_default(),
         ]);
         MovementRowView { href: Some(fund_movement_href(one.id)), title: movement_title(w, one), amount, text }
     }

@@ -111,6 +111,7 @@ fn build_movement_detail_rows(ctx: &RequestContext, found: &MovementData) -> Vec
     facts.push((w.t("cash-cause"), w.enum_label(one.cause.kind)));
     if let Some(paper) = legend.papers.get(&one.id) {
         facts.extend(paper.signers.iter().map(|(role, name)| (w.t(role), name.clone())));
+        facts.extend(paper.describe_late_approval(&w).map(|text| (w.t("bill-paid"), text)));
     }
     facts.extend(found.entered_by.clone().map(|name| (w.t("cash-entered-by"), name)));
     facts.extend(

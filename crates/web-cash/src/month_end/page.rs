@@ -24,8 +24,8 @@ use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempot
 /// them.
 const REMINDER_BILLS_PER_STATE_MAX: u32 = 10;
 
-/// Reconciles the accounts, and loads the bills that staff still have to pay, hand over or fix. These bills do not
-/// block closing the month.
+/// Reconciles the accounts, and loads the bills that staff still have to pay, hand over or fix, or paid before
+/// their approval. These bills do not block closing the month.
 fn reconcile_accounts_and_load_bills(
     tx: &mut Tx<'_>,
     end: &MonthEnd,
@@ -36,7 +36,9 @@ fn reconcile_accounts_and_load_bills(
             bills.extend(bill::list_by_state(tx, end.cashbook, state, REMINDER_BILLS_PER_STATE_MAX)?);
         }
     }
-    bills.retain(|one| one.says.dated <= end.month.last_day());
+    let early = bill::list_paid_before_approval(tx, end)?;
+    bills.retain(|one| one.says.dated <= end.month.last_day() && early.iter().all(|it| it.id != one.id));
+    bills.splice(..0, early);
     Ok((month_end::reconcile_all_accounts(tx, end)?, bills))
 }
 
@@ -116,6 +118,7 @@ fn build_month_page(
             .iter()
             .filter_map(|one| one.remark.clone())
             .chain(app::cash::month_end::describe_review(end, &w))
+            .chain(bills.iter().any(Bill::is_paid_before_approval).then(|| w.t("month-approved-late")))
             .collect(),
         can_review: end.awaits_review() && ctx.is_allowed(Action::OverseeCash, &path),
         remark_max: CHECK_REMARK_CHARS_MAX,

@@ -68,6 +68,7 @@ fn build_line_view(ctx: &RequestContext, sheet: &MonthlyStatementData, line: &Mo
             &w.t1("cash-number", "n", one.number),
             &w.format_day(&one.day, &sheet.end.month.first_day()),
             &signed,
+            &sheet.papers.get(&one.id).and_then(|paper| paper.describe_late_approval(&w)).unwrap_or_default(),
         ]),
     };
     let handles = ctx.is_allowed(Action::Announce, &sheet.loaded.place_and_ancestor_ids());

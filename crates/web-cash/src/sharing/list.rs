@@ -5,15 +5,24 @@ use accounting::sharing::holding::format_hundredths;
 use accounting::sharing::payout::LineState;
 use app::cash::load::CashbookWithPlace;
 use app::cash::sharing;
-use app::{Error, Result};
+use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::Id;
+use civic::id::{Id, MatterId};
+use civic::lifecycle::matter::{Category, MatterRefusal, create_public_matter};
 use civic::people::standing::Action;
+use civic::record::AuditVerb;
+use civic::stage::MatterKind;
+use store::UnitOfWork;
 use store::cash::{distribution, holding};
 use web::parts::cashbook::load_authorised_cashbook;
+use web::parts::need::allocate_public_number;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
+
+/// The value of the field `matter` that asks for a matter of its own.
+const NEW_MATTER: &str = "new";
+
 #[derive(Template)]
 #[template(path = "cash/sharing/list.html")]
 struct DistributionListPage {
@@ -52,7 +61,7 @@ async fn build_list_page(
         }
     };
     Ok(Page(DistributionListPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        v: PageLayout::for_place(ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
         f,
         book: app::cash::names::cashbook_href(book),
         register: if count == 0 {
@@ -63,7 +72,11 @@ async fn build_list_page(
         links: all.iter().filter(|one| reads || one.is_public()).map(link).collect(),
         reads,
         keeps,
-        matters: matters.iter().map(|(id, number, title)| (id.to_string(), w.join_list(&[number, title]))).collect(),
+        matters: matters
+            .iter()
+            .map(|(id, number, title)| (id.to_string(), w.join_list(&[number, title])))
+            .chain([(NEW_MATTER.to_owned(), w.t("sharing-matter-new"))])
+            .collect(),
     }))
 }
 
@@ -72,14 +85,29 @@ pub(super) async fn list_distributions(ctx: RequestContext, Path(id): Path<Strin
     build_list_page(&ctx, &load_authorised_cashbook(&ctx, &id).await?.0, f).await?.render_ok()
 }
 
+/// The board begins a distribution itself, so the matter has no resident's need behind it.
+fn create_matter(uow: &mut UnitOfWork<'_, '_>, placed: &CashbookWithPlace, title: &str) -> Result<MatterId> {
+    let number = allocate_public_number(uow.tx, &placed.line, uow.today)?.ok_or(MatterRefusal::NotPublic).refuse()?;
+    let mut matter =
+        create_public_matter(uow.new_id(), placed.book.village, title, &[Category::Affairs], number, uow.today)?;
+    matter.kind = MatterKind::Allocation;
+    uow.insert(&matter, AuditVerb::Create)?;
+    Ok(matter.id)
+}
+
 pub(super) async fn begin_distribution(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
-    let (book, matter, year) =
-        (loaded.book.clone(), Id::parse(f.value("matter")), civic::text::parse_count(f.value("year"), 9999));
+    let (placed, chosen) = (loaded.clone(), f.value("matter").to_owned());
+    let year = civic::text::parse_count(f.value("year"), 9999).unwrap_or(0);
+    let title = ctx.app.locale(app::Lang::Zh).t1("sharing-title", "year", year.to_string());
     let written = idempotent_write(&ctx, post, &f, move |uow| {
-        let matter = matter.ok_or_else(|| Error::invalid("field-choose", Some("matter")))?;
-        Ok(format!("/distributions/{}/keep", sharing::begin(uow, &book, matter, year.unwrap_or(0).into())?.id))
+        let matter = if chosen == NEW_MATTER {
+            create_matter(uow, &placed, &title)?
+        } else {
+            Id::parse(&chosen).ok_or_else(|| Error::invalid("field-choose", Some("matter")))?
+        };
+        Ok(format!("/distributions/{}/keep", sharing::begin(uow, &placed.book, matter, year.into())?.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "matter", &ctx, |f| build_list_page(&ctx, &loaded, f)).await
+    f.respond_or_redisplay_form(written, "year", &ctx, |f| build_list_page(&ctx, &loaded, f)).await
 }

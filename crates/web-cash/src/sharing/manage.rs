@@ -10,6 +10,10 @@ use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::cash::bill::BillState;
+use civic::decide::promise::source::PromiseSource;
+use civic::decide::resolution::Resolution;
+use civic::id::PromiseId;
 use civic::people::standing::{Action, StaffRole};
 use web::{FormState, Page, PageLayout, RequestContext};
 
@@ -27,6 +31,9 @@ pub(super) struct ManagePage {
     is_stale: bool,
     bases: Vec<(String, String)>,
     resolutions: Vec<(String, String)>,
+    /// Each resolution that does not adopt the plan, with the reason.
+    unfit_resolutions: Vec<String>,
+    open_promise: Option<PromiseId>,
     tills: Vec<(String, String)>,
     batches: Vec<(String, String)>,
     open: String,
@@ -42,18 +49,21 @@ impl ManagePage {
     }
 }
 
-fn find_next_step_key(data: &DistributionData) -> &'static str {
+fn find_next_step_key(data: &DistributionData, has_resolution: bool) -> &'static str {
     match data.one.state {
         DistributionState::Draft if data.one.result.is_none() => "sharing-next-result",
         DistributionState::Draft if data.one.awaits_check() => "sharing-next-check",
         DistributionState::Draft => "sharing-next-plan",
         DistributionState::Checked => "sharing-next-show",
+        DistributionState::Shown if has_resolution => "sharing-next-adopt",
         DistributionState::Shown => "sharing-next-meet",
         DistributionState::Resolved => "sharing-next-file",
-        DistributionState::Closed => "sharing-next-report",
+        DistributionState::Closed => "distribution-state-closed",
         DistributionState::Withdrawn => "distribution-state-withdrawn",
         _ if data.one.lines.iter().any(|line| line.state == LineState::Missing) => "sharing-next-missing",
+        DistributionState::Paying if !data.one.lines.iter().any(PayoutLine::is_open) => "sharing-next-answer",
         _ if data.bill.as_ref().is_some_and(payout::is_payable) => "sharing-next-pay",
+        _ if data.bill.as_ref().is_some_and(|bill| bill.state == BillState::Signing) => "sharing-next-sign",
         _ => "sharing-sign-first",
     }
 }
@@ -85,7 +95,8 @@ pub(super) async fn build_manage_page(
     f: FormState,
 ) -> Result<Page<ManagePage>> {
     let (w, one, today) = (ctx.locale(), data.one.clone(), ctx.today);
-    let (resolutions, tills, movements, is_stale) = ctx
+    let is_paid = one.state == DistributionState::Closed && data.allows(ctx, Action::KeepCash);
+    let (mut resolutions, tills, movements, is_stale, promises) = ctx
         .read_transaction(move |tx| {
             let movements =
                 one.bill.map(|id| store::cash::movement::list_by_cause(tx, id.uuid())).transpose()?.unwrap_or_default();
@@ -94,10 +105,22 @@ pub(super) async fn build_manage_page(
                 store::cash::till::list_by_book(tx, one.cashbook)?,
                 movements,
                 sharing::is_plan_stale(tx, &one)?,
+                if is_paid { store::decide::promise::list_by_matter(tx, one.matter)? } else { Vec::new() },
             ))
         })
         .await?;
     let (one, open) = (&data.one, data.one.list_numbers(PayoutLine::is_open));
+    let explain = |it: &Resolution| {
+        Some(w.t2(
+            "sharing-resolution-unfit",
+            "text",
+            &it.text,
+            "why",
+            sharing::describe_unfit_wording(one, &it.text, &w, today)?,
+        ))
+    };
+    let unfit_resolutions = resolutions.iter().filter_map(explain).collect();
+    resolutions.retain(|it| one.resolution.map_or_else(|| explain(it).is_none(), |id| id == it.id));
     let batches: Vec<_> = movements
         .iter()
         .filter(|it| it.from.is_some())
@@ -128,14 +151,18 @@ pub(super) async fn build_manage_page(
         forms,
         data: data.clone(),
         facts: super::page::list_facts(data, &w),
-        next: w.t(find_next_step_key(data)),
+        next: w.t(find_next_step_key(data, !resolutions.is_empty())),
+        unfit_resolutions,
+        open_promise: promises
+            .iter()
+            .find(|it| it.is_open() && Some(it.source) == one.resolution.map(PromiseSource::Resolution))
+            .map(|it| it.id),
         steps: list_steps(ctx, data),
         is_stale,
         batches,
         bases: vec![("total".to_owned(), w.t("sharing-base-total")), ("share".to_owned(), w.t("sharing-base-share"))],
         resolutions: resolutions
             .iter()
-            .filter(|it| data.one.resolution.is_none_or(|id| id == it.id))
             .map(|it| (it.id.to_string(), w.join_list(&[&w.format_day(&it.resolved_on, &today), &it.text])))
             .collect(),
         tills: tills

@@ -1,9 +1,10 @@
 //! The pages for sharing a year's proceeds: the register of shares, the plan, and the payout.
 
-use accounting::sharing::distribution::Distribution;
+use accounting::sharing::distribution::{Distribution, DistributionState};
 use accounting::sharing::payout::PayoutLine;
 use app::cash::load::{CashbookWithPlace, load_cashbook_with_place};
 use app::cash::payout;
+use app::decide::resolution::objection_status::ObjectionStatus;
 use app::{Error, Locale, Result};
 use civic::cash::bill::{Bill, BillState};
 use civic::id::DistributionId;
@@ -52,6 +53,8 @@ struct DistributionData {
     title: String,
     href: String,
     post: Option<StaffRole>,
+    /// Set while an objection can still overturn the resolution, and money is left to pay.
+    objection_warning: Option<String>,
     /// How many certificates changed in the past year, and when last.
     changes: (i64, Option<civic::time::Day>),
 }
@@ -79,11 +82,15 @@ fn build_objection_href(loaded: &CashbookWithPlace) -> String {
 }
 
 async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<DistributionData> {
-    let (id, w) = (DistributionId::parse(id).ok_or(Error::NotFound)?, ctx.locale());
+    let (id, w, today) = (DistributionId::parse(id).ok_or(Error::NotFound)?, ctx.locale(), ctx.today);
     let data = ctx
         .read_transaction(move |tx| {
             let one = tx.get(id)?;
+            let has_ended = matches!(one.state, DistributionState::Closed | DistributionState::Withdrawn);
+            let resolution = one.resolution.filter(|_| !has_ended).map(|id| tx.get(id)).transpose()?;
+            let objections = resolution.map(|it| ObjectionStatus::load(tx, &it, today)).transpose()?.flatten();
             Ok(DistributionData {
+                objection_warning: objections.map(|status| status.describe(&w)),
                 loaded: load_cashbook_with_place(tx, one.cashbook)?,
                 bill: one.bill.map(|id| tx.get(id)).transpose()?.filter(|bill| bill.state != BillState::Withdrawn),
                 number: tx.get(one.matter)?.number.map(|it| it.to_string()).unwrap_or_default(),

@@ -123,14 +123,8 @@ pub(super) async fn take_board_step(ctx: RequestContext, Path(id): Path<String>,
                 .accounts_inspection_days(DecisionBody::CollectiveAssembly)
                 .ok_or(Error::NotFound)?
                 .value;
-            save_step(at, (Some(days), f), move |uow, one, days| {
-                if sharing::is_plan_stale(uow.tx, &one)? {
-                    return Err(Error::invalid("sharing-stale", None));
-                }
-                uow.touch_matter_last_activity(one.matter)?;
-                one.show(days, today).refuse()
-            })
-            .await
+            let zh = ctx.app.locale(app::Lang::Zh);
+            save_step(at, (Some(days), f), move |uow, one, days| sharing::show_plan(uow, one, days, &zh)).await
         }
         "adopt" => save_step(at, (Some(Id::parse(f.value("resolution"))), f), sharing::adopt).await,
         "bill" => {

@@ -1,6 +1,7 @@
 //! The page of a meeting's motions, with their counts and forms.
 
 use super::load::{MeetingData, collect_present_voter_ids, format_voter_name, load_authorised_meeting};
+use app::cash::sharing;
 use app::decide::resolution::explanation::CountExplanationView;
 use app::record::rules::labels::format_count_in_voting_units;
 use app::{Locale, Result};
@@ -25,6 +26,8 @@ struct MotionView {
     meta: String,
     heading: String,
     about: Vec<String>,
+    /// Why these words would not adopt the distribution plan of their matter.
+    warning: Option<String>,
     /// Whether an amendment must be voted on first.
     waits: bool,
     amend_form: Option<FormState>,
@@ -106,12 +109,17 @@ pub(super) async fn render_motions_page(
     let w = ctx.locale();
     let (body, mode) = loaded.body_and_mode()?;
     let rules = ctx.app.rules(ctx.county.id).await?;
-    let (own_roll, matters) = (loaded.roll.as_ref().map(|r| r.id), loaded.meeting.matters.clone());
-    let extra = ctx
+    let (own_roll, matters) = (loaded.roll.as_ref().map(|r| r.id), loaded.matters.clone());
+    let (extra, plans) = ctx
         .read_transaction(move |tx| {
-            let mut options = Vec::new();
-            for id in matters.iter().take(AGENDA_MATTERS_MAX) {
-                options.extend(option::list_by_matter(tx, *id)?);
+            let (mut options, mut plans) = (Vec::new(), Vec::new());
+            for matter in matters.iter().take(AGENDA_MATTERS_MAX) {
+                options.extend(option::list_by_matter(tx, matter.id)?);
+                plans.extend(
+                    sharing::find_distribution(tx, matter)?
+                        .filter(|one| one.is_public() && one.is_undecided())
+                        .map(|one| (matter.id, one)),
+                );
             }
             let (names, there) = match own_roll {
                 Some(id) => (
@@ -120,13 +128,28 @@ pub(super) async fn render_motions_page(
                 ),
                 None => (Vec::new(), std::collections::BTreeSet::new()),
             };
-            Ok(MotionsPageData { options, names, there })
+            Ok((MotionsPageData { options, names, there }, plans))
         })
         .await?;
     let open = loaded.meeting.state == MeetingState::Open;
     let again = !matches!(came, RejectedMotionForm::None);
     let name_of = |unit: Uuid| format_voter_name(&w, &extra.names, unit);
     let (mut f, mut count_faults, mut said) = (FormState::empty(&ctx.app), None, None);
+    let warn_about_plan = |m: &Motion| {
+        let (_, plan) = plans.iter().find(|(matter, _)| *matter == m.matter && m.state != MotionState::Withdrawn)?;
+        Some(w.t1(
+            "sharing-motion-unfit",
+            "why",
+            sharing::describe_unfit_wording(plan, m.current_wording(), &w, ctx.today)?,
+        ))
+    };
+    let puts_plan =
+        |m: &Motion, matter| m.matter == matter && m.state != MotionState::Withdrawn && warn_about_plan(m).is_none();
+    if let Some((matter, plan)) = plans.iter().find(|(matter, _)| !loaded.motions.iter().any(|m| puts_plan(m, *matter)))
+    {
+        let text = sharing::format_motion(plan, &ctx.app.locale(app::Lang::Zh)).unwrap_or_default();
+        f = f.with_value("matter", matter.to_string()).with_value("text", text);
+    }
     let mut amend_faults = None;
     match came {
         RejectedMotionForm::None => {}
@@ -165,6 +188,7 @@ pub(super) async fn render_motions_page(
                 meta: format_motion_summary(&w, m),
                 heading: loaded.motion_heading(&w, m),
                 about: loaded.motion_context_lines(&w, m),
+                warning: warn_about_plan(m),
                 waits: amendment::check_no_pending_amendments(m, &loaded.motions).is_err(),
                 amend_at: format!("a{}", m.id),
                 amend_form: match &amend_faults {

@@ -345,7 +345,7 @@ fn build_answer_page(
         due: one.due_on.map(|due| w.t1("objection-owed-by", "day", w.format_day(&due, &ctx.today))),
         left: one.due_on.map(|due| {
             let days = ctx.today.days_until(due);
-            w.t1(if over { "days-over" } else { "days-left" }, "n", days.abs())
+            w.format_days_left(days)
         }),
         over,
         answered: one.state == ObjectionState::Answered,

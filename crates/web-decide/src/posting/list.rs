@@ -148,7 +148,7 @@ fn take_page_rows<'a>(
 
 fn build_row_view(line: &ListedPosting, w: &Locale, today: Day) -> PostingRowView {
     let posting = &line.posting;
-    let left = posting.display_days_left(today);
+    let left = today.days_until(posting.until);
     PostingRowView {
         href: format!("/postings/{}", posting.id),
         title: line.title.clone().unwrap_or_default(),
@@ -164,7 +164,7 @@ fn build_row_view(line: &ListedPosting, w: &Locale, today: Day) -> PostingRowVie
         left: if line.void {
             Some(w.t("resolution-state-void"))
         } else {
-            (left > 0).then(|| w.t1("days-left", "n", left))
+            (left >= 0).then(|| w.format_days_left(left))
         },
     }
 }

@@ -98,7 +98,7 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
     let void = state == ResolutionState::Void;
     let posts = ctx.is_allowed(Action::Post, &path);
     let handles = ctx.is_allowed(Action::AnswerObjection, &path);
-    let left = posting.display_days_left(today);
+    let left = today.days_until(posting.until).max(0);
     let days = posting.posted_on.days_until(posting.until).max(0);
     let over = match posting.taken_down_on {
         Some(day) => Some(w.t1("posting-taken-down", "day", w.format_day(&day, &today))),

@@ -169,7 +169,7 @@ fn build_prior_step_views(steps: &[PriorStep], resolved_on: Day, w: &Locale, tod
 }
 
 fn build_posting_view(posting: &PublicNotice, w: &Locale, today: Day) -> PostingView {
-    let left = posting.display_days_left(today);
+    let left = today.days_until(posting.until);
     PostingView {
         href: format!("/postings/{}", posting.id),
         text: w.t2(
@@ -179,7 +179,7 @@ fn build_posting_view(posting: &PublicNotice, w: &Locale, today: Day) -> Posting
             "until",
             w.format_day(&posting.until, &today),
         ),
-        left: (left > 0).then(|| w.t1("days-left", "n", left)),
+        left: (left >= 0).then(|| w.format_days_left(left)),
         print: format!("/postings/{}/print", posting.id),
         object: posting.accepts_objections_on(today).then(|| format!("/postings/{}/object", posting.id)),
     }

@@ -1,12 +1,12 @@
 //! The committee makes a proposal an option, or puts a petition on an assembly's agenda.
 
 use super::{PlacedProposal, load_authorised_proposal, load_shown_proposal};
+use app::decide::topic::get_or_open_topic;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::option::{OptionForm, TopicOption};
-use civic::decide::topic::{Topic, TopicForm, TopicState, create_draft_topic};
 use civic::id::{AccountId, IdeaId};
 use civic::intake::idea::{IdeaLinks, IdeaRefusal};
 use civic::intake::need::{AdoptionDecision, AnswerForm, NeedState, TriageDecision, TriageForm};
@@ -69,23 +69,6 @@ fn triage_if_new(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal, owner: A
     Ok(uow.update(&need, AuditVerb::Sort).map(drop)?)
 }
 
-fn get_or_open_topic(uow: &mut UnitOfWork<'_, '_>, own: &Matter, loaded: &PlacedProposal) -> Result<Topic> {
-    if let Some(open) = topic::list_by_matter(uow.tx, own.id)?.into_iter().rfind(|one| one.state == TopicState::Open) {
-        return Ok(open);
-    }
-    let form = TopicForm {
-        title: own.title.as_deref().unwrap_or_default(),
-        background: &loaded.noun.1.words,
-        affected_households: "",
-        affected: &loaded.place_name(),
-    };
-    let (open, moved) =
-        create_draft_topic(uow.new_id(), own, None, &form, uow.today)?.publish(own, uow.today).refuse()?;
-    uow.insert(&open, AuditVerb::Create)?;
-    uow.update(&moved, AuditVerb::Change)?;
-    Ok(open)
-}
-
 #[derive(Template)]
 #[template(path = "intake/proposal/take-up.html")]
 struct TakeUpPage {
@@ -118,7 +101,7 @@ pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>
         triage_if_new(uow, &loaded, owner)?;
         let own = get_or_create_matter(uow, &loaded)?;
         if one.kind == ProposalKind::Option {
-            let open = get_or_open_topic(uow, &own, &loaded)?;
+            let open = get_or_open_topic(uow, &own, &one.words, &loaded.place_name())?;
             let [cost, benefits, pays, upkeep, feasibility] =
                 ["cost", "benefits", "pays", "upkeep", "feasibility"].map(|name| typed.value(name));
             let form = OptionForm { title: &one.title, cost, benefits, pays, upkeep, feasibility };

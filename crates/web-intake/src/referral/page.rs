@@ -69,7 +69,7 @@ pub(super) fn build_referral_page(
         place: format_full_place_name(&held.line),
         public,
         clock: ticket.due.filter(|_| ticket.open && !thing.danger.is_danger_open()).map(|due| {
-            let left = w.t1(if due < today { "days-over" } else { "days-left" }, "n", today.days_until(due).abs());
+            let left = w.format_days_left(today.days_until(due));
             (thing.trail.format_deadline_sentence(w.format_day(&due, &today), &w), left, due < today)
         }),
         texts: thing.public_text.iter().chain(&thing.report.words).cloned().collect(),

@@ -86,11 +86,7 @@ fn build_task_view(one: &ListedPendingTask, ctx: &RequestContext) -> TaskView {
             app::pending_task::format_task_step_label(one, &w)
         },
         details: w.join_list(&details.map(Option::unwrap_or_default)),
-        due: match one.due.map(|due| ctx.today.days_until(due)) {
-            None => String::new(),
-            Some(0) => w.t("work-due-today"),
-            Some(days) => w.t1(if days < 0 { "days-over" } else { "days-left" }, "n", days.abs()),
-        },
+        due: one.due.map(|due| w.format_days_left(ctx.today.days_until(due))).unwrap_or_default(),
         over: one.is_overdue(ctx.today),
         urgent: one.urgent,
     }

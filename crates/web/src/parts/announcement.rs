@@ -36,7 +36,7 @@ pub fn build_question_view(one: &Question, w: &Locale, today: Day, handles: bool
             Some(due) => w.t1("question-owed-by", "day", w.format_day(&due, &today)),
             None => w.t("question-owed"),
         }),
-        left: due.map(|due| w.t1(if over { "days-over" } else { "days-left" }, "n", today.days_until(due).abs())),
+        left: due.map(|due| w.format_days_left(today.days_until(due))),
         over,
         // Show staff the link to the answer form while the question is unanswered or the asker still has to be called
         // back.

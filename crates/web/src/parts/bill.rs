@@ -41,6 +41,7 @@ pub fn build_bill_items(ctx: &RequestContext, path: &[PlaceId], bills: &[Bill]) 
             &w.format_day(&bill.says.dated, &ctx.today),
             &payee_label(&w, bill, staff),
             &state_label(&w, bill),
+            &if bill.is_paid_before_approval() { w.t("bill-approved-late") } else { String::new() },
         ]),
     };
     bills.iter().filter(|bill| staff || bill.is_public()).map(item).collect()

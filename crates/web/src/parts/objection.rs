@@ -41,9 +41,7 @@ pub fn build_objection_views(objections: &[Objection], w: &Locale, today: Day, h
                     None if waits => w.t("objection-owed"),
                     None => String::new(),
                 },
-                left: left
-                    .map(|days| w.t1(if over { "days-over" } else { "days-left" }, "n", days.abs()))
-                    .unwrap_or_default(),
+                left: left.map(|days| w.format_days_left(days)).unwrap_or_default(),
                 over,
                 outcome: one.outcome.map(|outcome| w.enum_label(outcome)),
                 answer: one.answer.clone(),

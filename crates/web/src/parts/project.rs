@@ -4,7 +4,7 @@ use app::build::timeline::BuildStageRecords;
 use app::{Error, Locale, Result};
 use civic::build::project::Project;
 use civic::decide::resolution::Resolution;
-use civic::id::{MatterId, PlaceId, ProjectId};
+use civic::id::{PlaceId, ProjectId};
 use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
 use civic::people::standing::Visibility;
@@ -14,10 +14,13 @@ use store::lifecycle::matter;
 use store::people::place;
 
 /// Loads only the projects, payments and milestones, which the matter's summary sentence needs.
-pub fn load_build_stage_summary(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<BuildStageRecords> {
-    let projects = project::list_by_matter(tx, matter)?;
+pub fn load_build_stage_summary(tx: &mut Tx<'_>, about: &Matter) -> store::Result<BuildStageRecords> {
+    let (matter, projects) = (about.id, project::list_by_matter(tx, about.id)?);
     if projects.is_empty() {
-        return Ok(BuildStageRecords::default());
+        return Ok(BuildStageRecords {
+            distribution: app::cash::sharing::find_distribution(tx, about)?,
+            ..BuildStageRecords::default()
+        });
     }
     let (payments, milestones) =
         (claim::list_matter_payments(tx, matter)?, store::build::milestone::list_by_matter(tx, matter)?);

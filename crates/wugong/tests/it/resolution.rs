@@ -258,7 +258,7 @@ fn a_sheet_hung_before_it_is_entered_keeps_its_true_day() {
         form.clone().set("posted_on", "2026-04-21").send().is(422).says("这一天还没有到");
         form.clone().set("posted_on", "4月13").send().is(422).says("没有这个日期");
         let posting = form.set("posted_on", "2026年4月13日").send().is(303).location().to_owned();
-        town.visitor().get(&posting).ok().says("4月13日到4月28日").says("还剩9天");
+        town.visitor().get(&posting).ok().says("4月13日到4月28日").says("还剩8天");
         // It hangs once: the form leads to it from now on.
         assert_eq!(who.get(&format!("{resolution}/post")).is(303).location(), posting);
     });

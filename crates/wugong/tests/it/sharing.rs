@@ -35,17 +35,20 @@ fn import_form(town: &Town, cash: Cash, table: &str) -> Form {
 /// A distribution with the year's result: its path, and its matter's number.
 fn begin(town: &Town, cash: Cash, table: &str, (result, carried): (&str, &str)) -> (String, String) {
     import_form(town, cash, table).send().ok().hides("19500101").form_ending("/import").send().is(303);
-    let number = town.public_matter(town.village, "鱼塘租金怎么分");
-    let parsed = civic::lifecycle::code::PublicNumber::parse(&number).unwrap();
-    town.deed(move |uow| {
-        let old = store::lifecycle::matter::get_by_number(uow.tx, &parsed)?;
-        uow.update(
-            &civic::lifecycle::matter::Matter { kind: civic::stage::MatterKind::Allocation, ..old },
-            AuditVerb::Change,
-        )
-    });
-    let form = committee(town).get(&format!("{}/distributions", cash.path())).ok().form_ending("/distributions");
-    let plan = bill::sent(&form.clone().set("matter", &form.first("matter"))).replace("/keep", "");
+
+    let form =
+        committee(town).get(&format!("{}/distributions", cash.path())).ok().says("月结").form_ending("/distributions");
+    let plan =
+        bill::sent(&if form.value("matter").is_some() { form } else { form.set("matter", "new") }).replace("/keep", "");
+    let id = civic::id::DistributionId::parse(plan.rsplit('/').next().unwrap()).unwrap();
+    let number = town
+        .read(move |tx| {
+            let matter = tx.get(id)?.matter;
+            tx.get(matter)
+        })
+        .number
+        .unwrap()
+        .to_string();
     let form = step(&town.staff(StaffRole::Township, town.township), &plan, "result")
         .set("result", result)
         .set("carried", carried);
@@ -169,12 +172,17 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     let (who, meeting) = (committee(town), crate::meeting::address(&called));
     bodies::open(&who, &meeting);
     crate::room::come(&who, &meeting, in_favour);
-    who.get(&format!("{meeting}/motions"))
-        .form_ending("/motions")
-        .set("text", if body == "collective_assembly" { "照方案分196000元" } else { "照方案分1350元" })
-        .set("ballot_mode", "hands")
-        .send()
-        .is(303);
+    let motion = || who.get(&format!("{meeting}/motions")).form_ending("/motions").set("ballot_mode", "hands");
+    let prepared = motion().value("text").unwrap().to_owned();
+    for (text, why) in [
+        ("同意公示的方案".to_owned(), "没有写方案的总数"),
+        (format!("修路用{}", prepared.rsplit('分').next().unwrap()), "没有说这笔钱是分给成员的"),
+        (format!("不同意{prepared}"), "有“不同意”"),
+        (format!("{prepared}改成3元"), "写了3元"),
+    ] {
+        motion().set("text", &text).send().is(303).follow().says(why).form_ending("/withdraw").send().is(303);
+    }
+    motion().send().is(303).follow().hides("不能发分红");
     bodies::count(&who, &meeting, [in_favour, 0, 0]).send().is(303);
     who.get(&format!("/m/{number}/resolve"))
         .ok()
@@ -189,21 +197,12 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
         civic::id::ResolutionId::parse(&adopt.first("resolution")).unwrap(),
     );
     let (one, passed) = town.read(move |tx| Ok((tx.get(id)?, tx.get(passed)?)));
-    for text in [
-        "今年先放着".to_owned(),
-        passed.text.replace("照方案分", "修路用"),
-        format!("不同意{}", passed.text),
-        format!("原来{}，改成3元", passed.text),
-    ] {
-        let (named, other) =
-            (importers::cues::list_amounts(&text), civic::decide::resolution::Resolution { text, ..passed.clone() });
-        let refused =
-            one.clone().adopt((&other, &named), (civic::rules::DecisionBody::CollectiveAssembly, 9), 5, town.today());
-        assert!(matches!(refused, Err(accounting::sharing::SharingRefusal::OtherSum { .. })), "{}", other.text);
-    }
+    let refused = one.adopt((&passed, &[]), (civic::rules::DecisionBody::CollectiveAssembly, 9), 5, town.today());
+    assert!(matches!(refused, Err(accounting::sharing::SharingRefusal::NoSum { .. })));
     adopt.clone().set("resolution", &adopt.first("resolution")).send().is(303);
     step(&town.staff(StaffRole::Township, town.township), plan, "file").send().is(303);
-    let signing = step(&who, plan, "bill").send().is(303).follow().hides("记一批");
+    let signing = step(&who, plan, "bill").send().is(303).follow().hides("记一批").says("还没有机会提异议");
+    signing.click("报账单和签字").says("还没有机会提异议");
     bill::sign(town, &signing.links("报账单和签字")[0]);
 }
 
@@ -259,7 +258,8 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
         answer(table).is(422).says("没有改动");
         let last = step(&who, &plan, "answer");
         let batch = last.values("batch").into_iter().find(|it| *it != first).unwrap();
-        last.clone().set("batch", batch).tick("others", "1").send().is(303).follow().says("发完了");
+        last.clone().set("batch", batch).tick("others", "1").send().is(303).follow().says("向大家报告办好了");
+        town.visitor().get(&format!("/m/{number}")).says("分红发完了：5户，196,000元").hides("一户说");
         assert_eq!(balance(town, cash, FundPurpose::Distribution), 0);
         done.send().is(303);
 
@@ -324,10 +324,11 @@ fn only_own_free_money_is_shared_and_a_changed_figure_is_shown_anew() {
         ] {
             import_form(town, cash, &REGISTER.replace(old, new)).send().is(422).says(why);
         }
-        let (plan, _) = begin(town, cash, REGISTER, ("200000", "0"));
+        let (plan, number) = begin(town, cash, REGISTER, ("200000", "0"));
         plan_form(town, &plan, "140000").send().is(422).says("只够分45,000元，还差95,000元");
         plan_form(town, &plan, "45000").send().is(303);
         show(town, &plan);
+        committee(town).get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
         assert!(town.visitor().get(&plan).says("45,000").click("打印张贴").bytes.starts_with(b"%PDF"));
         plan_form(town, &plan, "44000").send().is(303);
         town.visitor().get(&plan).says("还在拟").hides("44,000");

@@ -26,7 +26,12 @@ pub(super) fn load_bill_details_for_movements(
         let handler = Some(bill.handler.name.clone());
         Some((
             movement.id,
-            MovementSourceDocument { href: Some(bill_url(bill.id)), handler, signers: signers.collect() },
+            MovementSourceDocument {
+                href: Some(bill_url(bill.id)),
+                handler,
+                signers: signers.collect(),
+                is_paid_before_approval: bill.is_paid_before_approval(),
+            },
         ))
     };
     Ok(of_bills().filter_map(paper).collect())

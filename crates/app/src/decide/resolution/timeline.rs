@@ -73,7 +73,7 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
     events.extend(crate::decide::promise::timeline::build_events(&after.promises, w, today));
     for one in &after.postings {
         let days = one.posted_on.days_until(one.until);
-        let left = one.display_days_left(today);
+
         let mut details = vec![
             EventDetail::Text(w.t1("posting-hangs-at-is", "where", &one.hangs_at)),
             EventDetail::Text(w.t1("posting-until-is", "day", w.format_day(&one.until, &today))),
@@ -91,8 +91,8 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
             figure: EventHighlightNumber { n: days.to_string(), unit: w.t("posting-unit-days") },
             say: if void {
                 w.t("posting-say-void")
-            } else if left > 0 {
-                w.t1("posting-say-open", "n", left)
+            } else if today <= one.until {
+                w.t1("posting-say-open", "day", w.format_day(&one.until, &today))
             } else {
                 w.t("posting-say-over")
             },

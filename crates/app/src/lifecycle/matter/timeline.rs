@@ -151,7 +151,8 @@ pub async fn load_matter_page_data(
             let after = resolved::load_timeline(tx, matter.id, has)?;
             let waivers =
                 filter_public_entities(load_if(has.waivers, || store::stage::list_waivers_by_matter(tx, matter.id))?);
-            let built = load_if(has.projects, || crate::build::timeline::load_build_stage_records(tx, matter.id))?;
+            let mut built = load_if(has.projects, || crate::build::timeline::load_build_stage_records(tx, matter.id))?;
+            built.distribution = crate::cash::sharing::find_distribution(tx, &matter)?;
             let managed = load_if(has.facilities, || managed::load_facility_upkeep_records(tx, matter.id))?;
             let judged = load_if(has.evaluations, || judged::load_evaluation(tx, matter.id))?;
             let shared = load_if(has.shares, || shared::load_share_stage_records(tx, matter.id))?;
@@ -235,7 +236,7 @@ pub fn build_stage_events(
         .cloned()
         .collect();
     let promised = crate::decide::promise::timeline::build_events(&promises, w, said.today);
-    sort_by_day(match stage {
+    let mut events = match stage {
         Stage::Decide => build_decision_stage_events(loaded, said)
             .into_iter()
             .filter(|one| promised.iter().all(|other| other.id != one.id))
@@ -260,7 +261,15 @@ pub fn build_stage_events(
             }
             events
         }
-    })
+    };
+    events.extend(
+        loaded
+            .built
+            .distribution
+            .as_ref()
+            .and_then(|one| crate::cash::sharing_timeline::build_event(one, stage, w, said.today)),
+    );
+    sort_by_day(events)
 }
 
 fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatContext<'_>) -> Vec<TimelineEvent> {

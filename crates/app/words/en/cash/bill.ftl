@@ -268,3 +268,4 @@ bill-project-ended-outside = This project is older than the book and has ended, 
 bill-past-tender = With related bills this makes { $sum }, at which works need offers or the county. If the papers show works or a purchase, send it back for a project's steps.
 refusal-bill-needs-decided-sum = With related bills this makes { $sum }, which needs a resolution that names a sum. Choose one, or plan a project.
 refusal-bill-firm-as-person = The payee is a firm. Write it here, and not as a person.
+bill-approved-late = paid before its approval

@@ -11,10 +11,7 @@ posting-unit-days-left = { " " }days left
 posting-unit-days = days posted
 posting-hangs-at-is = On the wall at: { $where }
 posting-until-is = Posted until midnight on { $day }
-posting-say-open = { $n ->
-    [one] The resolution is posted; { $n } day left.
-   *[other] The resolution is posted; { $n } days left.
-}
+posting-say-open = The resolution is posted until { $day }.
 posting-say-over = The resolution was posted for its full days.
 posting-corrected = The posting was corrected; both texts can be read.
 posting-corrected-because = Corrected because: { $reason }
@@ -123,3 +120,6 @@ posting-say-void = The resolution on this posting is void.
 posting-object-recount = If you think that the recount is wrong, say so by { $day }
 sheet-title-void = Void resolution
 sheet-void-words = These words no longer hold: “{ $text }”
+posting-caution-unposted = The resolution is not posted yet, so nobody could object to it.
+posting-caution-open = The resolution is open to objections until { $day }, and may be overturned. Paid money is hard to get back.
+posting-caution-waiting = An objection to the resolution awaits its answer. Paid money is hard to get back.

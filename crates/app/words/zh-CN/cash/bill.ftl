@@ -268,3 +268,4 @@ bill-project-ended-outside = 这个项目比账本早，已经结束了，不记
 bill-past-tender = 连同相关的单子一共{ $sum }，到了工程要比价或报县里的数。请看清票据：是工程或采购的，退回去走项目的手续。
 refusal-bill-needs-decided-sum = 连同相关的单子一共{ $sum }，要有写明钱数的决议才能批。请选上决议，或者先立项目。
 refusal-bill-firm-as-person = 收钱的是单位，名字要写在这一栏，不能写成个人。
+bill-approved-late = 先付钱，后批准

@@ -215,3 +215,15 @@ pub(super) fn load_possible_duplicates(
         .collect();
     Ok(PossibleDuplicateBills { of_file: list_by_attachments(tx, papers)?, of_receipt, of_day })
 }
+
+/// Lists the bills of a book that were paid in a month and approved only after their payment.
+pub fn list_paid_before_approval(tx: &mut Tx<'_>, end: &accounting::month_end::MonthEnd) -> Result<Vec<Bill>> {
+    tx.fetch_all(
+        sql!(
+            Bill,
+            "SELECT {} FROM bill WHERE county_id = $1 AND place_id = $2 AND approved_on > $4 AND cashbook_id = $3
+             AND paid_on BETWEEN $4 AND $5 AND paid_on < approved_on ORDER BY approved_on, number LIMIT 200"
+        ),
+        args![end.village, end.cashbook, end.month.first_day(), end.month.last_day()],
+    )
+}

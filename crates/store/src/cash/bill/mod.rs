@@ -14,7 +14,7 @@ pub use ground::{
 pub use lists::{
     HandoverBatchSummary, count_unpaid, list_by_facility, list_by_handover_batch, list_by_ids,
     list_by_job_or_work_order, list_by_project, list_by_state, list_handover_batches, list_latest, list_page,
-    sum_paid_by_budget_line,
+    list_paid_before_approval, sum_paid_by_budget_line,
 };
 pub use steps::{
     BillStepResult, answer_returned_bill, hand_bills_to_accounting_agency, insert_new_bill, insert_payout_bill, pay,

@@ -72,15 +72,11 @@ pub(super) async fn list_actions(
         offered.map(|(page, key, _, is_usual)| ((format!("/m/{number}/{page}"), w.t(key)), is_usual)).collect();
     if matter.kind == MatterKind::Allocation {
         let (place, keeps) = (matter.place, may(Action::KeepCash));
-        let (found, book) = ctx
-            .read_transaction(move |tx| {
-                Ok((
-                    store::cash::distribution::find_by_matter(tx, id)?,
-                    store::cash::cashbook::find_by_place(tx, place)?,
-                ))
-            })
-            .await?;
-        let href = found
+        let book = ctx.read_transaction(move |tx| Ok(store::cash::cashbook::find_by_place(tx, place)?)).await?;
+        let href = loaded
+            .built
+            .distribution
+            .as_ref()
             .map(|one| format!("/distributions/{}", one.id))
             .or(book.filter(|_| keeps && is_discussed).map(|it| format!("/cashbooks/{}/distributions", it.id)));
         links.splice(..0, href.map(|href| ((href, w.t("menu-entry-sharing")), true)));

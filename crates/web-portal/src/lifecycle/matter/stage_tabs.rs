@@ -3,6 +3,7 @@
 use super::timeline::take_collapsed_events;
 use crate::stage::timeline as stages;
 use app::Result;
+use app::cash::sharing_timeline::describe_payout;
 use app::decide::meeting::timeline::TimelineFormatContext;
 use app::lifecycle::matter::timeline::{MatterPageData, TimelineEvent, build_stage_events};
 use civic::lifecycle::matter::DecisionStageState;
@@ -62,7 +63,16 @@ fn build_stage_view(
             (w.enum_label(plan), "done")
         }
         (Stage::Decide, plan) => (w.enum_label(plan), "now"),
-        _ if own == StageState::Ahead => (w.t("stage-later"), "todo"),
+        // Members get their money before the evaluation that opens this stage.
+        _ if own == StageState::Ahead => match loaded
+            .built
+            .distribution
+            .as_ref()
+            .filter(|one| stage == Stage::Share && describe_payout(one, w).is_some())
+        {
+            Some(one) => (w.enum_label(one.state), "now"),
+            None => (w.t("stage-later"), "todo"),
+        },
         _ => (w.enum_label(own), stages::state_css_class(own)),
     };
     let key = stage.as_str();

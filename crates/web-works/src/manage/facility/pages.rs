@@ -93,8 +93,7 @@ struct FacilityPage {
 fn build_fault_view(one: &Inspection, w: &Locale, today: Day, handles: bool) -> FaultView {
     let left = one.due_on.filter(|_| one.is_open()).map(|due| {
         let days = today.days_until(due);
-        let key = if days < 0 { "days-over" } else { "days-left" };
-        (w.t1(key, "n", days.abs()), days < 0)
+        (w.format_days_left(days), days < 0)
     });
     let say = match (one.state, one.settled_on) {
         (InspectionState::Mended, Some(on)) => w.t1("inspection-say-mended", "day", w.format_day(&on, &today)),

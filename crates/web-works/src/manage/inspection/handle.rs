@@ -101,8 +101,7 @@ fn build_fault_page(ctx: &RequestContext, found: &FaultData, f: FormState) -> Pa
             (None, _) => w.t("inspection-who-unnamed"),
         },
         due: due.map(|due| w.t1("inspection-due", "day", w.format_day(&due, &today))),
-        left: due
-            .map(|due| (w.t1(if over { "days-over" } else { "days-left" }, "n", today.days_until(due).abs()), over)),
+        left: due.map(|due| (w.format_days_left(today.days_until(due)), over)),
         answer: note.answer.clone(),
         waits: note.is_open(),
         danger: found.danger.0.clone(),

@@ -210,8 +210,7 @@ pub(super) async fn show_fault_report_receipt(
         href: loaded.href(),
         words: note.words.clone().or_else(|| note.audio.map(|_| w.t("need-spoken"))),
         due: due.map(|due| w.t1("inspection-due", "day", w.format_day(&due, &today))),
-        left: due
-            .map(|due| (w.t1(if over { "days-over" } else { "days-left" }, "n", today.days_until(due).abs()), over)),
+        left: due.map(|due| (w.format_days_left(today.days_until(due)), over)),
         answer: note.answer.clone(),
         v: loaded.page_layout(&ctx),
     };

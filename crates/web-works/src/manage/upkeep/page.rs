@@ -33,10 +33,7 @@ pub(super) struct UpkeepItemView {
 }
 
 fn describe_days_left(due: Day, w: &Locale, today: Day) -> (String, bool) {
-    match today.days_until(due) {
-        0 => (w.t("work-due-today"), false),
-        days => (w.t1(if days < 0 { "days-over" } else { "days-left" }, "n", days.abs()), days < 0),
-    }
+    (w.format_days_left(today.days_until(due)), due < today)
 }
 
 pub(super) fn build_inspection_plan_view(one: &InspectionPlan, w: &Locale, today: Day) -> UpkeepItemView {

@@ -296,7 +296,7 @@ fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, f: FormSta
             &w.enum_label(one.channel),
         ]),
         due: due.map(|due| w.t1("question-owed-by", "day", w.format_day(&due, &today))),
-        left: due.map(|due| w.t1(if over { "days-over" } else { "days-left" }, "n", today.days_until(due).abs())),
+        left: due.map(|due| w.format_days_left(today.days_until(due))),
         over,
         waits,
         names_user: answering.names_user,
@@ -448,7 +448,7 @@ fn build_question_receipt_page(
             .filter(|text| !text.is_empty())
             .or_else(|| question.audio.map(|_| w.t("need-spoken"))),
         due: due.map(|due| w.t1("question-owed-by", "day", w.format_day(&due, &today))),
-        left: due.map(|due| w.t1(if over { "days-over" } else { "days-left" }, "n", today.days_until(due).abs())),
+        left: due.map(|due| w.format_days_left(today.days_until(due))),
         over,
         answer: question.answer.clone(),
         answered: question.answered.map(|on| w.t1("question-answer-on", "day", w.format_day(&on, &today))),

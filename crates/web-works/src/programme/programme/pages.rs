@@ -269,7 +269,7 @@ fn build_task_view(
         owner: named(&task.owner),
         helpers: task.helpers.iter().map(named).collect(),
         due: w.t1("task-due", "day", w.format_day(&task.due, &today)),
-        left: open.then(|| w.t1(if late { "days-over" } else { "days-left" }, "n", today.days_until(task.due).abs())),
+        left: open.then(|| w.format_days_left(today.days_until(task.due))),
         late,
         rests: match &task.funding {
             Some(funding) => w.t2("task-rests-funded", "document", &task.document, "funding", funding),

@@ -69,8 +69,7 @@ impl PromiseView {
             _ if !one.is_open() => None,
             Some(left) if left < 0 => Some(w.t1("days-over", "n", -left)),
             _ if one.is_late(today) => Some(w.enum_label(law::ResidentVerdictOnPromise::NotYet)),
-            Some(0) => Some(w.t("need-clock-today")),
-            left => left.map(|left| w.t1("days-left", "n", left)),
+            left => left.map(|left| w.format_days_left(left)),
         };
         Self {
             href: format!("/promises/{}", one.id),

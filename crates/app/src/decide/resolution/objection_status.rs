@@ -1,0 +1,39 @@
+//! Whether an objection can still overturn a resolution. Those who pay on it are told; the law does not make them wait.
+
+use crate::Locale;
+use civic::decide::objection::{ObjectionState, ObjectionTarget};
+use civic::decide::resolution::Resolution;
+use civic::time::Day;
+use store::Tx;
+use store::decide::{objection, posting};
+
+#[derive(Clone, Copy, Debug)]
+pub enum ObjectionStatus {
+    NotPosted,
+    OpenUntil(Day),
+    AwaitsAnswer,
+}
+
+impl ObjectionStatus {
+    /// `None` once the period has ended and every objection is answered.
+    pub fn load(tx: &mut Tx<'_>, resolution: &Resolution, today: Day) -> store::Result<Option<Self>> {
+        let mut postings = posting::list_by_matter(tx, resolution.matter)?;
+        postings.retain(|one| one.resolution == resolution.id);
+        let Some(until) = postings.iter().map(|one| one.objections_until).max() else {
+            return Ok(Some(Self::NotPosted));
+        };
+        let awaits_answer = objection::list_by_matter(tx, resolution.matter)?.iter().any(|one| {
+            one.state == ObjectionState::Waiting
+                && postings.iter().any(|it| one.against == ObjectionTarget::Posting(it.id))
+        });
+        Ok(awaits_answer.then_some(Self::AwaitsAnswer).or((today <= until).then_some(Self::OpenUntil(until))))
+    }
+
+    pub fn describe(self, w: &Locale) -> String {
+        match self {
+            Self::NotPosted => w.t("posting-caution-unposted"),
+            Self::OpenUntil(day) => w.t1("posting-caution-open", "day", w.format_full_day(&day)),
+            Self::AwaitsAnswer => w.t("posting-caution-waiting"),
+        }
+    }
+}
