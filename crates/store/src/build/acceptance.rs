@@ -79,7 +79,8 @@ impl Entity for Acceptance {
     }
 
     fn load_children(self, tx: &mut Tx<'_>) -> Result<Self> {
-        load_lines_and_signed_papers(tx, self.project, vec![self])?.pop().ok_or(Error::Missing)
+        let (project, read) = (self.project, load_lines(tx, self.project, vec![self])?);
+        load_signed_papers(tx, project, read)?.pop().ok_or(Error::Missing)
     }
 
     fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
@@ -122,12 +123,8 @@ impl Entity for Defect {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
-/// Loads the budget lines and signed papers of one project's acceptances, with two SQL statements.
-fn load_lines_and_signed_papers(
-    tx: &mut Tx<'_>,
-    project: ProjectId,
-    mut read: Vec<Acceptance>,
-) -> Result<Vec<Acceptance>> {
+/// Loads the budget lines of one project's acceptances.
+fn load_lines(tx: &mut Tx<'_>, project: ProjectId, mut read: Vec<Acceptance>) -> Result<Vec<Acceptance>> {
     if read.is_empty() {
         return Ok(read);
     }
@@ -140,6 +137,16 @@ fn load_lines_and_signed_papers(
         ),
         args![project],
     )?;
+    for RowWithExtraColumn(line, of) in lines {
+        read.iter_mut().filter(|one| one.id == of).for_each(|one| one.lines.push(line.clone()));
+    }
+    Ok(read)
+}
+
+fn load_signed_papers(tx: &mut Tx<'_>, project: ProjectId, mut read: Vec<Acceptance>) -> Result<Vec<Acceptance>> {
+    if read.is_empty() {
+        return Ok(read);
+    }
     let papers: Vec<(AcceptanceId, FileId)> = tx.fetch_all(
         sql!(
             "SELECT l.acceptance_id, l.file_id
@@ -148,9 +155,7 @@ fn load_lines_and_signed_papers(
         ),
         args![project],
     )?;
-    for RowWithExtraColumn(line, of) in lines {
-        read.iter_mut().filter(|one| one.id == of).for_each(|one| one.lines.push(line.clone()));
-    }
+
     for (of, file) in papers {
         read.iter_mut().filter(|one| one.id == of).for_each(|one| one.papers.push(file));
     }
@@ -159,11 +164,16 @@ fn load_lines_and_signed_papers(
 
 /// The acceptances of a project, oldest first.
 pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Acceptance>> {
+    list_without_papers(tx, project).and_then(|read| load_signed_papers(tx, project, read))
+}
+
+/// The same, for a caller that needs only their verdicts and costs.
+pub fn list_without_papers(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Acceptance>> {
     let read: Vec<Acceptance> = tx.fetch_all(
         sql!(Acceptance, "SELECT {} FROM acceptance WHERE county_id = $1 AND project_id = $2 ORDER BY id LIMIT 30"),
         args![project],
     )?;
-    load_lines_and_signed_papers(tx, project, read)
+    load_lines(tx, project, read)
 }
 
 /// Lists the acceptances of a matter and of the matters merged into it, without lines and papers, for the timeline.

@@ -211,22 +211,26 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<FinalAcco
 
 /// Loads a project's totals from its confirmed entries.
 pub fn load_confirmed_project_totals(tx: &mut Tx<'_>, project: ProjectId) -> Result<ConfirmedProjectTotals> {
-    let (residents, organisations, quarters): (Fen, Fen, i64) = tx.fetch_one(
+    let (residents, organisations, quarters, gifts_in_kind): (Fen, Fen, i64, i64) = tx.fetch_one(
         sql!(
             "SELECT COALESCE(CAST(SUM(CASE WHEN kind = 'cash' AND giver_kind <> 'organisation' THEN amount_fen ELSE 0 END) AS BIGINT), 0),
                  COALESCE(CAST(SUM(CASE WHEN kind = 'cash' AND giver_kind = 'organisation' THEN amount_fen ELSE 0 END) AS BIGINT), 0),
-                 COALESCE(CAST(SUM(CASE WHEN kind = 'labour' THEN quarters ELSE 0 END) AS BIGINT), 0)
+                 COALESCE(CAST(SUM(CASE WHEN kind = 'labour' THEN quarters ELSE 0 END) AS BIGINT), 0), COUNT(CASE WHEN kind = 'thing' THEN 1 END)
              FROM contribution WHERE county_id = $1 AND project_id = $2 AND state = 'confirmed'"
         ),
         args![project],
     )?;
-    let things: Vec<(String, String)> = tx.fetch_all(
+    let things: Vec<(String, String)> = if gifts_in_kind == 0 {
+        Vec::new()
+    } else {
+        tx.fetch_all(
         sql!(
             "SELECT item, quantity FROM contribution
              WHERE county_id = $1 AND project_id = $2 AND state = 'confirmed' AND kind = 'thing' ORDER BY given_on, id LIMIT $3"
         ),
         args![project, i64::try_from(LISTED_GIFTS_IN_KIND_MAX).unwrap_or(i64::MAX)],
-    )?;
+    )?
+    };
     let awards = confirmed_total(&super::claim::list_project_payments(tx, project)?);
     let cash = load_project_cash_totals(tx, project, civic::money::sum_amounts([residents, organisations, awards]))?;
     Ok(ConfirmedProjectTotals {

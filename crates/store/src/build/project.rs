@@ -111,32 +111,36 @@ pub(super) fn read_budget_line(row: &mut RowReader<'_>) -> Result<BudgetLine> {
     })
 }
 
-/// A line of a budget with the project and the edition that it belongs to.
-struct BudgetLineRecord(ProjectId, i64, BudgetLine);
+/// A line or a funding source. One statement reads both, and its first column tells them apart.
+enum BudgetRow {
+    Line(BudgetLine),
+    Source(FundingSource),
+}
 
-impl FromRow for BudgetLineRecord {
+impl FromRow for BudgetRow {
     const TABLE: &'static str = "project_line";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        let (project, edition) = (row.get()?, row.get()?);
-        Ok(Self(project, edition, read_budget_line(row)?))
+        let (is_line, _position, document): (bool, i64, Option<String>) = (row.get()?, row.get()?, row.get()?);
+        if is_line {
+            return read_budget_line(row).map(Self::Line);
+        }
+        Ok(Self::Source(FundingSource {
+            whose: row.get()?,
+            things: row.get()?,
+            kind: row.get_enum()?,
+            amount: row.get()?,
+            days: row.get_int_or_none::<i64>()?.map(Workdays::from_quarter_days),
+            document,
+        }))
     }
 }
 
-struct FundingSourceRow(ProjectId, i64, FundingSource);
-
-impl FromRow for FundingSourceRow {
-    const TABLE: &'static str = "project_source";
-    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        let (project, edition) = (row.get()?, row.get()?);
-        let source = FundingSource {
-            kind: row.get_enum()?,
-            whose: row.get()?,
-            amount: row.get()?,
-            days: row.get_int_or_none::<i64>()?.map(Workdays::from_quarter_days),
-            things: row.get()?,
-            document: row.get()?,
-        };
-        Ok(Self(project, edition, source))
+impl BudgetRow {
+    fn add_to(self, budget: &mut Budget) {
+        match self {
+            Self::Line(line) => budget.lines.push(line),
+            Self::Source(source) => budget.sources.push(source),
+        }
     }
 }
 
@@ -204,27 +208,23 @@ pub fn update_with_new_budget_edition(uow: &mut UnitOfWork<'_, '_>, project: &Pr
 
 /// Loads the lines and funding sources of one budget edition.
 pub(super) fn load_budget(tx: &mut Tx<'_>, project: ProjectId, edition: i64) -> Result<Budget> {
-    let lines: Vec<BudgetLineRecord> = tx.fetch_all(
+    let rows: Vec<BudgetRow> = tx.fetch_all(
         sql!(
-            "SELECT project_id, edition, name, quantity, cover, amount_fen, quarters FROM project_line
-             WHERE county_id = $1 AND project_id = $2 AND edition = $3 ORDER BY position LIMIT 60"
+            "SELECT TRUE, position, NULL, name, quantity, cover, amount_fen, quarters FROM project_line
+             WHERE county_id = $1 AND project_id = $2 AND edition = $3
+             UNION ALL SELECT FALSE, position, document, whose, things, kind, amount_fen, quarters FROM project_source
+             WHERE county_id = $1 AND project_id = $2 AND edition = $3 ORDER BY 2 LIMIT 80"
         ),
         args![project, edition],
     )?;
-    let sources: Vec<FundingSourceRow> = tx.fetch_all(
-        sql!(
-            "SELECT project_id, edition, kind, whose, amount_fen, quarters, things, document FROM project_source
-             WHERE county_id = $1 AND project_id = $2 AND edition = $3 ORDER BY position LIMIT 20"
-        ),
-        args![project, edition],
-    )?;
-    Ok(Budget {
-        lines: lines.into_iter().map(|BudgetLineRecord(_, _, line)| line).collect(),
-        sources: sources.into_iter().map(|FundingSourceRow(_, _, source)| source).collect(),
-    })
+    let mut budget = Budget::default();
+    for row in rows {
+        row.add_to(&mut budget);
+    }
+    Ok(budget)
 }
 
-/// Lists the projects of a matter and of the matters merged into it, oldest first, including drafts. Runs at most three
+/// Lists the projects of a matter and of the matters merged into it, oldest first, including drafts. Runs at most two
 /// statements.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Project>> {
     let mut projects: Vec<Project> = tx.fetch_all(
@@ -238,34 +238,26 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Project>>
     if projects.is_empty() {
         return Ok(projects);
     }
-    let lines: Vec<BudgetLineRecord> = tx.fetch_all(
+    // The usual single project takes the simpler statement, which its own page has run already.
+    if let [only] = projects.as_mut_slice() {
+        only.budget = load_budget(tx, only.id, only.edition)?;
+        return Ok(projects);
+    }
+    let rows: Vec<crate::RowWithExtraColumn<BudgetRow, ProjectId>> = tx.fetch_all(
         sql!(
-            "SELECT l.project_id, l.edition, l.name, l.quantity, l.cover, l.amount_fen, l.quarters FROM project_line l
-             JOIN project p ON p.county_id = l.county_id AND p.id = l.project_id
-             JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
-             WHERE l.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) AND l.edition = p.edition
-             ORDER BY l.project_id, l.position LIMIT 3000"
+            "WITH own AS (SELECT p.id, p.edition FROM project p JOIN matter m ON m.county_id = $1 AND m.id = p.matter_id
+                 WHERE p.county_id = $1 AND (m.id = $2 OR m.merged_into = $2))
+             SELECT TRUE, position, NULL, name, quantity, cover, amount_fen, quarters, own.id FROM own CROSS JOIN project_line l
+             WHERE l.county_id = $1 AND l.project_id = own.id AND l.edition = own.edition
+             UNION ALL SELECT FALSE, position, document, whose, things, kind, amount_fen, quarters, own.id FROM own CROSS JOIN project_source s
+             WHERE s.county_id = $1 AND s.project_id = own.id AND s.edition = own.edition ORDER BY 2 LIMIT 4000"
         ),
         args![matter],
     )?;
-    let sources: Vec<FundingSourceRow> = tx.fetch_all(
-        sql!(
-            "SELECT s.project_id, s.edition, s.kind, s.whose, s.amount_fen, s.quarters, s.things, s.document FROM project_source s
-             JOIN project p ON p.county_id = s.county_id AND p.id = s.project_id
-             JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
-             WHERE s.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) AND s.edition = p.edition
-             ORDER BY s.project_id, s.position LIMIT 1000"
-        ),
-        args![matter],
-    )?;
-    for project in &mut projects {
-        let mine = |of: &ProjectId, edition: &i64| *of == project.id && *edition == project.edition;
-        let own_lines = lines.iter().filter(|BudgetLineRecord(of, edition, _)| mine(of, edition));
-        let own_sources = sources.iter().filter(|FundingSourceRow(of, edition, _)| mine(of, edition));
-        project.budget = Budget {
-            lines: own_lines.map(|BudgetLineRecord(_, _, line)| line.clone()).collect(),
-            sources: own_sources.map(|FundingSourceRow(_, _, source)| source.clone()).collect(),
-        };
+    for crate::RowWithExtraColumn(row, of) in rows {
+        if let Some(project) = projects.iter_mut().find(|one| one.id == of) {
+            row.add_to(&mut project.budget);
+        }
     }
     Ok(projects)
 }

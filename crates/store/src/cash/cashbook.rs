@@ -172,15 +172,18 @@ pub fn find_by_project_preferring_body(
     if books.is_empty() {
         return Ok(None);
     }
-    if let Some(book) = find_by_project_or_facility_fund(tx, project.id.uuid())? {
-        return Ok(Some(book));
-    }
-    let paid: Option<(CashbookId,)> = tx.fetch_optional(
-        sql!("SELECT cashbook_id FROM movement WHERE county_id = $1 AND project_id = $2 ORDER BY number LIMIT 1"),
+    let (funded, paid): (Option<CashbookId>, Option<CashbookId>) = tx.fetch_one(
+        sql!(
+            "SELECT (SELECT cashbook_id FROM purse WHERE county_id = $1 AND subject = $2 ORDER BY id LIMIT 1),
+                 (SELECT cashbook_id FROM movement WHERE county_id = $1 AND project_id = $2 ORDER BY number LIMIT 1)"
+        ),
         args![project.id],
     )?;
+    if let Some(id) = funded {
+        return books.into_iter().find(|book| book.id == id).map_or_else(|| tx.get(id), Ok).map(Some);
+    }
     books.retain(|book| match paid {
-        Some((id,)) => book.id == id,
+        Some(id) => book.id == id,
         None => book.was_created_before_project(project),
     });
     Ok(books.into_iter().min_by_key(|book| book.body != body))

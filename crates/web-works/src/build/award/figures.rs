@@ -167,7 +167,7 @@ pub(super) fn load_award_calculation_data(
             labour.fold(Workdays::default(), Workdays::plus),
         )
     };
-    let found = acceptance::list_by_project(tx, one.id)?;
+    let found = acceptance::list_without_papers(tx, one.id)?;
     let last = last_passed_acceptance(&found);
     let mut there = Vec::new();
     let mut came = None;
