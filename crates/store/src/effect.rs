@@ -5,6 +5,7 @@ use crate::decide::{objection, posting, promise, resolution};
 use crate::evaluate::{rectification, survey};
 use crate::intake::need;
 use crate::lifecycle::matter;
+use crate::lifecycle::matter_parts::{find_parts, load_if};
 use crate::manage::facility;
 use crate::share::case;
 use crate::wait::{self, LoadWaitContext};
@@ -48,34 +49,33 @@ impl UnitOfWork<'_, '_> {
 
 /// Lists a matter's resolutions that are in force.
 pub fn list_valid_resolutions(tx: &mut Tx<'_>, id: MatterId) -> Result<Vec<Resolution>> {
-    Ok(law::filter_valid_resolutions(
-        &resolution::list_by_matter(tx, id)?,
-        &posting::list_by_matter(tx, id)?,
-        &objection::list_by_matter(tx, id)?,
-    ))
+    let (all, objections) = (resolution::list_by_matter(tx, id)?, objection::list_by_matter(tx, id)?);
+    let postings = load_if(!objections.is_empty(), || posting::list_by_matter(tx, id))?;
+    Ok(law::filter_valid_resolutions(&all, &postings, &objections))
 }
 
 /// Loads everything that a matter's stage conditions depend on.
 pub fn load_matter_progress(tx: &mut Tx<'_>, id: MatterId) -> Result<MatterProgress> {
+    let has = find_parts(tx, id)?;
     let mut all = MatterProgress {
         needs: need::list_by_matter(tx, id)?,
-        resolutions: list_valid_resolutions(tx, id)?,
-        objections: objection::list_by_matter(tx, id)?,
-        promises: promise::list_by_matter(tx, id)?,
-        projects: project::list_by_matter(tx, id)?,
+        resolutions: load_if(has.resolutions, || list_valid_resolutions(tx, id))?,
+        objections: load_if(has.objections, || objection::list_by_matter(tx, id))?,
+        promises: load_if(has.promises, || promise::list_by_matter(tx, id))?,
+        projects: load_if(has.projects, || project::list_by_matter(tx, id))?,
         paid: Vec::new(),
         defects: Vec::new(),
-        accounts: final_account::list_by_matter(tx, id)?,
-        facilities: facility::list_by_matter(tx, id)?,
-        surveys: survey::list_by_matter(tx, id)?
+        accounts: load_if(has.projects, || final_account::list_by_matter(tx, id))?,
+        facilities: load_if(has.facilities, || facility::list_by_matter(tx, id))?,
+        surveys: load_if(has.evaluations, || survey::list_by_matter(tx, id))?
             .iter()
             .filter(|one| one.template == SurveyTemplate::Satisfaction)
             .map(|one| one.state)
             .collect(),
-        rectifications: rectification::list_by_matter(tx, id)?,
-        cases: case::list_by_matter(tx, id)?,
+        rectifications: load_if(has.evaluations, || rectification::list_by_matter(tx, id))?,
+        cases: load_if(has.shares, || case::list_by_matter(tx, id))?,
     };
-    let payments = claim::list_matter_payments(tx, id)?;
+    let payments = load_if(has.projects, || claim::list_matter_payments(tx, id))?;
     for one in &all.projects {
         let own: Vec<_> = payments.iter().filter(|payment| payment.project == one.id).cloned().collect();
         all.paid.push((one.id, confirmed_total(&own)));
@@ -100,5 +100,10 @@ impl LoadWaitContext<Matter> for MatterProgress {
 /// Recomputes a matter's pending task after its facilities or valid resolutions changed.
 pub(crate) fn refresh_matter_pending_tasks(tx: &mut Tx<'_>, id: MatterId) -> Result<()> {
     let living = matter::get_following_merge(tx, id)?;
+    if living.kind == MatterKind::Allocation
+        && let Some(one) = crate::cash::distribution::find_by_matter(tx, living.id)?
+    {
+        wait::replace_pending_tasks(tx, &one)?;
+    }
     if living.kind == MatterKind::Works { Ok(()) } else { wait::replace_pending_tasks(tx, &living) }
 }

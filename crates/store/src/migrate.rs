@@ -159,6 +159,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     463 "0463_packed_facts" each
     464 "0464_backup_stamps"
     465 "0465_late_duties"
+    466 "0466_advice_duties"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

@@ -39,7 +39,8 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         K::Rectify | K::RectifyRecheck => format!("/rectifications/{of}"),
         K::PollVote | K::PollLot => format!("/polls/{of}"),
         K::ConversationJoin => format!("/conversations/{of}"),
-        K::PanelJoin | K::PanelList | K::PanelDraw => format!("/panels/{of}"),
+        K::OptionAdvise => format!("/m/{}/options", wait.number.as_ref()?),
+        K::PanelSit | K::PanelJoin | K::PanelList | K::PanelDraw => format!("/panels/{of}"),
         K::SurveyAnswer | K::SurveyCount => format!("/surveys/{of}"),
         K::PromiseKeep | K::PromiseJudge => format!("/promises/{of}"),
         K::RosterTurn => format!("/rosters/{of}"),
@@ -197,6 +198,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         K::PollVote => "wait-go-vote",
         K::ConversationJoin | K::QuestionnaireAnswer => "wait-go-say",
         K::PanelJoin | K::RosterTurn => "wait-go-join",
+        K::PanelSit => "wait-go-see",
         K::SurveyAnswer | K::SurveyScore => "wait-go-rate",
         K::Pledge => "wait-go-give",
         K::NeedAnswer
@@ -208,6 +210,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::LevyApprove
         | K::FollowUpAnswer
         | K::FindingAnswer
+        | K::OptionAdvise
         | K::OfferAnswer
         | K::BuilderReply
         | K::SelectionObjection => "wait-go-answer",

@@ -6,7 +6,7 @@ use super::payout::{LineState, PayoutLine};
 use super::plan::{Plan, PlanTerms, YearResult};
 use civic::decide::resolution::Resolution;
 use civic::id::{BillId, CashbookId, DistributionId, MatterId, PlaceId, ResolutionId};
-use civic::money::{Fen, sum_amounts};
+use civic::money::sum_amounts;
 use civic::people::standing::StaffRole;
 use civic::rules::DecisionBody;
 use civic::time::Day;
@@ -28,11 +28,6 @@ civic::str_enum! {
     }
 }
 use DistributionState as State;
-
-/// No list is complete, so the township reads the resolution before it files the plan.
-const DECLINING_WORDS: &str = "不分 不发 不同意 不通过 不予 不按 不照 暂不 暂缓 否决 取消 作废 反对 太多 太少 一半 减半 留着 留到 留作 再说 再分 再议 推迟 延期 搁置 改为 改作 拿去";
-/// A motion that names the sum but none of these is about something else.
-const ADOPTING_WORDS: &str = "方案 分红 分配 分给 分到 发放 发给 按股 同意分 今年分 共分";
 
 /// No rule gives a figure. After these days a step is late, and the level above sees it.
 const STEP_DAYS: u16 = 15;
@@ -164,35 +159,21 @@ impl Distribution {
         if day < first { Err(SharingRefusal::TooEarly { day: first }) } else { Ok(plan) }
     }
 
-    /// Checks that a motion's `text` adopts the plan. `named` are the amounts in it.
-    pub fn check_wording(&self, text: &str, named: &[Fen]) -> Result<(), SharingRefusal> {
-        let (year, plan) = self.result.zip(self.plan.as_ref()).ok_or(SharingRefusal::NotShown)?;
-        let find_word = |words: &'static str| words.split(' ').find(|word| text.contains(word));
-        if let Some(word) = find_word(DECLINING_WORDS) {
-            return Err(SharingRefusal::Declines { word: word.to_owned() });
-        }
-        let (decisive, rest) = (plan.list_decisive_sums(), year.compute_rest(sum_amounts([plan.total, plan.reserve])));
-        let beside = [plan.reserve, plan.compute_per_share(), year.result, year.covered_loss(), rest];
-        if let Some(other) = named.iter().find(|sum| !decisive.contains(sum) && !beside.contains(sum)) {
-            return Err(SharingRefusal::OtherSum { sum: plan.total, other: *other });
-        }
-        if !named.iter().any(|sum| decisive.contains(sum)) {
-            return Err(SharingRefusal::NoSum { sum: plan.total });
-        }
-        find_word(ADOPTING_WORDS).map(drop).ok_or(SharingRefusal::OtherPurpose)
-    }
-
+    /// The caller has checked the resolution's words.
     /// `members` could vote at the meeting. Fewer than there are holdings cannot be all of them.
     pub fn adopt(
         self,
-        (resolution, named): (&Resolution, &[Fen]),
+        resolution: &Resolution,
         (body, members): (DecisionBody, i64),
         holdings: i64,
         today: Day,
     ) -> Result<Self, SharingRefusal> {
         let plan = self.check_may_decide(body, resolution.resolved_on)?;
-        self.check_wording(&resolution.text, named)?;
-        if let Some(other) = resolution.sum.filter(|sum| !plan.list_decisive_sums().contains(sum)) {
+
+        if let Some(other) = resolution
+            .sum
+            .filter(|sum| ![plan.total, plan.terms.amount, sum_amounts([plan.total, plan.reserve])].contains(sum))
+        {
             return Err(SharingRefusal::OtherSum { sum: plan.total, other });
         }
         if body == DecisionBody::CollectiveAssembly && members < holdings {
@@ -223,9 +204,11 @@ impl Distribution {
 }
 
 impl Waits for Distribution {
-    type Known = ();
-    fn waits(&self, (): &()) -> Vec<PendingTask> {
+    /// Whether its resolution was overturned.
+    type Known = bool;
+    fn waits(&self, is_overturned: &bool) -> Vec<PendingTask> {
         let kind = match self.state {
+            State::Resolved | State::Filed if *is_overturned => PendingTaskKind::DistributionDispute,
             State::Draft if self.result.is_none() => PendingTaskKind::DistributionResult,
             State::Draft if self.awaits_check() => PendingTaskKind::DistributionCheck,
             State::Draft | State::Checked | State::Shown => PendingTaskKind::DistributionPlan,

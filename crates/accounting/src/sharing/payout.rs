@@ -20,6 +20,8 @@ civic::str_enum! {
         Disputed = "disputed",
         /// The township found that it never arrived, so the village must book it back.
         Missing = "missing",
+        /// Booked back after that finding. The township confirms its second payment.
+        Restored = "restored",
     }
 }
 
@@ -35,7 +37,7 @@ pub struct PayoutLine {
 impl PayoutLine {
     /// Whether its money is in the purse.
     pub const fn is_open(&self) -> bool {
-        matches!(self.state, LineState::Due | LineState::Failed)
+        matches!(self.state, LineState::Due | LineState::Failed | LineState::Restored)
     }
 }
 
@@ -121,7 +123,9 @@ impl Distribution {
     ) -> Result<Self, SharingRefusal> {
         let state = if is_cash { LineState::Paid } else { LineState::Sent };
         self.change_lines(numbers, today, |n, line| {
-            if line.is_open() {
+            if line.state == LineState::Restored {
+                Ok(PayoutLine { state: LineState::Disputed, batch, ..line })
+            } else if line.is_open() {
                 Ok(PayoutLine { state, batch, ..line })
             } else {
                 Err(SharingRefusal::Line { n, state: line.state })
@@ -143,9 +147,10 @@ impl Distribution {
             (LineState::Paid, true) => Err(SharingRefusal::Confirmed { n }),
             // Only the township ends its inquiry.
             (state @ LineState::Disputed, true) => Err(SharingRefusal::Line { n, state }),
+            (LineState::Missing | LineState::Restored, true) => Ok(PayoutLine { state: LineState::Restored, ..line }),
             (_, true) => Ok(PayoutLine { state: LineState::Failed, ..line }),
             (LineState::Sent, false) => Ok(PayoutLine { state: LineState::Paid, ..line }),
-            (state @ LineState::Failed, false) => Err(SharingRefusal::Line { n, state }),
+            (state @ (LineState::Failed | LineState::Restored), false) => Err(SharingRefusal::Line { n, state }),
             _ => Ok(line),
         })
     }

@@ -77,11 +77,6 @@ fn split_exactly(total: Fen, shares: &[i64]) -> Vec<Fen> {
 }
 
 impl Plan {
-    /// A motion must name one of these: the total, the typed amount, or the total with the reserve.
-    pub(super) fn list_decisive_sums(&self) -> [Fen; 3] {
-        [self.total, self.terms.amount, sum_amounts([self.total, self.reserve])]
-    }
-
     /// Computes the plan, and its lines in the order of the certificates.
     pub fn compute(
         year: &YearResult,

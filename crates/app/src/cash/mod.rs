@@ -11,5 +11,6 @@ pub mod month_end;
 pub mod names;
 pub mod payout;
 pub mod sharing;
+pub mod sharing_motion;
 pub mod sharing_timeline;
 pub mod slots;

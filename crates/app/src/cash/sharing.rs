@@ -99,17 +99,6 @@ pub fn find_distribution(tx: &mut Tx<'_>, about: &Matter) -> store::Result<Optio
     if about.kind == MatterKind::Allocation { distribution::find_by_matter(tx, about.id) } else { Ok(None) }
 }
 
-/// The words of a motion that adopts the plan.
-pub fn format_motion(one: &Distribution, zh: &Locale) -> Option<String> {
-    let total = zh.format_money(&one.plan.as_ref()?.total).replace(',', "");
-    Some(zh.t2("sharing-motion", "year", one.year.to_string(), "total", total))
-}
-
-/// Says why a resolution with this `text` would not adopt the plan.
-pub fn describe_unfit_wording(one: &Distribution, text: &str, w: &Locale, today: Day) -> Option<String> {
-    one.check_wording(text, &importers::cues::list_amounts(text)).err().map(|why| w.refusal_message(&why, &today))
-}
-
 /// Lists the resolutions that hold today and were passed after the days on show.
 pub fn list_resolutions(tx: &mut Tx<'_>, one: &Distribution, today: Day) -> Result<Vec<Resolution>> {
     let living = matter::get_following_merge(tx, one.matter)?.id;
@@ -135,10 +124,8 @@ pub fn adopt(uow: &mut UnitOfWork<'_, '_>, one: Distribution, id: Option<Resolut
     if is_plan_stale(uow.tx, &one)? {
         return Err(Error::invalid("sharing-stale", None));
     }
-    let named = importers::cues::list_amounts(&resolution.text);
-    let one = one
-        .adopt((&resolution, &named), (body, uow.get(resolution.count)?.roll.units), holdings, uow.today)
-        .refuse()?;
+    super::sharing_motion::check_motion_adopts_plan(&one, &resolution.text).refuse()?;
+    let one = one.adopt(&resolution, (body, uow.get(resolution.count)?.roll.units), holdings, uow.today).refuse()?;
     set_money_apart(uow, &one)?;
     Ok(one)
 }

@@ -32,7 +32,10 @@ pub fn list_hamlet_reach(tx: &mut Tx<'_>, about: &Matter, day: Day) -> Result<Ve
         .into_iter()
         .filter(|one| one.state == MeetingState::Closed && one.held_on <= Some(day));
     heard.extend(held.filter(|one| should_advance_matters(one) && one.panel.is_none()).map(|one| one.place));
-    let places = [vec![tx.get(about.place)?], place::list_children(tx, about.place, day, "", HAMLETS_MAX)?].concat();
+    let mut places = place::ancestors(tx, about.place)?;
+    if places.iter().all(|one| one.kind.level() != PlaceLevel::Hamlet) {
+        places = place::list_children(tx, about.place, day, "", HAMLETS_MAX)?;
+    }
     Ok(places
         .into_iter()
         .filter(|one| one.kind.level() == PlaceLevel::Hamlet)
@@ -60,6 +63,19 @@ pub fn describe_missing_proposals(tx: &mut Tx<'_>, at: PlaceId, day: Day, w: &Lo
         }
     }
     Ok(lines)
+}
+
+/// Whether a backed proposal for the matter is no option yet. An early vote would bury it.
+pub fn has_unlisted_proposal(tx: &mut Tx<'_>, matter: MatterId, day: Day) -> Result<bool> {
+    for (idea, one) in store::intake::proposal::list_by_matter(tx, matter)? {
+        if one.kind == ProposalKind::Option
+            && one.backed.is_some_and(|on| on <= day)
+            && !store::intake::proposal::is_taken_up(tx, &idea)?
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Lists the titles of the backed options of `matters` on which no motion was counted.

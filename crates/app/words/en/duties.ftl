@@ -151,3 +151,5 @@ duty-transfer_confirm = check money moved out of an earmark or to another accoun
 duty-distribution_dispute = settle a disputed share
 duty-cash_late = ask why the book is not closed or checked
 duty-proposal_late = { $who } must ask why the village is late with a proposal or a petition{ $by }
+duty-panel_sit = The panel is drawn. If you signed up, see whether you are on it{ $by }
+duty-option_advise = The advising office can say whether the options are feasible{ $by }

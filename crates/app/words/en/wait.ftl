@@ -112,3 +112,5 @@ work-kind-transfer_confirm = Check a transfer
 work-kind-distribution_dispute = Settle a disputed share
 work-kind-cash_late = A village is late with closing or checking its book
 work-kind-proposal_late = A village is late with a proposal or a petition
+work-kind-panel_sit = A drawn panel is to meet and note its advice
+work-kind-option_advise = Say whether the options are feasible

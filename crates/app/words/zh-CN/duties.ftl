@@ -151,3 +151,5 @@ duty-transfer_confirm = 核对转出的专款和账户之间的转账
 duty-distribution_dispute = 查清有异议的分红
 duty-cash_late = 过问没按期封账、核对的账本
 duty-proposal_late = { $who }应{ $by }过问村里过期没办的提议、联名
+duty-panel_sit = 小组抽出来了，报了名的请{ $by }看看抽中没有
+duty-option_advise = 请指导单位{ $by }说说方案行不行

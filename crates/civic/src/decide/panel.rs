@@ -6,13 +6,14 @@
 
 use crate::id::{MatterId, OrganisationId, PanelId, PlaceId, ResidentId};
 use crate::lifecycle::matter::Matter;
+use crate::people::standing::StaffRole;
 use crate::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::programme::evidence::join_ids_with_commas;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::time::{Day, Timestamp};
-use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, Waits};
+use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
 use crate::{refusals, str_enum, text};
 use uuid::Uuid;
 
@@ -369,9 +370,13 @@ pub struct Volunteer {
     pub number: Option<i64>,
 }
 
+/// How long a drawn panel is reminded to meet.
+const FIRST_SITTING_DAYS: u16 = 15;
+
 impl Waits for Panel {
-    type Known = ();
-    fn waits(&self, (): &()) -> Vec<PendingTask> {
+    /// Whether it has met.
+    type Known = bool;
+    fn waits(&self, has_met: &bool) -> Vec<PendingTask> {
         let duty =
             |kind| PendingTask::new_staff_task(kind, self.place).with_matter(self.matter).with_title(&self.title);
         match self.state {
@@ -390,10 +395,30 @@ impl Waits for Panel {
                     .with_pending_since_day(self.until),
             ],
             PanelState::Booked => vec![duty(PendingTaskKind::PanelDraw).with_due_day(self.draw_on)],
-            PanelState::Drawn => vec![PendingTask::new_background_worker_task(
-                self.place,
-                self.drawn.map_or(self.draw_on, |(_, on)| on).period_end(VOLUNTEER_DATA_RETENTION_DAYS).plus_days(1),
-            )],
+            PanelState::Drawn => {
+                let drawn = self.drawn.map_or(self.draw_on, |(_, on)| on);
+                let remind = |whom| {
+                    PendingTask::new_participation_opportunity(
+                        PendingTaskKind::PanelSit,
+                        whom,
+                        self.place,
+                        drawn.period_end(FIRST_SITTING_DAYS),
+                    )
+                    .with_matter(self.matter)
+                    .with_title(&self.title)
+                };
+                // A task for each member would tell a helper who was drawn.
+                let reminders = [
+                    remind(PendingTaskAddressee::Everybody),
+                    remind(PendingTaskAddressee::Post(StaffRole::Facilitator))
+                        .with_visibility(PendingTaskVisibility::Staff),
+                ];
+                let clear = PendingTask::new_background_worker_task(
+                    self.place,
+                    drawn.period_end(VOLUNTEER_DATA_RETENTION_DAYS).plus_days(1),
+                );
+                [clear].into_iter().chain(reminders.into_iter().filter(|_| !has_met)).collect()
+            }
             PanelState::Cleared => Vec::new(),
         }
     }

@@ -217,6 +217,15 @@ impl Proposal {
         since.map(|day| day.plus_days(TAKE_UP_DAYS))
     }
 
+    /// The highest level that the review has reached by `today`.
+    pub fn find_reviewing_level(&self, today: Day) -> GovernmentLevel {
+        match (self.desk, self.since.days_until(today) / (REVIEW_DAYS + 1)) {
+            (desk, ..=0) => desk,
+            (GovernmentLevel::Village, 1) => GovernmentLevel::Township,
+            _ => GovernmentLevel::County,
+        }
+    }
+
     /// Gives a task to each level from `first` upwards, one after the other.
     fn build_climbing_tasks(&self, kind: PendingTaskKind, first: GovernmentLevel, since: Day) -> Vec<PendingTask> {
         let posts = [

@@ -255,6 +255,10 @@ str_enum! {
         QuestionnaireAnswer = "questionnaire_answer",
         /// A drawn panel can score finished works.
         PanelScore = "panel_score",
+        /// A panel was drawn and has not met yet.
+        PanelSit = "panel_sit",
+        /// An advising office can say whether an option is feasible.
+        OptionAdvise = "option_advise",
         /// A judge has sheets to fill in.
         SurveyScore = "survey_score",
         /// Each group of free answers must end in a need, a matter or a reason.
@@ -418,7 +422,7 @@ impl PendingTaskKind {
             Self::PetitionCheck => Action::HandleComplaints,
             Self::ProposalTakeUp => Action::PrepareTopic,
             Self::ProposalReview => Action::ClearText,
-            Self::ActivityAttend => Action::ReadPublic,
+            Self::ActivityAttend | Self::PanelSit | Self::OptionAdvise => Action::ReadPublic,
             Self::FollowUpCarry => Action::HandleNeeds,
             Self::FollowUpAnswer => Action::OwnThings,
             Self::PromiseKeep => Action::KeepPromise,

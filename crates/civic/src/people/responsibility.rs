@@ -236,10 +236,28 @@ impl Responsibility {
     }
 }
 
+/// How long an adviser's work list asks about a new option.
+const ADVICE_DAYS: u16 = 30;
+
 impl Waits for Responsibility {
-    /// The data needed to list the responsibility as a pending task: the organisation's name.
-    type Known = PendingTaskParent;
-    fn waits(&self, organisation: &PendingTaskParent) -> Vec<PendingTask> {
+    /// The organisation's name, and the day of the newest open option that lacks this adviser's note.
+    type Known = (PendingTaskParent, Option<Day>);
+    fn waits(&self, (organisation, unadvised): &Self::Known) -> Vec<PendingTask> {
+        if let Some((adviser, day)) = self.organisation.zip(*unadvised).filter(|_| !self.vacant) {
+            let last = day.max(self.from).period_end(ADVICE_DAYS);
+            let (whom, last) =
+                (PendingTaskAddressee::Organisation(adviser), self.until.map_or(last, |until| until.min(last)));
+            return PendingTask::new_participation_opportunity(
+                PendingTaskKind::OptionAdvise,
+                whom,
+                self.subject.place,
+                last,
+            )
+            .with_visibility(PendingTaskVisibility::Addressee)
+            .with_matter(self.subject.matter)
+            .with_first_shown_day(self.from)
+            .into_vec_if(self.from <= last);
+        }
         PendingTask::new_staff_task(PendingTaskKind::ResponsibilityFill, self.subject.place)
             .with_addressee(PendingTaskAddressee::Office)
             .with_visibility(PendingTaskVisibility::Staff)

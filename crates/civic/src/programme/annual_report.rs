@@ -28,7 +28,9 @@ str_enum! {
     }
     /// The translation `annual-method-*` defines each.
     pub enum ReportFigure = "annual-figure" {
+        Programmes = "programmes",
         Organisations = "organisations",
+        Branches = "branches",
         Bases = "bases",
         Activities = "activities",
         TasksDone = "tasks_done",
@@ -53,6 +55,7 @@ str_enum! {
         DroppedTasks = "dropped_tasks",
         SplitConversations = "split_conversations",
         PanelDifferences = "panel_differences",
+        UnansweredAdvice = "unanswered_advice",
         CoverageGaps = "coverage_gaps",
         OpenTasks = "open_tasks",
         DecideHouseholds = "decide_households",
@@ -66,7 +69,12 @@ str_enum! {
 impl ReportFigure {
     pub const fn section(self) -> AnnualReportSection {
         match self {
-            Self::Organisations | Self::Bases | Self::Activities | Self::TasksDone => AnnualReportSection::Organisation,
+            Self::Programmes
+            | Self::Branches
+            | Self::Organisations
+            | Self::Bases
+            | Self::Activities
+            | Self::TasksDone => AnnualReportSection::Organisation,
             Self::Matters
             | Self::Talks
             | Self::Proposals
@@ -90,6 +98,7 @@ impl ReportFigure {
             | Self::DroppedTasks
             | Self::SplitConversations
             | Self::PanelDifferences
+            | Self::UnansweredAdvice
             | Self::CoverageGaps => AnnualReportSection::Problems,
             Self::OpenTasks => AnnualReportSection::NextSteps,
         }
@@ -110,7 +119,7 @@ impl ReportFigure {
     /// Whether it counts events, so that the same months of the year before can be counted alike.
     pub const fn is_comparable(self) -> bool {
         !self.is_lower_bound()
-            && !matches!(self, Self::Organisations | Self::Bases)
+            && !matches!(self, Self::Programmes | Self::Branches | Self::Organisations | Self::Bases)
             && !matches!(self.section(), AnnualReportSection::Problems | AnnualReportSection::NextSteps)
     }
 }

@@ -19,7 +19,7 @@ fn indent_part(part: &DocumentPart) -> DocumentPart {
     if let DocumentPart::Text { text, .. } | DocumentPart::Heading { text } | DocumentPart::Subheading { text } =
         &mut part
     {
-        text.insert_str(0, "\u{3000}\u{3000}");
+        *text = text.lines().map(|line| format!("\u{3000}\u{3000}{line}")).collect::<Vec<_>>().join("\n");
     }
     part
 }
@@ -50,15 +50,16 @@ pub(super) fn lay_out_official_document(
     blocks.extend(form.lay_out_paragraph(&sheet.about.join("\n"), form.body.with_alignment(Align::Centre)));
     let mut pages = Vec::new();
     for (at, part) in sheet.parts.iter().enumerate() {
-        if at == first_annex {
-            pages = paginate_blocks(std::mem::take(&mut blocks), height);
+        // Each annex begins a page.
+        if at >= first_annex {
+            pages.extend(paginate_blocks(std::mem::take(&mut blocks), height));
             form.body = TextStyle::new(10.5);
         }
         // The signature shares its page with the list of annexes and the last lines of the body.
         blocks
             .iter_mut()
             .rev()
-            .take(if at + 1 == first_annex { 7 } else { 0 })
+            .take(if at + 1 == first_annex { 8 } else { 0 })
             .for_each(|line| line.keep_with_next = true);
         let empty_line = if at == 0 || at + 1 == first_annex { LINE_PITCH } else { 0.0 };
         blocks.extend(with_space_above(gap + empty_line, form.lay_out_part(&indent_part(part))?));

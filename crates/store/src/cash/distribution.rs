@@ -53,6 +53,12 @@ impl Entity for Distribution {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
+impl crate::wait::LoadWaitContext<Distribution> for bool {
+    fn load(tx: &mut Tx<'_>, one: &Distribution) -> Result<Self> {
+        one.resolution.map_or(Ok(false), |id| crate::decide::resolution::is_overturned(tx, id))
+    }
+}
+
 /// Lists the distributions of both books of a village, newest first.
 pub fn list_by_village(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<Distribution>> {
     tx.fetch_all(

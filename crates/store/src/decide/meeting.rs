@@ -93,6 +93,7 @@ impl Entity for Meeting {
     }
 
     fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
+        self.panel.iter().try_for_each(|sitting| wait::refresh_pending_tasks(tx, sitting.panel))?;
         wait::refresh_child_pending_tasks::<Motion>(
             tx,
             sql!("SELECT id FROM motion WHERE county_id = $1 AND meeting_id = $2 LIMIT 10000"),

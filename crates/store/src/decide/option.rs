@@ -31,6 +31,10 @@ impl Entity for TopicOption {
     type Id = OptionId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
+    fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
+        crate::people::responsibility::refresh_adviser_tasks(tx, self.matter)
+    }
+
     fn load_children(self, tx: &mut Tx<'_>) -> Result<Self> {
         load_notes(tx, vec![self])?.pop().ok_or(crate::Error::Missing)
     }

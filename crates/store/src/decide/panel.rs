@@ -52,6 +52,16 @@ impl Entity for Panel {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 }
 
+impl crate::wait::LoadWaitContext<Panel> for bool {
+    fn load(tx: &mut Tx<'_>, one: &Panel) -> Result<Self> {
+        let Some((_, drawn)) = one.drawn else { return Ok(false) };
+        Ok(tx.fetch_number(
+            sql!("SELECT COUNT(*) FROM meeting WHERE county_id = $1 AND held_on >= $2 AND panel_id = $3"),
+            args![drawn, one.id],
+        )? > 0)
+    }
+}
+
 impl FromRow for Volunteer {
     const TABLE: &'static str = "panel_volunteer";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {

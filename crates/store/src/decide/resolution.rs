@@ -229,3 +229,19 @@ pub fn list_by_place(
         ),
     }
 }
+
+/// Gets a resolution with only the first page of its signed paper, for a page that cites it.
+pub fn get_for_citation(tx: &mut Tx<'_>, id: ResolutionId) -> Result<Resolution> {
+    tx.fetch_one(sql!(Resolution, "SELECT {} FROM resolution WHERE county_id = $1 AND id = $2"), args![id])
+}
+
+/// Whether a recount voided it, or an objection sent it back to the meeting. Its own state tells only the first.
+pub fn is_overturned(tx: &mut Tx<'_>, id: ResolutionId) -> Result<bool> {
+    let found = tx.fetch_number(
+        sql!("SELECT COUNT(*) FROM resolution r WHERE r.county_id = $1 AND r.id = $2 AND (r.state = 'void' OR EXISTS (
+                 SELECT 1 FROM posting p CROSS JOIN objection o
+                 WHERE p.county_id = $1 AND p.resolution_id = $2 AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting'))"),
+        args![id],
+    )?;
+    Ok(found > 0)
+}

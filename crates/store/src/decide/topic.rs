@@ -27,6 +27,10 @@ entity_table! {
 impl Entity for Topic {
     type Id = TopicId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
+        crate::people::responsibility::refresh_adviser_tasks(tx, self.matter)
+    }
 }
 
 /// The topics of a matter, oldest first.

@@ -169,3 +169,24 @@ pub fn holds_role(
         .iter()
         .any(|one| one.organisation == Some(organisation) && roles.contains(&one.role) && one.is_valid_on(day)))
 }
+
+impl LoadWaitContext<Responsibility> for Option<Day> {
+    fn load(tx: &mut Tx<'_>, one: &Responsibility) -> Result<Self> {
+        if one.role != ResponsibilityRole::Advise {
+            return Ok(None);
+        }
+        let (newest,) = tx.fetch_one(
+            sql!("SELECT MAX(o.created_on) FROM topic_option o CROSS JOIN topic t
+                 WHERE o.county_id = $1 AND o.matter_id = $2 AND o.withdrawn_on IS NULL AND t.county_id = $1 AND t.id = o.topic_id AND t.state = 'open'
+                 AND NOT EXISTS (SELECT 1 FROM option_note n WHERE n.county_id = $1 AND n.matter_id = $2 AND n.option_id = o.id AND n.organisation_id = $3)"),
+            args![one.subject.id, one.organisation],
+        )?;
+        Ok(newest)
+    }
+}
+
+pub(crate) fn refresh_adviser_tasks(tx: &mut Tx<'_>, matter: civic::id::MatterId) -> Result<()> {
+    let ids =
+        sql!("SELECT id FROM responsibility WHERE county_id = $1 AND about_id = $2 AND role = 'advise' LIMIT 1000");
+    crate::wait::refresh_child_pending_tasks::<Responsibility>(tx, ids, matter)
+}

@@ -13,6 +13,8 @@ use civic::programme::work_plan::Task;
 use civic::record::AuditVerb;
 use uuid::Uuid;
 
+const OWN_RECORDS_PER_KIND: usize = 15;
+
 /// The owner, the helpers, and their branches.
 fn list_task_organisations(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<Organisation>> {
     tx.fetch_all(
@@ -25,7 +27,7 @@ fn list_task_organisations(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<Organisat
     )
 }
 
-/// Lists the latest activities, bases and cases of the owner and the helpers.
+/// Lists the latest activities, talks, bases and cases of the owner and the helpers.
 pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink>> {
     let rows: Vec<(String, Uuid)> = tx.fetch_all(
         sql!(
@@ -34,6 +36,8 @@ pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink
                  WHERE l.county_id = $1 AND l.task_id = $2 AND o.county_id = $1 AND o.parent_id = l.organisation_id)
              SELECT 'activity', id FROM activity WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own) AND state = 'held'
                  AND held_on >= (SELECT from_on FROM programme WHERE county_id = $1 AND id = $3)
+             UNION SELECT 'meeting', id FROM meeting WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own) AND state = 'closed'
+                 AND held_on >= (SELECT from_on FROM programme WHERE county_id = $1 AND id = $3)
              UNION SELECT 'base', base_id FROM practice_base_organisation WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own)
              UNION SELECT 'case', id FROM matter_case WHERE county_id = $1 AND state = 'published' AND matter_id IN (
                SELECT matter_id FROM responsibility WHERE county_id = $1 AND organisation_id IN (SELECT organisation_id FROM own))
@@ -41,11 +45,13 @@ pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink
                WHERE o.county_id = $1 AND o.id IN (SELECT organisation_id FROM own) AND o.kind IN ('villagers_committee', 'residents_committee')
                  AND m.county_id = $1 AND m.village_id = o.place_id AND m.number IS NOT NULL AND c.county_id = $1 AND c.matter_id = m.id
                AND c.state = 'published'
-             ORDER BY 1 DESC, 2 DESC LIMIT 20"
+             ORDER BY 1 DESC, 2 DESC LIMIT 5000"
         ),
         args![task.id, task.programme],
     )?;
-    Ok(rows.into_iter().filter_map(|(kind, id)| EvidenceLink::parse(&format!("{kind}:{id}"))).collect())
+    // Many talks must not crowd out the one case.
+    let latest = rows.chunk_by(|a, b| a.0 == b.0).flat_map(|of_kind| of_kind.iter().take(OWN_RECORDS_PER_KIND));
+    Ok(latest.filter_map(|(kind, id)| EvidenceLink::parse(&format!("{kind}:{id}"))).collect())
 }
 
 fn took_part_in_matter(tx: &mut Tx<'_>, one: &Organisation, matter: MatterId) -> Result<bool> {

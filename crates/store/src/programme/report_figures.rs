@@ -78,6 +78,12 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
         F::Organisations => figure!(from "organisation r", at "r.place_id",
             shows "r.since, r.name, r.id", if "r.kind <> 'office' AND r.state IN ('established', 'running') AND r.since <= $4",
             own own!("r.id")),
+        F::Branches => figure!(from "organisation r", at "r.place_id",
+            shows "r.since, r.name, r.id", if "r.branch AND r.state IN ('established', 'running') AND r.since <= $4 AND r.id <> $2",
+            own own!("r.id")),
+        F::Programmes => figure!(from "programme r", at "r.place_id",
+            shows "r.from_on, r.name, r.id", if "r.from_on <= $4 AND COALESCE(r.closed_on, r.until_on) >= $3",
+            own concat!("r.id IN (SELECT programme_id FROM task WHERE county_id = $1 AND ", own!("owner_id"), ")")),
         F::Bases => figure!(from "practice_base r", at "r.place_id",
             shows "r.since, r.name, r.id", if "r.state = 'running' AND r.since <= $4",
             own own!("r.host_id")),
@@ -120,11 +126,14 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
         F::ProjectsAccepted => figure!(from "project r", at "r.place_id",
             shows "r.ended_on, r.title, r.id", if "r.state = 'accepted' AND r.ended_on BETWEEN $3 AND $4",
             own in_matter!("r.matter_id")),
-        F::Offers => figure!(from "resource r", at "r.place_id",
-            shows "r.posted_on, r.trade, r.id", if "r.side = 'offer' AND r.posted_on BETWEEN $3 AND $4",
-            own own!("r.organisation_id")),
+        F::Offers => {
+            figure!(from "resource r LEFT JOIN organisation o ON o.county_id = $1 AND o.id = r.organisation_id", at "r.place_id",
+            shows "r.posted_on, r.trade || ' ' || CAST(r.units AS TEXT) || ' ' || COALESCE(o.name, ''), r.id",
+            if "r.side = 'offer' AND r.posted_on BETWEEN $3 AND $4",
+            own own!("r.organisation_id"))
+        }
         F::Wants => figure!(from "resource r", at "r.place_id",
-            shows "r.posted_on, r.trade, r.id", if "r.side = 'want' AND r.posted_on BETWEEN $3 AND $4",
+            shows "r.posted_on, r.trade || ' ' || CAST(r.units AS TEXT), r.id", if "r.side = 'want' AND r.posted_on BETWEEN $3 AND $4",
             own own!("r.organisation_id")),
         F::Agreements => figure!(from "resource r", at "r.place_id",
             shows "r.agreed_on, r.trade, r.id", if "(r.side = 'want' OR $2 NOT IN (p.id, p.root_id)) AND r.agreed_on BETWEEN $3 AND $4",
@@ -170,6 +179,11 @@ pub(super) const fn find_statements(figure: ReportFigure) -> Option<FigureStatem
             figure!(from "point r JOIN meeting g ON g.county_id = $1 AND g.id = r.meeting_id", at "g.place_id",
             shows "g.held_on, r.text, g.id", if "r.advice = 'difference' AND g.held_on BETWEEN $3 AND $4",
             own in_matter!("r.matter_id"))
+        }
+        F::UnansweredAdvice => {
+            figure!(from "point r JOIN meeting g ON g.county_id = $1 AND g.id = r.meeting_id", at "g.place_id",
+            shows "g.held_on, r.text, g.id", if "r.advice IS NOT NULL AND r.taken_by IS NULL AND r.outcome IS NULL AND g.held_on BETWEEN $3 AND $4",
+            own "1 = 0")
         }
         F::CoverageGaps => figure!(from "should_build r", at "r.place_id",
             shows "r.judged_on, r.kind, r.id" number "p.code", if "r.should AND r.judged_on <= $4 AND NOT EXISTS (SELECT 1 FROM should_build n

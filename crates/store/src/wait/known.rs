@@ -34,7 +34,7 @@ use civic::wait::PendingTaskParent;
 
 /// Loads the data from other rows (`Waits::Known`) that the entity type `K` needs to list its pending tasks.
 ///
-/// Every write to a row read here must recompute the pending tasks of `K`, in `Entity::refresh_delivery_pending_tasks` or in the
+/// Every write to a row read here must recompute the pending tasks of `K`, in `Entity::refresh_dependents` or in the
 /// unaudited write. `verify` detects omissions.
 pub trait LoadWaitContext<K>: Sized {
     /// Loads the current data from the database.

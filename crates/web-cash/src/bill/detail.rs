@@ -155,7 +155,12 @@ impl BillDetail {
         add("bill-part", says.whole.map(part), None);
         let resolution = self.resolution.as_ref().map(|text| labels::truncate_text(text));
         add("bill-resolution", resolution, bill.resolution.map(|id| format!("/r/{id}")));
-        if let Some(paid) = paid {
+        if let Some(paid) = paid.filter(|_| bill.is_payout()) {
+            let batches = bill.subject.map(|(kind, id)| job_or_work_order_url(kind, id));
+            add("bill-paid", Some(w.t1("bill-payout-batches", "money", w.format_money(&paid.amount))), batches);
+            let owed = civic::build::award::remaining_amount(says.amount, paid.amount);
+            add("bill-payout-owed", (paid.amount < says.amount).then(|| w.format_money(&owed)), None);
+        } else if let Some(paid) = paid {
             let till = names
                 .tills
                 .iter()
@@ -175,6 +180,7 @@ impl BillDetail {
     pub(super) fn describe_required_review(&self, w: &Locale, staff: bool) -> Vec<String> {
         let (bill, review) = (&self.bill, &self.facing.review);
         let mut lines = vec![match (self.facing.rule.is_some(), bill.way) {
+            _ if bill.is_payout() => w.t("bill-payout-decided"),
             (_, civic::cash::bill::ApprovalPath::Short) if !review.split => w.enum_label(bill.way),
             (true, _) => w.t2(
                 "bill-review",

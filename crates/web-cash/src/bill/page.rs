@@ -127,7 +127,9 @@ pub(super) async fn render_bill_page(
     let lacks_decided_sum =
         matches!(past_limit, Some(BillRefusal::ResolutionUsed { .. } | BillRefusal::NeedsDecidedSum { .. }));
     // Other bills of a wrongly chosen resolution can be what passes the threshold.
-    let may_be_wrong = one.resolution.is_some() && matches!(past_limit, Some(BillRefusal::NeedsProject { .. }));
+    let may_be_wrong = one.resolution.is_some()
+        && (matches!(past_limit, Some(BillRefusal::NeedsProject { .. }))
+            || (!facing.resolved && one.project.is_none()));
     let names_resolution =
         agrees && (lacks_decided_sum || may_be_wrong || (facing.review.band.resolution && !facing.resolved));
     let (account, own) = (ctx.account().ok().filter(|_| role.is_some()), one.clone());
@@ -135,7 +137,7 @@ pub(super) async fn render_bill_page(
         .read_transaction(move |tx| {
             let signer = account.map(|id| bill::load_signer(tx, id, own.place, today)).transpose()?;
             Ok((signer, {
-                let mut all = if agrees && (names_resolution || own.resolution.is_none()) {
+                let mut all = if agrees && !own.is_payout() && (names_resolution || own.resolution.is_none()) {
                     bill::list_citable_resolutions(tx, &own, today)?
                 } else {
                     Vec::new()

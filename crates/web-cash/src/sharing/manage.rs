@@ -5,6 +5,7 @@ use crate::multi_form::MultiFormState;
 use accounting::sharing::distribution::DistributionState;
 use accounting::sharing::holding::format_hundredths;
 use accounting::sharing::payout::{LineState, PayoutLine};
+use app::cash::sharing_motion::{check_motion_adopts_plan, format_motion};
 use app::cash::{payout, sharing};
 use app::{Error, Result};
 use askama::Template;
@@ -14,6 +15,7 @@ use civic::cash::bill::BillState;
 use civic::decide::promise::source::PromiseSource;
 use civic::decide::resolution::Resolution;
 use civic::id::PromiseId;
+use civic::people::membership::MembershipKind;
 use civic::people::standing::{Action, StaffRole};
 use web::{FormState, Page, PageLayout, RequestContext};
 
@@ -34,6 +36,10 @@ pub(super) struct ManagePage {
     /// Each resolution that does not adopt the plan, with the reason.
     unfit_resolutions: Vec<String>,
     open_promise: Option<PromiseId>,
+    /// The words to vote on, for a meeting on paper.
+    motion: String,
+    /// The form for the list of members, while that is empty.
+    members_href: Option<String>,
     tills: Vec<(String, String)>,
     batches: Vec<(String, String)>,
     open: String,
@@ -44,13 +50,14 @@ impl ManagePage {
         self.steps.contains(&step)
     }
 
-    fn awaits_bank(&self) -> bool {
-        self.data.one.lines.iter().any(|line| line.state == LineState::Sent)
+    fn awaits_answer(&self) -> bool {
+        self.data.one.lines.iter().any(|line| matches!(line.state, LineState::Sent | LineState::Missing))
     }
 }
 
 fn find_next_step_key(data: &DistributionData, has_resolution: bool) -> &'static str {
     match data.one.state {
+        _ if data.is_stopped() => "sharing-next-annul",
         DistributionState::Draft if data.one.result.is_none() => "sharing-next-result",
         DistributionState::Draft if data.one.awaits_check() => "sharing-next-check",
         DistributionState::Draft => "sharing-next-plan",
@@ -86,7 +93,11 @@ fn list_steps(ctx: &RequestContext, data: &DistributionData) -> Vec<&'static str
         ("withdraw", keeps && one.can_be_withdrawn_by(StaffRole::Committee)),
         ("annul", reviews && one.can_be_withdrawn_by(StaffRole::Township)),
     ];
-    steps.into_iter().filter(|(_, is_offered)| *is_offered).map(|(step, _)| step).collect()
+    steps
+        .into_iter()
+        .filter(|(step, is_offered)| *is_offered && (*step == "annul" || !data.is_stopped()))
+        .map(|(step, _)| step)
+        .collect()
 }
 
 pub(super) async fn build_manage_page(
@@ -96,7 +107,7 @@ pub(super) async fn build_manage_page(
 ) -> Result<Page<ManagePage>> {
     let (w, one, today) = (ctx.locale(), data.one.clone(), ctx.today);
     let is_paid = one.state == DistributionState::Closed && data.allows(ctx, Action::KeepCash);
-    let (mut resolutions, tills, movements, is_stale, promises) = ctx
+    let (mut resolutions, tills, movements, is_stale, lacks_members, promises) = ctx
         .read_transaction(move |tx| {
             let movements =
                 one.bill.map(|id| store::cash::movement::list_by_cause(tx, id.uuid())).transpose()?.unwrap_or_default();
@@ -105,6 +116,8 @@ pub(super) async fn build_manage_page(
                 store::cash::till::list_by_book(tx, one.cashbook)?,
                 movements,
                 sharing::is_plan_stale(tx, &one)?,
+                one.is_undecided()
+                    && !store::people::membership::has_members(tx, one.village, MembershipKind::Collective, today)?,
                 if is_paid { store::decide::promise::list_by_matter(tx, one.matter)? } else { Vec::new() },
             ))
         })
@@ -116,7 +129,7 @@ pub(super) async fn build_manage_page(
             "text",
             &it.text,
             "why",
-            sharing::describe_unfit_wording(one, &it.text, &w, today)?,
+            w.refusal_message(&check_motion_adopts_plan(one, &it.text).err()?, &today),
         ))
     };
     let unfit_resolutions = resolutions.iter().filter_map(explain).collect();
@@ -131,7 +144,7 @@ pub(super) async fn build_manage_page(
                     &w.t1("sharing-batch-number", "n", it.number),
                     &w.format_day(&it.day, &today),
                     &w.format_money(&it.amount),
-                    it.reference.as_deref().unwrap_or_default(),
+                    &it.reference.clone().unwrap_or_else(|| w.t("sharing-batch-cash")),
                 ]),
             )
         })
@@ -158,6 +171,13 @@ pub(super) async fn build_manage_page(
             .find(|it| it.is_open() && Some(it.source) == one.resolution.map(PromiseSource::Resolution))
             .map(|it| it.id),
         steps: list_steps(ctx, data),
+        motion: format_motion(one, &ctx.app.locale(app::Lang::Zh)).unwrap_or_default(),
+        members_href: data
+            .loaded
+            .line
+            .first()
+            .filter(|_| lacks_members && data.allows(ctx, Action::KeepRoll))
+            .map(|village| format!("/roll/members?village={}&as=collective", village.code)),
         is_stale,
         batches,
         bases: vec![("total".to_owned(), w.t("sharing-base-total")), ("share".to_owned(), w.t("sharing-base-share"))],

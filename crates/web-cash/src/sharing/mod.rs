@@ -53,8 +53,8 @@ struct DistributionData {
     title: String,
     href: String,
     post: Option<StaffRole>,
-    /// Set while an objection can still overturn the resolution, and money is left to pay.
-    objection_warning: Option<String>,
+    /// `None` once nothing is left to pay.
+    objections: Option<ObjectionStatus>,
     /// How many certificates changed in the past year, and when last.
     changes: (i64, Option<civic::time::Day>),
 }
@@ -64,8 +64,15 @@ impl DistributionData {
         ctx.is_allowed(action, &self.loaded.place_and_ancestor_ids())
     }
 
+    /// Whether the resolution fell before any money left. Once some members are paid, the others are owed the same.
+    fn is_stopped(&self) -> bool {
+        self.objections == Some(ObjectionStatus::Overturned) && self.one.state != DistributionState::Paying
+    }
+
     fn is_payable(&self) -> bool {
-        self.bill.as_ref().is_some_and(payout::is_payable) && self.one.lines.iter().any(PayoutLine::is_open)
+        !self.is_stopped()
+            && self.bill.as_ref().is_some_and(payout::is_payable)
+            && self.one.lines.iter().any(PayoutLine::is_open)
     }
 }
 
@@ -90,7 +97,7 @@ async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<Distributio
             let resolution = one.resolution.filter(|_| !has_ended).map(|id| tx.get(id)).transpose()?;
             let objections = resolution.map(|it| ObjectionStatus::load(tx, &it, today)).transpose()?.flatten();
             Ok(DistributionData {
-                objection_warning: objections.map(|status| status.describe(&w)),
+                objections,
                 loaded: load_cashbook_with_place(tx, one.cashbook)?,
                 bill: one.bill.map(|id| tx.get(id)).transpose()?.filter(|bill| bill.state != BillState::Withdrawn),
                 number: tx.get(one.matter)?.number.map(|it| it.to_string()).unwrap_or_default(),

@@ -195,6 +195,9 @@ pub(super) async fn show_lines(ctx: RequestContext, Path(id): Path<String>, aske
         )
         .await;
     }
+    if data.is_stopped() {
+        return Err(Error::invalid("sharing-no-resolution", None));
+    }
     if !data.bill.as_ref().is_some_and(payout::is_payable) {
         return Err(Error::invalid("sharing-sign-first", None));
     }

@@ -176,6 +176,12 @@ struct CallMeetingPage {
     reminders: Vec<String>,
 }
 
+impl CallMeetingPage {
+    fn has_lawful_choice(&self) -> bool {
+        self.choices.iter().any(|one| one.lawful)
+    }
+}
+
 struct CallMeetingFormContext<'a> {
     action: String,
     back: String,

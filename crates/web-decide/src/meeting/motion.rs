@@ -81,6 +81,9 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
         Ok(tx.get(id)?.state != MotionState::Withdrawn)
     };
     let done = write_unless_duplicate_text(&ctx, post, true, &fields, stands, move |uow| {
+        if app::decide::reach::has_unlisted_proposal(uow.tx, own, day)? {
+            return Err(Error::invalid("proposal-list-first", None));
+        }
         let option = chosen.map(|id| uow.get(id)).transpose()?;
         if option.as_ref().is_some_and(|o| o.matter != own) {
             return Err(Error::refused(&MotionRefusal::OtherOption));

@@ -2,6 +2,7 @@
 
 use super::load::{MeetingData, collect_present_voter_ids, format_voter_name, load_authorised_meeting};
 use app::cash::sharing;
+use app::cash::sharing_motion::{check_motion_adopts_plan, format_motion};
 use app::decide::resolution::explanation::CountExplanationView;
 use app::record::rules::labels::format_count_in_voting_units;
 use app::{Locale, Result};
@@ -26,8 +27,8 @@ struct MotionView {
     meta: String,
     heading: String,
     about: Vec<String>,
-    /// Why these words would not adopt the distribution plan of their matter.
-    warning: Option<String>,
+    /// Whether these words adopt the distribution plan of their matter.
+    effect_on_plan: Option<String>,
     /// Whether an amendment must be voted on first.
     waits: bool,
     amend_form: Option<FormState>,
@@ -135,19 +136,14 @@ pub(super) async fn render_motions_page(
     let again = !matches!(came, RejectedMotionForm::None);
     let name_of = |unit: Uuid| format_voter_name(&w, &extra.names, unit);
     let (mut f, mut count_faults, mut said) = (FormState::empty(&ctx.app), None, None);
-    let warn_about_plan = |m: &Motion| {
+    let check_plan = |m: &Motion| {
         let (_, plan) = plans.iter().find(|(matter, _)| *matter == m.matter && m.state != MotionState::Withdrawn)?;
-        Some(w.t1(
-            "sharing-motion-unfit",
-            "why",
-            sharing::describe_unfit_wording(plan, m.current_wording(), &w, ctx.today)?,
-        ))
+        Some(check_motion_adopts_plan(plan, m.current_wording()))
     };
-    let puts_plan =
-        |m: &Motion, matter| m.matter == matter && m.state != MotionState::Withdrawn && warn_about_plan(m).is_none();
+    let puts_plan = |m: &Motion, matter| m.matter == matter && check_plan(m) == Some(Ok(()));
     if let Some((matter, plan)) = plans.iter().find(|(matter, _)| !loaded.motions.iter().any(|m| puts_plan(m, *matter)))
     {
-        let text = sharing::format_motion(plan, &ctx.app.locale(app::Lang::Zh)).unwrap_or_default();
+        let text = format_motion(plan, &ctx.app.locale(app::Lang::Zh)).unwrap_or_default();
         f = f.with_value("matter", matter.to_string()).with_value("text", text);
     }
     let mut amend_faults = None;
@@ -188,7 +184,10 @@ pub(super) async fn render_motions_page(
                 meta: format_motion_summary(&w, m),
                 heading: loaded.motion_heading(&w, m),
                 about: loaded.motion_context_lines(&w, m),
-                warning: warn_about_plan(m),
+                effect_on_plan: check_plan(m).map(|checked| match checked {
+                    Ok(()) => w.t("sharing-motion-adopts"),
+                    Err(why) => w.t1("sharing-motion-unfit", "why", w.refusal_message(&why, &ctx.today)),
+                }),
                 waits: amendment::check_no_pending_amendments(m, &loaded.motions).is_err(),
                 amend_at: format!("a{}", m.id),
                 amend_form: match &amend_faults {

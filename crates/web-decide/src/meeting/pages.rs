@@ -174,6 +174,7 @@ struct MeetingPage {
     steps: Vec<NextStepLink>,
     reconvene: Option<(String, FormState)>,
     soon: Option<String>,
+    missing_proposals: Vec<String>,
 }
 
 pub(super) async fn show_meeting(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -193,7 +194,12 @@ pub(super) async fn show_meeting(ctx: RequestContext, Path(id): Path<String>) ->
         crate::meeting::chat_sums::render_meeting_straw_polls(&ctx, &loaded.meeting, &loaded.place_path()).await?;
     let Page(page) = build_meeting_page(&ctx, &loaded, (&points, revised), &rules)?;
     let kit = kit::render_recorded_offline_notice(&ctx, &kits, false, &loaded.place_path())? + &page.kit;
-    Page(MeetingPage { chat, kit, ..page }).render_ok()
+    let missing_proposals = if loaded.meeting.is_convened_or_open() {
+        crate::reach::load_meeting_reminders(&ctx, loaded.meeting.place, &[], None).await?
+    } else {
+        Vec::new()
+    };
+    Page(MeetingPage { chat, kit, missing_proposals, ..page }).render_ok()
 }
 
 pub(super) fn build_meeting_notice_view(w: &Locale, made: &MeetingNotice, today: &Day) -> MeetingNoticeView {
@@ -331,6 +337,7 @@ fn build_meeting_page(
         steps: list_next_steps(ctx, loaded, &w),
         reconvene: build_reconvene_form(ctx, loaded).map(|f| (format!("/meetings/{id}/reconvene"), f)),
         soon,
+        missing_proposals: Vec::new(),
         history: revision::build_history_link(ctx, RevisablePageKind::Talk, meeting.id, &path, revised)
             .filter(|_| !points.is_empty()),
         kit: kit_shell::render_kit_download_offer(ctx, meeting, &path)?,

@@ -201,7 +201,7 @@ pub(super) async fn show_hand_over_note(ctx: RequestContext, Path(id): Path<Stri
 }
 
 /// Merges a matter, with all matters previously merged into it, into another.
-fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> Result<()> {
+pub(crate) fn save_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> Result<()> {
     let from = uow.get(from)?;
     let under = matter::list_merged_into(uow.tx, from.id)?;
     let done = merged(&from, into, &under).refuse()?;
@@ -210,8 +210,12 @@ fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> R
     }
     // The target matter is unchanged, but its version is incremented, so that one of two concurrent merges in opposite
     // directions fails.
-    done.survivor.change(uow.tx, uow.now)?;
-    for old in need::list_created_with_matter(uow.tx, from.id)? {
+    Ok(done.survivor.change(uow.tx, uow.now)?)
+}
+
+fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> Result<()> {
+    save_merge(uow, from, into)?;
+    for old in need::list_created_with_matter(uow.tx, from)? {
         if old.state == NeedState::Withdrawn {
             continue;
         }

@@ -8,7 +8,7 @@ mod detail;
 mod door;
 mod filing;
 mod form;
-mod handle;
+pub(crate) mod handle;
 mod intake;
 mod look_alikes;
 mod opinion;

@@ -91,7 +91,15 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
     let f = ["varies", "about", "kind"]
         .iter()
         .fold(FormState::empty(&ctx.app), |f, name| f.with_value(name, asked.value(name)));
-    build_page(&ctx, &load_target(&ctx, &f).await?, f).render_ok()
+    let target = load_target(&ctx, &f).await?;
+    let f = match target.varies {
+        Some(id) => f.with_value(
+            "words",
+            ctx.read_transaction(move |tx| super::load_shown_proposal(tx, id)).await?.noun.1.words,
+        ),
+        None => f,
+    };
+    build_page(&ctx, &target, f).render_ok()
 }
 
 /// A text about staff goes without a name, and only after its author was offered the township instead.

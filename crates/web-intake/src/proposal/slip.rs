@@ -28,7 +28,8 @@ struct ProposalStateSection {
 
 pub(crate) fn render_proposal_state(ctx: &RequestContext, need: &Need, id: IdeaId, one: &Proposal) -> Result<String> {
     let w = ctx.locale();
-    let who = w.t(match one.desk {
+    let level = if one.state == StatementState::Waiting { one.find_reviewing_level(ctx.today) } else { one.desk };
+    let who = w.t(match level {
         GovernmentLevel::Village => "work-who-supervision",
         GovernmentLevel::Township => "work-who-township",
         GovernmentLevel::County => "work-who-county",

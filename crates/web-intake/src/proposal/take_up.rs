@@ -125,6 +125,15 @@ pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>
             };
             store::intake::referral::answer_need_as_handler(uow, HandlingParty::COMMITTEE, idea.need, &form)??;
         }
+        // Its need has a matter too, which would stand beside this one as if undecided.
+        let (spare, own) = (uow.get(need.matter)?, uow.get(own.id)?);
+        if spare.id != own.id
+            && spare.is_public()
+            && spare.plan == DecisionStageState::Answered
+            && spare.merged_into.is_none()
+        {
+            crate::need::handle::save_merge(uow, spare.id, &own)?;
+        }
         uow.update(&IdeaLinks { given_for: Some(own.id), ..idea }, AuditVerb::Change)?;
         uow.touch_matter_last_activity(own.id)?;
         let number = own.number.ok_or(Error::NotFound)?;

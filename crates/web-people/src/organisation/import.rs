@@ -35,6 +35,11 @@ fn partition_new_rows(
     Ok(rows.iter().cloned().partition(|row| !known.contains(&(row.place.id, row.name.clone()))))
 }
 
+/// A government office exists, whether or not the table says since when.
+fn is_established(row: &OrganisationRow) -> bool {
+    row.founded.is_some() || row.kind == Some(OrganisationKind::Office)
+}
+
 fn insert_rows(uow: &mut UnitOfWork<'_, '_>, rows: &[OrganisationRow]) -> Result<()> {
     let mut parents = organisation::list_top_level_associations(uow.tx)?;
     for (row, kind) in rows.iter().filter_map(|row| Some((row, row.kind?))) {
@@ -48,8 +53,10 @@ fn insert_rows(uow: &mut UnitOfWork<'_, '_>, rows: &[OrganisationRow]) -> Result
             contact: &row.contact,
         };
         let mut made = create_organisation(uow.new_id(), &form, row.founded.unwrap_or(uow.today))?;
-        if let Some(day) = row.founded {
-            made = made.transition_to(OrganisationState::Established, day, uow.today).refuse()?;
+        if is_established(row) {
+            made = made
+                .transition_to(OrganisationState::Established, row.founded.unwrap_or(uow.today), uow.today)
+                .refuse()?;
         }
         uow.insert(&made, AuditVerb::Import)?;
         parents.push(made);
@@ -85,8 +92,7 @@ pub(super) async fn import_organisations(ctx: RequestContext, mut f: FormState) 
         let (mut new, old) = ctx.read_transaction(move |tx| partition_new_rows(tx, at, &rows)).await?;
         let confirm = Vec::from_iter(new.first().map(|_| ("confirm".to_owned(), "1".to_owned())));
         let describe = |row: &OrganisationRow| {
-            let state =
-                if row.founded.is_some() { OrganisationState::Established } else { OrganisationState::Preparing };
+            let state = if is_established(row) { OrganisationState::Established } else { OrganisationState::Preparing };
             w.join_list(&[
                 &row.name,
                 &row.place.name,

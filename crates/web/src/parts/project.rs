@@ -64,7 +64,7 @@ pub fn parse_project_id(text: &str) -> Result<ProjectId> {
 pub fn load_project_data(tx: &mut Tx<'_>, id: ProjectId) -> Result<ProjectData> {
     let project = tx.get(id)?;
     let living = matter::get_following_merge(tx, project.matter)?;
-    let cause = project.resolution.map(|id| tx.get(id)).transpose()?;
+    let cause = project.resolution.map(|id| store::decide::resolution::get_for_citation(tx, id)).transpose()?;
     let line = place::ancestors(tx, project.place)?;
     Ok(ProjectData { project, matter: living, cause, line })
 }

@@ -24,7 +24,7 @@ fn each_figure_opens_its_records_and_a_correction_changes_no_published_number() 
         }
         let draft = report_form(&host).set("opening", "一年<&>过去了").send().is(303);
         town.staff(StaffRole::County, town.root).get(draft.location()).is(404);
-        let path = publish(&report_form(&host)).says("一年<&>过去了").says("在运转的组织19个").hides("第1分会").path;
+        let path = publish(&report_form(&host)).says("一年<&>过去了").says("已成立的组织19个").hides("第1分会").path;
         let rows = anybody.get(&path).click("开展活动72次").links("帮着量水沟");
         assert_eq!(rows.len(), 72);
         let word = || anybody.get(&format!("{path}?as=docx")).ok().bytes;

@@ -81,6 +81,9 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
         staff.get(&format!("{panel}/keep")).form_ending("/lists").send().is(303);
         town.at("2026-04-27 9:00");
         staff.get(&format!("{panel}/keep")).form_ending("/draw").set("number", "123").send().is(303);
+        let facilitator = town.staff(StaffRole::Facilitator, town.village);
+        facilitator.get("/work?kind=panel_sit").says("说事小组");
+        people[0].get("/").says("小组抽出来了");
         for outsider in [&staff, &people[3]] {
             outsider.get(&format!("{panel}/advice")).is(403);
         }
@@ -91,6 +94,7 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
         form.clone().untick("agreed", "1").send().is(422).says("先念给大家听");
         let talk = form.send().is(303).follow().click("小组都同意").says("抽中的村民到了3人").path;
         staff.get(&format!("{talk}/note")).is(403);
+        people[0].get("/").hides("小组抽出来了");
         let object =
             people[1].get(&format!("{panel}/advice")).forms().into_iter().find(|form| form.action.contains("/advice/"));
         object.unwrap().send().is(303).follow().hides("小组都同意");

@@ -168,6 +168,7 @@ fn a_lead_prepares_the_matter_until_its_line_ends_and_an_adviser_writes_one_note
                 .set("verdict", "conditional")
                 .set("text", "要避开汛期")
         };
+        adviser.get("/work/organisation").says("说说方案行不行");
         let (first, second, option) = (note(), note(), note().values("option")[0].to_owned());
         first.set("option", &option).send().is(303).follow().says("水管站的意见：有条件可行。要避开汛期");
         second.set("option", &option).send().is(422).says("只写一次");

@@ -250,28 +250,34 @@ fn a_meeting_votes_on_the_proposers_own_words() {
 fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
     on_both(|town| {
         let people = households(town, 5);
-        let (_, page) = shown(
-            town,
-            &proposal_form(&people[0], &format!("?about={}", crate::meeting::topic(town).1), "公开水塘承包款"),
-        );
+        let number = crate::meeting::topic(town).1;
+        let (_, page) = shown(town, &proposal_form(&people[0], &format!("?about={number}"), "公开水塘承包款"));
         people.iter().for_each(|who| support(who, &page));
         pass_night(town);
         let staff = committee(town);
-        let form = staff.get(&format!("{page}/option")).ok().form_ending("/option").set("cost", "0");
-        let options = ["benefits", "pays", "upkeep", "feasibility"]
-            .iter()
-            .fold(form, |form, name| form.set(name, "村集体"))
-            .send()
-            .is(303);
-        let number = options.location().split('/').nth(2).unwrap();
-        let called = crate::meeting::call_form(&staff, number, &town.today().to_string(), "2026-04-26").send().is(303);
+        let called = crate::meeting::call_form(&staff, &number, &town.today().to_string(), "2026-04-26").send().is(303);
         let meeting = crate::meeting::address(&called);
         called.follow().form_ending("/freeze").send().is(303);
-        town.visitor().get(&format!("{meeting}/notice")).ok().says("要交会议表决");
+        town.visitor().get(&meeting).says("还没有列为方案");
         town.at("2026-04-26 19:30");
         let room = || staff.get(&format!("{meeting}/roll")).ok();
         room().form_ending("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);
         crate::room::come(&staff, &meeting, 5);
+        staff
+            .get(&format!("{meeting}/motions"))
+            .form_ending("/motions")
+            .set("text", "照村里的办")
+            .send()
+            .is(422)
+            .says("先在待办里");
+        let form = staff.get(&format!("{page}/option")).ok().form_ending("/option").set("cost", "0");
+        ["benefits", "pays", "upkeep", "feasibility"]
+            .iter()
+            .fold(form, |form, name| form.set(name, "村集体"))
+            .send()
+            .is(303);
+        assert_eq!(ids(town, "SELECT id FROM matter WHERE county_id = $1 AND merged_into IS NULL").len(), 1);
+        town.visitor().get(&format!("{meeting}/notice")).ok().says("要交会议表决");
         crate::room::motion(&staff, &meeting);
         crate::room::count_form(&staff, &meeting, ["5", "0", "0"]).send().is(303);
         room().form_ending("/close").send().says("村民提议没有表决");

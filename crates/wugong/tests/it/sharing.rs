@@ -176,13 +176,12 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     let prepared = motion().value("text").unwrap().to_owned();
     for (text, why) in [
         ("同意公示的方案".to_owned(), "没有写方案的总数"),
-        (format!("修路用{}", prepared.rsplit('分').next().unwrap()), "没有说这笔钱是分给成员的"),
-        (format!("不同意{prepared}"), "有“不同意”"),
-        (format!("{prepared}改成3元"), "写了3元"),
+        (format!("{prepared}外嫁女除外"), "方案以外的话"),
+        (format!("{prepared}分3元"), "写了3元"),
     ] {
         motion().set("text", &text).send().is(303).follow().says(why).form_ending("/withdraw").send().is(303);
     }
-    motion().send().is(303).follow().hides("不能发分红");
+    motion().send().is(303).follow().says("就照公示的方案发分红");
     bodies::count(&who, &meeting, [in_favour, 0, 0]).send().is(303);
     who.get(&format!("/m/{number}/resolve"))
         .ok()
@@ -192,13 +191,7 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
         .send()
         .is(303);
     let adopt = step(&who, plan, "adopt");
-    let (id, passed) = (
-        civic::id::DistributionId::parse(plan.rsplit('/').next().unwrap()).unwrap(),
-        civic::id::ResolutionId::parse(&adopt.first("resolution")).unwrap(),
-    );
-    let (one, passed) = town.read(move |tx| Ok((tx.get(id)?, tx.get(passed)?)));
-    let refused = one.adopt((&passed, &[]), (civic::rules::DecisionBody::CollectiveAssembly, 9), 5, town.today());
-    assert!(matches!(refused, Err(accounting::sharing::SharingRefusal::NoSum { .. })));
+
     adopt.clone().set("resolution", &adopt.first("resolution")).send().is(303);
     step(&town.staff(StaffRole::Township, town.township), plan, "file").send().is(303);
     let signing = step(&who, plan, "bill").send().is(303).follow().hides("记一批").says("还没有机会提异议");
@@ -404,6 +397,17 @@ fn only_the_township_ends_its_inquiry() {
             .follow()
             .says("再补发");
         step(&who, &plan, "answer").set("numbers", "2").send().is(303).follow().hides("再补发");
+        let again = step(&who, &plan, "send");
+        again
+            .clone()
+            .set("till", &again.first("till"))
+            .set("amount", "1")
+            .set("reference", "DF2")
+            .send()
+            .is(303)
+            .follow()
+            .hides("发完了");
+        step(&township, &plan, "dispute").set("numbers", "2").press("settled", "1").is(303).follow().says("发完了");
     });
 }
 
@@ -423,5 +427,47 @@ fn a_column_that_a_new_register_lacks_changes_no_certificate() {
             send("已退股").is(422).says("现在归谁");
             send("未退股").hides("现在归谁");
         }
+    });
+}
+
+#[test]
+fn an_overturned_resolution_stops_the_payout_before_any_sheet_is_printed() {
+    on_both(|town| {
+        town.at("2027-01-02 9:00");
+        let (cash, _) = (cash::opened(town, "20000"), bodies::people(town, town.hamlet, MembershipKind::Collective, 6));
+        let (plan, number) = begin(town, cash, REGISTER, ("9000", "0"));
+        plan_form(town, &plan, "1350").send().is(303);
+        decide(town, (&plan, &number), "collective_assembly", 4);
+        let (who, township, keep) =
+            (committee(town), town.staff(StaffRole::Township, town.township), format!("{plan}/keep"));
+        let resolution = crate::survey::ids(town, "SELECT id FROM resolution WHERE county_id = $1")[0];
+        let posting = crate::resolution::post(&who, &format!("/r/{resolution}"), "2027-01-15");
+        who.get(&keep).says("还可以提异议").click("取出分红的现金").ok();
+        crate::resolution::object(&town.visitor(), &posting, "没有通知东头的人").is(303);
+        who.get(&keep).says("还没有答复");
+        let answer = who
+            .get(&posting)
+            .click("去答复")
+            .forms()
+            .into_iter()
+            .find(|form| form.action.starts_with("/objections/"))
+            .unwrap();
+        answer.set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
+        who.get(&keep).says("先不要发钱").hides("记一批").click("报账单和签字").says("不算数了");
+        who.get(&format!("{plan}/lines?bank=1&as=csv")).is(422);
+        who.get(&format!("{plan}/signatures")).is(303);
+        township.get("/work").says("查清分红的异议");
+        let id = civic::id::BillId::from(crate::survey::ids(town, "SELECT id FROM bill WHERE county_id = $1")[0]);
+        let today = town.today();
+        let (signed, facing) = town.read(move |tx| {
+            let one = tx.get(id)?;
+            Ok((one.clone(), store::cash::bill::load_requirements(tx, &civic::rules::Rules::default(), &one, today)?))
+        });
+        assert_eq!(
+            signed.check_approvable(&facing.review, facing.resolved),
+            Err(civic::cash::bill::BillRefusal::ResolutionNotInForce)
+        );
+        step(&township, &plan, "annul").set("reason", "要重议").send().is(303);
+        assert_eq!(town.verify().problems, []);
     });
 }

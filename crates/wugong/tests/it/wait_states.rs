@@ -115,7 +115,7 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
         ("need", 0) => ask(&Default::default(), |one: &mut Need| one.state = token(state)),
         ("objection", 0) => ask(&parent, |one: &mut Objection| one.state = token(state)),
         ("organisation", 0) => ask(&(), |one: &mut Organisation| one.state = token(state)),
-        ("panel", 0) => ask(&(), |one: &mut Panel| one.state = token(state)),
+        ("panel", 0) => ask(&false, |one: &mut Panel| one.state = token(state)),
         ("poll", 0) => ask(&false, |one: &mut Poll| one.state = token(state)),
         ("posting", 0) => ask(&Default::default(), |one: &mut PublicNotice| one.state = token(state)),
         ("practice_base", 0) => ask(&(), |one: &mut PracticeBase| one.state = token(state)),

@@ -16,7 +16,7 @@ use civic::decide::attendance::AttendanceState;
 use civic::decide::competence::{DecidingBodyAnswerRound, DecidingBodyAnswers};
 use civic::decide::meeting::MeetingKind;
 use civic::decide::objection::ObjectionTarget;
-use civic::decide::resolution::ResolutionState;
+
 use civic::id::{HouseholdId, LevyId, MatterId, PlaceId, ProjectId, ReceiptId, ResidentId, ResolutionId};
 use civic::people::membership::{Membership, MembershipKind};
 use civic::people::place::find_village;
@@ -120,11 +120,11 @@ pub fn save_levy_state_change(
     Ok(())
 }
 
-/// Loads a levy, and refuses if its resolution is void. A recount can void it at any time.
+/// Loads a levy, and refuses if its resolution was overturned. A recount or an objection can do that at any time.
 fn load_with_valid_resolution(tx: &mut Tx<'_>, id: LevyId) -> Result<LevyWithMatterAndPlace> {
     let loaded = load_levy_with_matter_and_place(tx, id)?;
     match loaded.levy.adopted {
-        Some((resolution, _)) if tx.get(resolution)?.state == ResolutionState::Void => {
+        Some((resolution, _)) if store::decide::resolution::is_overturned(tx, resolution)? => {
             Err(Error::refused(&LevyRefusal::Resolution))
         }
         _ => Ok(loaded),
@@ -264,7 +264,7 @@ pub fn adopt_levy_plan(
     resolution: ResolutionId,
 ) -> Result<()> {
     let loaded = load_levy_with_matter_and_place(uow.tx, id)?;
-    let own = store::decide::resolution::list_by_matter(uow.tx, loaded.matter.id)?;
+    let own = store::effect::list_valid_resolutions(uow.tx, loaded.matter.id)?;
     let others = levy::list_by_matter(uow.tx, loaded.matter.id)?;
     let unused = |id| !others.iter().any(|other| other.adopted.is_some_and(|(used, _)| used == id));
     let resolution =

@@ -7,8 +7,9 @@ use civic::time::Day;
 use store::Tx;
 use store::decide::{objection, posting};
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ObjectionStatus {
+    Overturned,
     NotPosted,
     OpenUntil(Day),
     AwaitsAnswer,
@@ -17,6 +18,9 @@ pub enum ObjectionStatus {
 impl ObjectionStatus {
     /// `None` once the period has ended and every objection is answered.
     pub fn load(tx: &mut Tx<'_>, resolution: &Resolution, today: Day) -> store::Result<Option<Self>> {
+        if store::decide::resolution::is_overturned(tx, resolution.id)? {
+            return Ok(Some(Self::Overturned));
+        }
         let mut postings = posting::list_by_matter(tx, resolution.matter)?;
         postings.retain(|one| one.resolution == resolution.id);
         let Some(until) = postings.iter().map(|one| one.objections_until).max() else {
@@ -31,6 +35,7 @@ impl ObjectionStatus {
 
     pub fn describe(self, w: &Locale) -> String {
         match self {
+            Self::Overturned => w.t("posting-caution-overturned"),
             Self::NotPosted => w.t("posting-caution-unposted"),
             Self::OpenUntil(day) => w.t1("posting-caution-open", "day", w.format_full_day(&day)),
             Self::AwaitsAnswer => w.t("posting-caution-waiting"),

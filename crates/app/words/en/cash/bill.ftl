@@ -269,3 +269,7 @@ bill-past-tender = With related bills this makes { $sum }, at which works need o
 refusal-bill-needs-decided-sum = With related bills this makes { $sum }, which needs a resolution that names a sum. Choose one, or plan a project.
 refusal-bill-firm-as-person = The payee is a firm. Write it here, and not as a person.
 bill-approved-late = paid before its approval
+refusal-bill-resolution-not-in-force = Its resolution was overturned or is not in force yet, so it cannot be approved.
+bill-payout-owed = Still owed to members
+bill-payout-batches = { $money } in all, in batches
+bill-payout-decided = The members vote on a dividend and the township files it. No other body needs to agree.

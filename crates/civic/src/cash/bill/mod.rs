@@ -244,6 +244,7 @@ refusals! {
         Body { body: ReviewingBody, sum: Fen } => Conflict("refusal-bill-body").values(body, sum),
         /// A bill of this amount requires a valid resolution.
         Resolution { sum: Fen } => Conflict("refusal-bill-resolution").values(sum),
+        ResolutionNotInForce => Conflict("refusal-bill-resolution-not-in-force"),
         /// Other bills and projects have used up the resolution's sum.
         ResolutionUsed { left: Fen } => Conflict("refusal-bill-resolution-used").values(left),
         NeedsProject { sum: Fen } => Invalid("refusal-bill-needs-project").field("amount").values(sum),

@@ -119,6 +119,10 @@ impl Bill {
     pub fn check_approvable(&self, review: &RequiredReview, resolved: bool) -> Result<(), BillRefusal> {
         match self.bodies_yet_to_consent(review).first() {
             Some(body) => Err(BillRefusal::Body { body: *body, sum: review.together }),
+            // A project's contractor is owed for work done, whatever became of the resolution.
+            None if !resolved && self.resolution.is_some() && self.project.is_none() => {
+                Err(BillRefusal::ResolutionNotInForce)
+            }
             None if review.band.resolution && !resolved => Err(BillRefusal::Resolution { sum: review.together }),
             None => Ok(()),
         }

@@ -126,8 +126,8 @@ pub fn render_docx(sheet: &PrintableDocument) -> Result<Vec<u8>, PdfError> {
     body.extend(sheet.about.iter().map(|line| format_paragraphs("Subtitle", line)));
     let mut images = Vec::new();
     for (at, part) in sheet.parts.iter().enumerate() {
-        if sheet.find_first_annex() == Some(at) {
-            body += r#"<w:p><w:r><w:br w:type="page"/></w:r></w:p>"#;
+        if sheet.find_first_annex().is_some_and(|first| first <= at) {
+            body += r#"<w:p><w:pPr><w:pStyle w:val="TableText"/><w:pageBreakBefore/></w:pPr></w:p>"#;
         }
         body += &format_part(part, &mut images)?;
     }

@@ -7,7 +7,7 @@ use crate::cash::{balance, cashbook, purse};
 use crate::decide::resolution;
 use crate::lifecycle::matter::{self, PlaceListScope};
 use crate::people::{account, membership, place, resident};
-use crate::{Error, Result, Tx};
+use crate::{Error, Result, Tx, args, sql};
 use civic::build::project::{BudgetResourceKind, ProjectState};
 use civic::cash::bill::SpendingLimits;
 use civic::cash::bill::{
@@ -168,7 +168,10 @@ pub fn load_requirements(tx: &mut Tx<'_>, rules: &Rules, bill: &Bill, today: Day
     let list = if bill.is_unplanned_works() { lists::list_by_payee_or_purpose } else { lists::list_by_payee };
     let mut others = list(tx, bill.place, &bill.says)?;
     others.retain(|other| bill.is_summed_with_for_approval(other, &spending));
-    let resolved = bill.resolution.map(|id| tx.get(id)).transpose()?.is_some_and(|one| is_in_effect(&one, today));
+    let resolved = match bill.resolution {
+        Some(id) => is_in_effect(&tx.get(id)?, today) && !resolution::is_overturned(tx, id)?,
+        None => false,
+    };
     let overrun = find_contract_overrun(tx, bill, today)?;
     let mut review = bill.required_review(&spending, &others);
     // No smaller body needs to agree to what all members decided.
@@ -215,7 +218,16 @@ pub fn list_citable_resolutions(tx: &mut Tx<'_>, bill: &Bill, today: Day) -> Res
             listed.into_iter().map(|one| one.resolution).collect()
         }
     };
-    all.retain(|one| is_in_effect(one, today));
+    // An objection has overturned these, or their whole sum is the members' dividend.
+    let barred: Vec<(civic::id::ResolutionId,)> = tx.fetch_all(
+        sql!("SELECT p.resolution_id FROM posting p CROSS JOIN objection o
+             WHERE p.county_id = $1 AND p.village_id = $2 AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting'
+             UNION SELECT r.id FROM distribution d CROSS JOIN resolution r
+             WHERE d.county_id = $1 AND d.place_id = $2 AND r.county_id = $1 AND r.matter_id = d.matter_id
+                 AND (d.state <> 'withdrawn' OR r.id = d.resolution_id) LIMIT 2000"),
+        args![bill.place],
+    )?;
+    all.retain(|one| is_in_effect(one, today) && !barred.contains(&(one.id,)));
     Ok(all)
 }
 

@@ -337,6 +337,12 @@ fn choose_next_step_message_key(
         Stage::STAGES_WITH_ENTRY_CONDITIONS.iter().rev().find(|stage| matter.stages.get(**stage) == StageState::Open);
     match at_work {
         _ if matter.stages.share == StageState::Done && matter.kind != MatterKind::Works => "nothing",
+        None if matter.plan == DecisionStageState::Disclosed
+            && matter.stages.current_stage().is_none()
+            && built.distribution.is_some() =>
+        {
+            "distributing"
+        }
         Some(Stage::Build) if built.projects.is_empty() => "doing",
         Some(Stage::Manage) if matter.kind != MatterKind::Works => "keeping",
         Some(stage) => stage.as_str(),

@@ -12,7 +12,7 @@ use civic::cash::CashRefusal;
 use civic::cash::bridge::BridgeLoanRefusal;
 use civic::cash::movement::{Movement, MovementCauseKind, Voucher};
 use civic::cash::purse::FundPurpose;
-use civic::decide::resolution::{Resolution, ResolutionState};
+use civic::decide::resolution::Resolution;
 use civic::id::{ProjectId, ResolutionId};
 use civic::money::{Fen, sum_amounts};
 use civic::people::place::find_village;
@@ -23,7 +23,7 @@ use std::sync::Arc;
 use store::Tx;
 use store::cash::movement::{self, MovementFilter};
 use store::cash::{balance, bridge, cashbook, purse};
-use store::decide::resolution;
+
 use web::parts::project::{ProjectData, load_project_data, parse_project_id};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -131,7 +131,11 @@ async fn load_form_context(ctx: &RequestContext, id: &str) -> Result<BridgeLoanF
     let read = ctx.read_transaction(move |tx| {
         let loaded = load_project_data(tx, id)?;
         let figures = load_award_calculation_data(tx, &loaded, &force, None)?;
-        Ok((load_bridge_loan_status(tx, &loaded, &figures)?, resolution::list_by_matter(tx, loaded.matter.id)?, loaded))
+        Ok((
+            load_bridge_loan_status(tx, &loaded, &figures)?,
+            store::effect::list_valid_resolutions(tx, loaded.matter.id)?,
+            loaded,
+        ))
     });
     let (bridged, resolutions, loaded) = read.await?;
     let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
@@ -149,7 +153,7 @@ fn build_bridge_loan_page(ctx: &RequestContext, asked: &BridgeLoanFormContext, f
             w.format_money(&remaining_amount(one.to_come, one.owed)),
         )
     };
-    let holding = asked.resolutions.iter().filter(|one| one.state != ResolutionState::Void);
+
     Page(BridgeLoanPage {
         about: loaded.matter_caption(&w),
         title: loaded.project.plan.title.clone(),
@@ -160,7 +164,7 @@ fn build_bridge_loan_page(ctx: &RequestContext, asked: &BridgeLoanFormContext, f
         repay: bridged
             .filter(|one| one.repayable > Fen::default())
             .map(|one| w.t1("bridge-repay", "money", w.format_money(&one.repayable))),
-        resolutions: holding.map(|one| (one.id.to_string(), one.text.clone())).collect(),
+        resolutions: asked.resolutions.iter().map(|one| (one.id.to_string(), one.text.clone())).collect(),
         f,
         v: PageLayout::for_place(ctx, &loaded.line),
     })

@@ -18,7 +18,7 @@ use store::programme::annual_report::FigureRecord;
 use store::{RowWithExtraColumn, Tx};
 use uuid::Uuid;
 
-/// How many records the body names after a figure of cases, problems or open tasks, and how much of each.
+/// How many records the body names after a figure, and how much of each.
 const EXAMPLES: (u32, usize) = (3, 50);
 const ANNEX_ROWS_MAX: u32 = 200;
 
@@ -43,6 +43,7 @@ pub(super) struct ReportDocument {
     pub about: Vec<String>,
     pub body: Vec<ReportBlock>,
     pub signature: String,
+    annex_list: String,
     pub annexes: Vec<AnnexTable>,
 }
 
@@ -66,7 +67,14 @@ pub(super) fn describe_method(figure: ReportFigure, w: &Locale) -> String {
 
 pub(super) fn format_record_title(figure: ReportFigure, record: &FigureRecord, w: &Locale) -> String {
     let title = record.title.as_deref().and_then(|title| match figure {
-        F::Offers | F::Wants | F::Agreements => Trade::parse(title).map(|trade| w.enum_label(trade)),
+        F::Offers | F::Wants => {
+            // The trade, the units, and an offering organisation's name.
+            let mut parts = title.splitn(3, ' ');
+            let what =
+                app::build::resource::describe_resource(Trade::parse(parts.next()?)?, parts.next()?.parse().ok()?, w);
+            Some(w.join_list(&[&what, parts.next().unwrap_or_default()]))
+        }
+        F::Agreements => Trade::parse(title).map(|trade| w.enum_label(trade)),
         F::CoverageGaps => OrganisationKind::parse(title).map(|kind| w.enum_label(kind)),
         _ => Some(title.replace('\n', " ")),
     });
@@ -75,12 +83,12 @@ pub(super) fn format_record_title(figure: ReportFigure, record: &FigureRecord, w
 
 pub(super) fn format_record_url(figure: ReportFigure, FigureRecord { page, number, .. }: &FigureRecord) -> String {
     match figure {
-        F::Organisations => format!("/organisations/{page}"),
+        F::Branches | F::Organisations => format!("/organisations/{page}"),
         F::Bases => format!("/bases/{page}"),
         F::Activities => format!("/activities/{page}/details"),
-        F::TasksDone | F::DroppedTasks | F::OpenTasks => format!("/programmes/{page}"),
+        F::Programmes | F::TasksDone | F::DroppedTasks | F::OpenTasks => format!("/programmes/{page}"),
         F::Matters => format!("/m/{number}"),
-        F::Talks | F::PanelAdvice | F::PanelDifferences => format!("/talks/{page}"),
+        F::Talks | F::PanelAdvice | F::UnansweredAdvice | F::PanelDifferences => format!("/talks/{page}"),
         F::Proposals | F::WaitingProposals => format!("/ideas/{page}"),
         F::AdvisedOptions => format!("/m/{number}/options"),
         F::Resolutions => format!("/r/{page}"),
@@ -115,12 +123,12 @@ fn compose_section(
         spans.extend(spans.first().map(|_| (w.t("annual-semicolon"), None)));
         spans.push((format_figure(figure, n, w), Some(format!("/annual-reports/{}/{}", of.id, figure.as_str()))));
         spans.extend((before > 0).then(|| (w.t1("annual-before", "n", before), None)));
-        if figure != F::CoverageGaps
-            && matches!(
+        let names_examples = matches!(figure, F::Programmes | F::Projects)
+            || matches!(
                 section,
                 AnnualReportSection::Share | AnnualReportSection::Problems | AnnualReportSection::NextSteps
-            )
-        {
+            );
+        if names_examples && figure != F::CoverageGaps {
             let quote = |record: &FigureRecord| {
                 w.t1(
                     "annual-quote",
@@ -185,8 +193,8 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
             task.goal,
             join_names(&[task.owner]),
             join_names(&task.helpers),
-            w.format_full_day(&task.due),
-            w.enum_label(state),
+            w.format_day(&task.due, &of.until),
+            if state == TaskState::Open && task.due < of.until { w.t("annual-task-late") } else { w.enum_label(state) },
             task.document,
         ]
     });
@@ -196,7 +204,7 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
         ("annual-helpers", Text),
         ("annual-due", Text),
         ("annual-state", Text),
-        ("annual-document", Text),
+        ("annual-document", Wide),
     ];
     let mut tables = vec![build_table(
         "annual-ledger",
@@ -211,7 +219,7 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
             vec![
                 format_record_title(figure, &one, w),
                 one.place_name,
-                one.day.map(|day| w.format_full_day(&day)).unwrap_or_default(),
+                one.day.map(|day| w.format_day(&day, &of.until)).unwrap_or_default(),
             ]
         };
         let rows =
@@ -230,10 +238,18 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
         .collect();
     tables.push(build_table("annual-methods", &[("annual-figure", Wide), ("annual-method", Wide)], (methods, 0), w));
     tables.retain(|table| !table.rows.is_empty());
+    Ok(tables)
+}
+
+/// Numbers the captions, and returns the list of annexes that GB/T 9704 puts one empty line below the body.
+fn number_annexes(tables: &mut [AnnexTable], w: &Locale) -> String {
+    let mut lines = vec![String::new()];
     for (table, n) in tables.iter_mut().zip(1_u32..) {
+        let lead = if n == 1 { w.t("annual-annex-list") } else { "\u{3000}".repeat(3) };
+        lines.push(format!("{lead}{n}. {}", table.caption));
         table.caption = w.t2("annual-annex", "n", n, "title", &table.caption);
     }
-    Ok(tables)
+    lines.join("\n")
 }
 
 /// The registered body that signs for a place.
@@ -276,12 +292,14 @@ impl ReportDocument {
         about
             .extend(of.reason.as_ref().map(|reason| w.t2("annual-edition-because", "n", of.edition, "reason", reason)));
         about.extend((of.state != CaseStudyState::Published).then(|| w.enum_label(of.state)));
+        let mut annexes = compose_annexes(tx, of, w)?;
         Ok(Self {
             title: format_report_title(of, &name, w),
             about,
             body,
             signature: format!("{office}\n{}", w.format_full_day(&of.counted_on)),
-            annexes: compose_annexes(tx, of, w)?,
+            annex_list: number_annexes(&mut annexes, w),
+            annexes,
         })
     }
 
@@ -293,7 +311,7 @@ impl ReportDocument {
                 DocumentPart::paragraph(spans.into_iter().map(|(text, _)| text).collect::<String>())
             }
         });
-        let captions: Vec<_> = self.annexes.iter().map(|table| DocumentPart::paragraph(&table.caption)).collect();
+        let captions = (!self.annexes.is_empty()).then(|| DocumentPart::paragraph(self.annex_list));
         let annexes = self.annexes.into_iter().map(|AnnexTable { caption, columns, head, rows }| DocumentPart::Table {
             caption,
             columns,

@@ -67,6 +67,7 @@ pub(super) async fn import_tasks(ctx: RequestContext, Path(id): Path<String>, mu
     let register =
         ctx.read_transaction(move |tx| Ok(organisation::list(tx, at, None, None, None, REGISTER_ROWS_MAX)?)).await?;
     let register: Vec<_> = register.into_iter().map(|one| one.organisation).collect();
+    let names: BTreeMap<_, _> = register.iter().map(|one| (one.id, one.name.clone())).collect();
     let source = read_table_upload(&ctx, &mut f, TASK_COLUMNS).await?;
     let parsed = parse_upload(&ctx, source, TASK_COLUMNS, move |table, _| parse_tasks(table, &register));
     let mut rows = match parsed.await? {
@@ -82,9 +83,11 @@ pub(super) async fn import_tasks(ctx: RequestContext, Path(id): Path<String>, mu
             for refusal in create_work_plan_task(Uuid::nil().into(), &loaded.noun, form).err().unwrap_or_default() {
                 faults.push(w.t2("task-import-row", "row", row.number, "why", w.refusal_message(&refusal, &ctx.today)));
             }
+            let helpers: Vec<_> = row.helpers.iter().filter_map(|id| names.get(id)).map(String::as_str).collect();
             let line = w.join_list(&[
                 &row.goal,
                 &row.owner.name,
+                &w.join_list(&helpers),
                 &w.format_day(&row.due, &ctx.today),
                 &form.document,
                 &row.remark,
