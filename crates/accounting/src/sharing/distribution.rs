@@ -208,7 +208,7 @@ impl Waits for Distribution {
     type Known = bool;
     fn waits(&self, is_overturned: &bool) -> Vec<PendingTask> {
         let kind = match self.state {
-            State::Resolved | State::Filed if *is_overturned => PendingTaskKind::DistributionDispute,
+            State::Resolved | State::Filed | State::Paying if *is_overturned => PendingTaskKind::DistributionDispute,
             State::Draft if self.result.is_none() => PendingTaskKind::DistributionResult,
             State::Draft if self.awaits_check() => PendingTaskKind::DistributionCheck,
             State::Draft | State::Checked | State::Shown => PendingTaskKind::DistributionPlan,
@@ -226,13 +226,13 @@ impl Waits for Distribution {
         } else {
             duty.with_due_day(due)
         };
-        let dispute =
-            self.lines.iter().any(|line| matches!(line.state, LineState::Disputed | LineState::Missing)).then(|| {
-                PendingTask::new_staff_task(PendingTaskKind::DistributionDispute, self.village)
-                    .with_visibility(PendingTaskVisibility::Staff)
-                    .with_pending_since_day(self.moved_on)
-                    .with_due_day(due)
-            });
+        let is_disputed = self.lines.iter().any(|line| matches!(line.state, LineState::Disputed | LineState::Missing));
+        let dispute = (is_disputed && !is_overturned).then(|| {
+            PendingTask::new_staff_task(PendingTaskKind::DistributionDispute, self.village)
+                .with_visibility(PendingTaskVisibility::Staff)
+                .with_pending_since_day(self.moved_on)
+                .with_due_day(due)
+        });
         let invite = |(_, until)| {
             PendingTask::new_participation_opportunity(
                 PendingTaskKind::DistributionRead,

@@ -170,7 +170,10 @@ pub fn withdraw(
         cash::bill::withdraw(uow, id, reason)??;
     }
     if let Some(first) = cash::movement::list_by_cause(uow.tx, one.id.uuid())?.first() {
-        cash::reverse_voucher(uow, first.id, uow.today, None)?.refuse()?;
+        cash::reverse_voucher(uow, first.id, uow.today, None)?.map_err(|why| match why {
+            civic::cash::CashRefusal::CellShort { .. } => Error::invalid("sharing-money-moved", None),
+            other => Error::refused(&other),
+        })?;
     }
     Ok(one)
 }
@@ -199,4 +202,13 @@ pub fn is_plan_stale(tx: &mut Tx<'_>, one: &Distribution) -> Result<bool> {
     let holdings = holding::list_by_book(tx, one.cashbook, Some(plan.terms.key_day))?;
     Ok(!accounting::sharing::plan::Plan::compute(&year, plan.terms.clone(), holdings)
         .is_ok_and(|(_, lines)| lines == one.lines))
+}
+
+/// Quotes what else the members passed on the matter. It may restrict the plan, which only a person can judge.
+/// These are motions, because the committee could leave an unwelcome one without its resolution.
+pub fn list_other_passed_motions(tx: &mut Tx<'_>, one: &Distribution) -> Result<Vec<String>> {
+    let living = matter::get_following_merge(tx, one.matter)?.id;
+    let all = store::decide::motion::list_by_matter(tx, living)?;
+    let passed = all.iter().filter(|it| it.needs_resolution()).map(|it| it.current_wording().to_owned());
+    Ok(passed.filter(|text| super::sharing_motion::check_motion_adopts_plan(one, text).is_err()).collect())
 }

@@ -7,7 +7,7 @@ use accounting::sharing::plan::Plan;
 use importers::cues::list_amounts;
 
 /// Longer words come before their parts.
-const PLAN_WORDS: &str = "公积公益金 公积金 理事会 分配 分红 方案 公示 收益 年度 去年 同意 通过 按照 提取 全体 成员 集体 发放 总额 总共 合计 共计 \
+const PLAN_WORDS: &str = "公积公益金 公积金 理事会 分配 分红 方案 公示的 收益 年度 去年 同意 通过 按照 提取 全体 成员 集体 发放 总额 总共 合计 共计 \
                           每股 按股 照 按 的 向 给 共 分 约 年 元 角";
 const NUMERALS: &str = "零一二两三四五六七八九十百千万";
 
@@ -66,6 +66,7 @@ mod tests {
         }
         for text in [
             "同意方案",
+            "同意公示方案，分7500元",
             "分红7500元全部转入公积金",
             "分红7500元，按人头平均分",
             "每户分红7500元",

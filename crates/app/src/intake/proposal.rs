@@ -127,3 +127,18 @@ pub fn count_proposal_support(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: I
     }
     Ok(())
 }
+
+/// The stored answer to a proposal that goes to a meeting.
+pub const fn prepared_answer(kind: ProposalKind) -> &'static str {
+    match kind {
+        ProposalKind::Option => "已经列为方案，办不办由大家开会定。",
+        ProposalKind::Petition => "这件事交村民会议讨论。",
+    }
+}
+
+/// Such an answer must not read as "will be done".
+pub fn is_left_to_meeting(need: &Need) -> bool {
+    [ProposalKind::Option, ProposalKind::Petition]
+        .into_iter()
+        .any(|kind| need.reply.as_deref() == Some(prepared_answer(kind)))
+}

@@ -90,6 +90,8 @@ pub enum DocumentPart {
     Subheading { text: String },
     /// The office's name and the date below the body, on the right. Annexes follow it.
     Closing { text: String },
+    /// Begins an annex of an official document on a new page.
+    Annex { label: String, title: String },
     /// A list of labelled values.
     Facts {
         /// Each label with the lines of its value.
@@ -171,6 +173,7 @@ impl DocumentPart {
             | Self::Heading { text }
             | Self::Subheading { text }
             | Self::Closing { text }
+            | Self::Annex { title: text, .. }
             | Self::Lines { heading: text, .. } => count_bytes([text]),
             Self::Facts { rows } => rows.iter().map(|(name, lines)| count_bytes(lines.iter().chain([name]))).sum(),
             Self::Table { caption, head, rows, sum, .. } => {

@@ -50,8 +50,7 @@ pub(super) fn lay_out_official_document(
     blocks.extend(form.lay_out_paragraph(&sheet.about.join("\n"), form.body.with_alignment(Align::Centre)));
     let mut pages = Vec::new();
     for (at, part) in sheet.parts.iter().enumerate() {
-        // Each annex begins a page.
-        if at >= first_annex {
+        if at == first_annex || matches!(part, DocumentPart::Annex { .. }) {
             pages.extend(paginate_blocks(std::mem::take(&mut blocks), height));
             form.body = TextStyle::new(10.5);
         }

@@ -45,6 +45,16 @@ impl DocumentLayoutBuilder<'_> {
                 let kind = Tag::Hn(NonZeroU16::MIN.saturating_add(2), Some(text.clone()));
                 vec![LayoutBlock { keep_with_next: true, ..self.lay_out_text(text, self.body, self.width, kind) }]
             }
+            DocumentPart::Annex { label, title } => {
+                let label = self.lay_out_text(label, TextStyle::new(16.0).bold(), self.width, Tag::P);
+                let title = self.lay_out_text(
+                    title,
+                    TextStyle::new(22.0).bold().with_alignment(Align::Centre),
+                    self.width,
+                    Tag::Hn(NonZeroU16::MIN, Some(title.clone())),
+                );
+                [label].into_iter().chain(with_space_above(32.0, vec![title])).collect()
+            }
             DocumentPart::Closing { text } => {
                 vec![self.lay_out_text(text, self.body.with_alignment(Align::Right), self.width, Tag::P)]
             }

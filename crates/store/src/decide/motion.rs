@@ -36,6 +36,10 @@ impl Entity for Motion {
     type Id = MotionId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
+    fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
+        crate::people::responsibility::refresh_adviser_tasks(tx, self.matter)
+    }
+
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
         entity::insert(tx, self, &[])?;
         insert_recusals(tx, self)

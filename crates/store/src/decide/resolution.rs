@@ -55,6 +55,7 @@ impl Entity for Resolution {
     fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
         crate::effect::refresh_matter_pending_tasks(tx, self.matter)?;
         wait::refresh_pending_tasks(tx, self.motion)?;
+        crate::people::responsibility::refresh_adviser_tasks(tx, self.matter)?;
         wait::refresh_child_pending_tasks::<PublicNotice>(
             tx,
             sql!("SELECT id FROM posting WHERE county_id = $1 AND resolution_id = $2 LIMIT 10000"),

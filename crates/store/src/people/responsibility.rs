@@ -178,6 +178,8 @@ impl LoadWaitContext<Responsibility> for Option<Day> {
         let (newest,) = tx.fetch_one(
             sql!("SELECT MAX(o.created_on) FROM topic_option o CROSS JOIN topic t
                  WHERE o.county_id = $1 AND o.matter_id = $2 AND o.withdrawn_on IS NULL AND t.county_id = $1 AND t.id = o.topic_id AND t.state = 'open'
+                 AND NOT EXISTS (SELECT 1 FROM motion x WHERE x.county_id = $1 AND x.matter_id = $2 AND x.outcome = 'passed'
+                     AND NOT EXISTS (SELECT 1 FROM resolution r WHERE r.county_id = $1 AND r.motion_id = x.id))
                  AND NOT EXISTS (SELECT 1 FROM option_note n WHERE n.county_id = $1 AND n.matter_id = $2 AND n.option_id = o.id AND n.organisation_id = $3)"),
             args![one.subject.id, one.organisation],
         )?;

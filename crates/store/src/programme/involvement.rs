@@ -106,6 +106,11 @@ pub fn happened_during_programme(tx: &mut Tx<'_>, link: EvidenceLink, task: &Tas
         }
         return Ok(false);
     }
+    if let EvidenceLink::Meeting(id) = link
+        && tx.get(id)?.state != civic::decide::meeting::MeetingState::Closed
+    {
+        return Ok(false);
+    }
     let from = tx.get(task.programme)?.from;
     Ok(super::evidence::resolve_links(tx, &[link])?.pop().is_some_and(|one| one.day.is_none_or(|day| from <= day)))
 }

@@ -69,6 +69,8 @@ pub(super) struct BillDetail {
     project: Option<String>,
     resolution: Option<String>,
     objections: Option<ObjectionStatus>,
+    /// For a dividend: what else the members passed.
+    other_motions: Vec<String>,
 }
 
 impl BillDetail {
@@ -76,9 +78,21 @@ impl BillDetail {
         let bill = tx.get(id)?;
         let is_photo = |tx: &mut Tx<'_>, file| files::get(tx, file).map(|file| file.media_type.starts_with("image/"));
         let resolution = bill.resolution.map(|id| tx.get(id)).transpose()?;
-        let unpaid = resolution.as_ref().filter(|_| bill.paid.is_none());
+        let payout = bill
+            .subject
+            .filter(|_| bill.is_payout())
+            .map(|(_, id)| tx.get(civic::id::DistributionId::from(id)))
+            .transpose()?;
         Ok(Self {
-            objections: unpaid.map(|one| ObjectionStatus::load(tx, one, today)).transpose()?.flatten(),
+            other_motions: payout
+                .map(|one| app::cash::sharing::list_other_passed_motions(tx, &one))
+                .transpose()?
+                .unwrap_or_default(),
+            objections: resolution
+                .as_ref()
+                .map(|one| ObjectionStatus::load(tx, one, bill.paid.is_some(), today))
+                .transpose()?
+                .flatten(),
             facing: bill::load_requirements(tx, rules, &bill, today)?,
             photos: bill.papers.iter().map(|one| is_photo(tx, one.file)).collect::<store::Result<_>>()?,
             project: bill.project.map(|id| tx.get(id)).transpose()?.map(|one| one.plan.title),
@@ -226,6 +240,7 @@ impl BillDetail {
             .into_iter()
             .chain(overrun)
             .chain(self.objections.map(|status| status.describe(w)))
+            .chain(self.other_motions.iter().map(|text| w.t1("sharing-other-motion", "text", text)))
             .chain(passed.map(|(sum, _)| w.t1("bill-past-tender", "sum", w.format_money(&sum))))
             .chain(self.bill.is_paid_before_approval().then(|| w.t("bill-paid-early")))
             .collect()

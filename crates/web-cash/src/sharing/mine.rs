@@ -35,6 +35,10 @@ pub(super) async fn show_own_shares(ctx: RequestContext) -> Result<Response> {
                     .iter()
                     .filter(|one| one.cashbook == book && one.is_public() && one.state != DistributionState::Withdrawn)
                 {
+                    let unpaid = one.resolution.filter(|_| one.state != DistributionState::Closed);
+                    let is_overturned =
+                        unpaid.map(|id| store::decide::resolution::is_overturned(tx, id)).transpose()? == Some(true);
+                    let warning = if is_overturned { w.t("sharing-overturned") } else { String::new() };
                     let lines = (1_usize..)
                         .zip(&one.lines)
                         .filter_map(|(n, line)| Some((n, line, own.iter().find(|it| it.id == line.holding)?)));
@@ -46,7 +50,7 @@ pub(super) async fn show_own_shares(ctx: RequestContext) -> Result<Response> {
                             text: w.t3(
                                 "sharing-own-line",
                                 "state",
-                                state,
+                                w.join_list(&[&state, &warning]),
                                 "shares",
                                 format_hundredths(holding.certificate.shares),
                                 "n",

@@ -53,8 +53,8 @@ struct DistributionData {
     title: String,
     href: String,
     post: Option<StaffRole>,
-    /// `None` once nothing is left to pay.
     objections: Option<ObjectionStatus>,
+    other_motions: Vec<String>,
     /// How many certificates changed in the past year, and when last.
     changes: (i64, Option<civic::time::Day>),
 }
@@ -66,7 +66,16 @@ impl DistributionData {
 
     /// Whether the resolution fell before any money left. Once some members are paid, the others are owed the same.
     fn is_stopped(&self) -> bool {
-        self.objections == Some(ObjectionStatus::Overturned) && self.one.state != DistributionState::Paying
+        self.is_overturned() && matches!(self.one.state, DistributionState::Resolved | DistributionState::Filed)
+    }
+
+    fn is_overturned(&self) -> bool {
+        self.objections == Some(ObjectionStatus::Overturned)
+    }
+
+    fn list_warnings(&self, w: &Locale) -> Vec<String> {
+        let others = self.other_motions.iter().map(|text| w.t1("sharing-other-motion", "text", text));
+        self.objections.map(|status| status.describe(w)).into_iter().chain(others).collect()
     }
 
     fn is_payable(&self) -> bool {
@@ -93,11 +102,21 @@ async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<Distributio
     let data = ctx
         .read_transaction(move |tx| {
             let one = tx.get(id)?;
-            let has_ended = matches!(one.state, DistributionState::Closed | DistributionState::Withdrawn);
-            let resolution = one.resolution.filter(|_| !has_ended).map(|id| tx.get(id)).transpose()?;
-            let objections = resolution.map(|it| ObjectionStatus::load(tx, &it, today)).transpose()?.flatten();
+            let resolution = one
+                .resolution
+                .filter(|_| one.state != DistributionState::Withdrawn)
+                .map(|id| tx.get(id))
+                .transpose()?;
+            let is_paid = one.state == DistributionState::Closed;
+            let objections =
+                resolution.as_ref().map(|it| ObjectionStatus::load(tx, it, is_paid, today)).transpose()?.flatten();
             Ok(DistributionData {
                 objections,
+                other_motions: if resolution.is_some() {
+                    app::cash::sharing::list_other_passed_motions(tx, &one)?
+                } else {
+                    Vec::new()
+                },
                 loaded: load_cashbook_with_place(tx, one.cashbook)?,
                 bill: one.bill.map(|id| tx.get(id)).transpose()?.filter(|bill| bill.state != BillState::Withdrawn),
                 number: tx.get(one.matter)?.number.map(|it| it.to_string()).unwrap_or_default(),

@@ -98,7 +98,13 @@ pub(super) async fn show_distribution(
     let facts = if reads || data.one.is_public() { list_facts(&data, &w) } else { Vec::new() };
     if wants_pdf(&asked) && data.one.is_public() {
         let notes = [w.t("sharing-rights"), ctx.absolute_url_for(&data.href)].map(DocumentPart::paragraph);
-        let parts = [DocumentPart::labelled_values(facts)].into_iter().chain(notes).collect();
+        let parts = data
+            .list_warnings(&w)
+            .into_iter()
+            .map(DocumentPart::bold_paragraph)
+            .chain([DocumentPart::labelled_values(facts)])
+            .chain(notes)
+            .collect();
         let (organ, about) = (data.loaded.name(&w), vec![w.enum_label(data.one.state)]);
         return render_pdf(
             &ctx,

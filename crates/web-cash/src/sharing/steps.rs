@@ -191,6 +191,9 @@ pub(super) async fn take_township_step(
             .await
         }
         "file" => {
+            if !data.other_motions.is_empty() && !f.has_value("others", "1") {
+                f.add_error("others", w.t("sharing-others-unread"));
+            }
             save_step(at, (Some(ctx.today), f), |uow, one, today| {
                 sharing::check_resolution_holds(uow.tx, &one, today)?;
                 one.file(today).refuse()

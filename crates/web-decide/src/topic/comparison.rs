@@ -42,7 +42,7 @@ fn list_current_options(tx: &mut Tx<'_>, matter: MatterId) -> Result<(Vec<TopicO
     };
     Ok((
         option::list_by_topic(tx, last.id)?.into_iter().filter(TopicOption::is_active).collect(),
-        last.state == TopicState::Open,
+        last.state == TopicState::Open && !store::revision::is_topic_locked(tx, matter, &last)?,
     ))
 }
 

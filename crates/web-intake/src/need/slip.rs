@@ -198,7 +198,10 @@ pub(crate) fn build_answer_view(
     Some(AnswerView {
         day: w.format_day(&day, &today),
         reply: need.reply.clone().unwrap_or_default(),
-        adoption: need.adoption.map(|adoption| w.enum_label(adoption)),
+        adoption: need
+            .adoption
+            .filter(|_| !app::intake::proposal::is_left_to_meeting(need))
+            .map(|adoption| w.enum_label(adoption)),
         reason: need.reason.clone(),
         brought,
     })

@@ -130,6 +130,11 @@ pub(super) async fn submit_proposal(ctx: RequestContext, mut f: FormState) -> Re
         let one =
             Proposal { varies, ..Proposal::new(at, kind, (typed.value("title"), typed.value("words")), uow.today)? };
         load_support_threshold(uow.tx, &rules, &one, uow.today)?;
+        if let Some(id) = varies
+            && super::load_shown_proposal(uow.tx, id)?.noun.1.words == one.words
+        {
+            return Err(Error::invalid("proposal-unchanged", Some("words")));
+        }
         if !store::limit::try_consume_attempt(uow.tx, &limited, uow.now, DAY_MS, PROPOSALS_PER_DAY_MAX)? {
             return Err(Error::invalid("proposal-enough-today", None));
         }

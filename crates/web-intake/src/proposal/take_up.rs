@@ -91,7 +91,7 @@ pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Re
 
 pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_proposal(&ctx, &id).await?;
-    let (id, typed, owner, zh) = (loaded.noun.0.id, f.clone(), ctx.account()?, ctx.app.locale(app::Lang::Zh));
+    let (id, typed, owner) = (loaded.noun.0.id, f.clone(), ctx.account()?);
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         let loaded = load_shown_proposal(uow.tx, id)?;
         let (mut idea, one) = loaded.noun.clone();
@@ -119,7 +119,7 @@ pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>
         let need = uow.get(idea.need)?;
         if need.state == NeedState::Sorted && need.is_public() {
             let form = AnswerForm {
-                reply: &zh.t(&format!("proposal-answer-{}", one.kind.as_str())),
+                reply: app::intake::proposal::prepared_answer(one.kind),
                 adoption: Some(AdoptionDecision::Adopted),
                 reason: "",
             };

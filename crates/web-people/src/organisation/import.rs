@@ -35,9 +35,18 @@ fn partition_new_rows(
     Ok(rows.iter().cloned().partition(|row| !known.contains(&(row.place.id, row.name.clone()))))
 }
 
-/// A government office exists, whether or not the table says since when.
+/// An office, school or firm exists, whether or not the table says since when.
 fn is_established(row: &OrganisationRow) -> bool {
-    row.founded.is_some() || row.kind == Some(OrganisationKind::Office)
+    row.founded.is_some()
+        || matches!(
+            row.kind,
+            Some(
+                OrganisationKind::Office
+                    | OrganisationKind::Utility
+                    | OrganisationKind::School
+                    | OrganisationKind::Firm
+            )
+        )
 }
 
 fn insert_rows(uow: &mut UnitOfWork<'_, '_>, rows: &[OrganisationRow]) -> Result<()> {

@@ -12,7 +12,7 @@ use store::cash::bill::BillChargeTarget;
 pub fn format_title(w: &Locale, bill: &Bill) -> String {
     w.join_list(&[
         &bill.says.purpose,
-        &w.format_money(&bill.paid.as_ref().map_or(bill.says.amount, |paid| paid.amount)),
+        &w.format_money(&bill.paid.as_ref().filter(|_| !bill.is_payout()).map_or(bill.says.amount, |paid| paid.amount)),
     ])
 }
 

@@ -212,6 +212,8 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
         let base = committee(town).get("/bases/new?at=429990101201").form("/bases/new").set("host", &id.to_string());
         let base = base.set("name", "挂牌基地").set("theme", "care").set("services", "看护").send().is(303);
         show.clone().set("evidence", base.location()).send().is(422).says("基地要列有");
+        let talk = chamber.get("/talks/call?at=429990101201").form("/talks/call").set("venue", "晒谷场").send().is(303);
+        show.clone().set("evidence", talk.location().split('?').next().unwrap()).send().is(422).says("还没办");
         show.clone().tick("ticked_links", show.boxes()[0].1).send().is(303).follow().click("帮着量水沟").ok();
         chamber
             .get(show.boxes()[0].1.trim_end_matches("/details"))

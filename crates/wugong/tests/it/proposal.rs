@@ -114,8 +114,11 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .is(422)
             .says("提议的原话");
         anybody.get(&slip).ok().says("照原话公开").hides("交给乡镇").says("已经列为方案").hides("还没答复您的主意");
-        let (_, variant) =
-            shown(town, &proposal_form(&people[1], &page.replace("/ideas/", "?varies="), "每季度公开一次"));
+        let (_, variant) = shown(
+            town,
+            &proposal_form(&people[1], &page.replace("/ideas/", "?varies="), "每季度公开一次")
+                .set("words", "每季度贴一次。"),
+        );
         anybody.get(&variant).says("还不到5户").says("公开水塘承包款");
         anybody.get(&page).says("每季度公开一次");
         town.at("2026-10-09 9:00");
@@ -251,7 +254,7 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
     on_both(|town| {
         let people = households(town, 5);
         let number = crate::meeting::topic(town).1;
-        let (_, page) = shown(town, &proposal_form(&people[0], &format!("?about={number}"), "公开水塘承包款"));
+        let (slip, page) = shown(town, &proposal_form(&people[0], &format!("?about={number}"), "公开水塘承包款"));
         people.iter().for_each(|who| support(who, &page));
         pass_night(town);
         let staff = committee(town);
@@ -277,6 +280,7 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
             .send()
             .is(303);
         assert_eq!(ids(town, "SELECT id FROM matter WHERE county_id = $1 AND merged_into IS NULL").len(), 1);
+        town.visitor().get(&slip).says("已经列为方案").hides("照办");
         town.visitor().get(&format!("{meeting}/notice")).ok().says("要交会议表决");
         crate::room::motion(&staff, &meeting);
         crate::room::count_form(&staff, &meeting, ["5", "0", "0"]).send().is(303);

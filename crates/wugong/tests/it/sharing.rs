@@ -193,9 +193,19 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     let adopt = step(&who, plan, "adopt");
 
     adopt.clone().set("resolution", &adopt.first("resolution")).send().is(303);
-    step(&town.staff(StaffRole::Township, town.township), plan, "file").send().is(303);
+    motion().set("text", "春节前发完").send().is(303);
+    let count = who
+        .get(&format!("{meeting}/motions"))
+        .forms()
+        .into_iter()
+        .rfind(|form| form.action.ends_with("/count"))
+        .unwrap();
+    count.set("in_favour", &in_favour.to_string()).set("against", "0").set("abstained", "0").send().is(303);
+    let file = step(&town.staff(StaffRole::Township, town.township), plan, "file");
+    file.send().is(422).says("春节前发完");
+    file.tick("others", "1").send().is(303);
     let signing = step(&who, plan, "bill").send().is(303).follow().hides("记一批").says("还没有机会提异议");
-    signing.click("报账单和签字").says("还没有机会提异议");
+    signing.click("报账单和签字").says("还没有机会提异议").says("春节前发完");
     bill::sign(town, &signing.links("报账单和签字")[0]);
 }
 
@@ -456,7 +466,7 @@ fn an_overturned_resolution_stops_the_payout_before_any_sheet_is_printed() {
         who.get(&keep).says("先不要发钱").hides("记一批").click("报账单和签字").says("不算数了");
         who.get(&format!("{plan}/lines?bank=1&as=csv")).is(422);
         who.get(&format!("{plan}/signatures")).is(303);
-        township.get("/work").says("查清分红的异议");
+        township.get("/work").says("处理分红的异议");
         let id = civic::id::BillId::from(crate::survey::ids(town, "SELECT id FROM bill WHERE county_id = $1")[0]);
         let today = town.today();
         let (signed, facing) = town.read(move |tx| {

@@ -29,7 +29,8 @@ pub(super) fn load_bill_details_for_movements(
             MovementSourceDocument {
                 href: Some(bill_url(bill.id)),
                 handler,
-                signers: signers.collect(),
+                // Nobody signed for a dividend that came back.
+                signers: signers.filter(|_| !bill.is_payout() || movement.from.is_some()).collect(),
                 is_paid_before_approval: bill.is_paid_before_approval(),
             },
         ))

@@ -16,10 +16,13 @@ pub enum ObjectionStatus {
 }
 
 impl ObjectionStatus {
-    /// `None` once the period has ended and every objection is answered.
-    pub fn load(tx: &mut Tx<'_>, resolution: &Resolution, today: Day) -> store::Result<Option<Self>> {
+    /// `None` once the period has ended and every objection is answered. After the payment, only an overturn is told.
+    pub fn load(tx: &mut Tx<'_>, resolution: &Resolution, is_paid: bool, today: Day) -> store::Result<Option<Self>> {
         if store::decide::resolution::is_overturned(tx, resolution.id)? {
             return Ok(Some(Self::Overturned));
+        }
+        if is_paid {
+            return Ok(None);
         }
         let mut postings = posting::list_by_matter(tx, resolution.matter)?;
         postings.retain(|one| one.resolution == resolution.id);

@@ -291,7 +291,7 @@ fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatCont
         if let Some(affected) = public.affected {
             details.push(EventDetail::Text(w.t1("matter-affected", "who", w.enum_label(affected))));
         }
-        if merged {
+        if merged && !crate::intake::proposal::is_left_to_meeting(one) {
             details.push(EventDetail::Text(w.t("matter-merged-credit")));
         }
         events.push(TimelineEvent {
@@ -319,7 +319,7 @@ fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatCont
                 details.push(EventDetail::Text(w.t1("matter-reason", "text", reason)));
             }
             let who = loaded.trail.answerer_name(day, w);
-            let say = match public.adoption {
+            let say = match public.adoption.filter(|_| !crate::intake::proposal::is_left_to_meeting(one)) {
                 Some(adoption) if together.len() > 1 => {
                     w.t3("matter-answered-many", "who", who, "n", together.len(), "what", w.enum_label(adoption))
                 }

@@ -270,6 +270,6 @@ refusal-bill-needs-decided-sum = With related bills this makes { $sum }, which n
 refusal-bill-firm-as-person = The payee is a firm. Write it here, and not as a person.
 bill-approved-late = paid before its approval
 refusal-bill-resolution-not-in-force = Its resolution was overturned or is not in force yet, so it cannot be approved.
-bill-payout-owed = Still owed to members
+bill-payout-owed = Not yet booked as paid
 bill-payout-batches = { $money } in all, in batches
 bill-payout-decided = The members vote on a dividend and the township files it. No other body needs to agree.

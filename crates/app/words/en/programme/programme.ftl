@@ -117,3 +117,4 @@ row-error-parent-kind = Row { $row }, column { $column }: “{ $found }” can b
 task-evidence-outside = One of these has not happened, was struck, or is older than the programme. A base must list something that you did in that time.
 organisation-import-why-remark = it has a remark; choose its kind if it still exists
 organisation-import-why-kind = its kind is unclear; choose one
+task-import-helpers = with { $names }

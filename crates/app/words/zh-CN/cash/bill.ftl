@@ -270,6 +270,6 @@ refusal-bill-needs-decided-sum = 连同相关的单子一共{ $sum }，要有写
 refusal-bill-firm-as-person = 收钱的是单位，名字要写在这一栏，不能写成个人。
 bill-approved-late = 先付钱，后批准
 refusal-bill-resolution-not-in-force = 依据的决议不算数了，或者还没生效，现在不能批准。
-bill-payout-owed = 还欠成员的
+bill-payout-owed = 账上还没付出的
 bill-payout-batches = 分批付的，一共{ $money }
 bill-payout-decided = 分红由成员表决、乡镇备案，不用再过别的会。

@@ -117,3 +117,4 @@ row-error-parent-kind = 第{ $row }行第{ $column }列：“{ $found }”那一
 task-evidence-outside = 里面有的记录还没办、已经划掉，或者早于这项工作，不能当依据。基地要列有你们这期间参加的事。
 organisation-import-why-remark = 有备注，还在的请选类别
 organisation-import-why-kind = 看不出类别，请选一个
+task-import-helpers = 配合：{ $names }

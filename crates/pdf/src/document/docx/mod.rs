@@ -91,6 +91,11 @@ fn format_part(part: &DocumentPart, images: &mut Vec<Vec<u8>>) -> Result<String,
         DocumentPart::Text { text, .. } | DocumentPart::Picture { alt: text, .. } => body(text),
         DocumentPart::Heading { text } => heading(text),
         DocumentPart::Subheading { text } => format_paragraphs("Heading2", text),
+        DocumentPart::Annex { label, title } => {
+            heading(label)
+                .replace("</w:pPr>", r#"<w:pageBreakBefore/><w:ind w:firstLineChars="0" w:firstLine="0"/></w:pPr>"#)
+                + &format_paragraphs("Title", &format!("\n{title}"))
+        }
         DocumentPart::Closing { text } => format_paragraphs("Signature", &format!("\n{text}")),
         DocumentPart::Facts { rows } => {
             let rows: Vec<_> = rows.iter().map(|(label, lines)| vec![label.clone(), lines.join("\n")]).collect();
@@ -126,10 +131,10 @@ pub fn render_docx(sheet: &PrintableDocument) -> Result<Vec<u8>, PdfError> {
     body.extend(sheet.about.iter().map(|line| format_paragraphs("Subtitle", line)));
     let mut images = Vec::new();
     for (at, part) in sheet.parts.iter().enumerate() {
-        if sheet.find_first_annex().is_some_and(|first| first <= at) {
-            body += r#"<w:p><w:pPr><w:pStyle w:val="TableText"/><w:pageBreakBefore/></w:pPr></w:p>"#;
-        }
-        body += &format_part(part, &mut images)?;
+        let xml = format_part(part, &mut images)?;
+        // The signature shares its page with the list of annexes and the last paragraph of the body.
+        let is_before_signature = sheet.find_first_annex().is_some_and(|first| at + 1 < first && first <= at + 3);
+        body += &if is_before_signature { xml.replace("</w:pPr>", "<w:keepNext/></w:pPr>") } else { xml };
     }
     body.extend(sheet.chop.iter().map(|line| format_paragraphs("Signature", line)));
     body.extend(sheet.foot.iter().map(|line| format_paragraphs("TableText", line)));

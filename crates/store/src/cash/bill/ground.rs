@@ -218,13 +218,12 @@ pub fn list_citable_resolutions(tx: &mut Tx<'_>, bill: &Bill, today: Day) -> Res
             listed.into_iter().map(|one| one.resolution).collect()
         }
     };
-    // An objection has overturned these, or their whole sum is the members' dividend.
+    // An objection has overturned these, or they are about a dividend.
     let barred: Vec<(civic::id::ResolutionId,)> = tx.fetch_all(
         sql!("SELECT p.resolution_id FROM posting p CROSS JOIN objection o
              WHERE p.county_id = $1 AND p.village_id = $2 AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting'
              UNION SELECT r.id FROM distribution d CROSS JOIN resolution r
-             WHERE d.county_id = $1 AND d.place_id = $2 AND r.county_id = $1 AND r.matter_id = d.matter_id
-                 AND (d.state <> 'withdrawn' OR r.id = d.resolution_id) LIMIT 2000"),
+             WHERE d.county_id = $1 AND d.place_id = $2 AND r.county_id = $1 AND r.matter_id = d.matter_id LIMIT 2000"),
         args![bill.place],
     )?;
     all.retain(|one| is_in_effect(one, today) && !barred.contains(&(one.id,)));

@@ -32,6 +32,7 @@ pub(super) enum ReportBlock {
 }
 
 pub(super) struct AnnexTable {
+    pub label: String,
     pub caption: String,
     columns: Vec<ColumnLayout>,
     pub head: Vec<String>,
@@ -123,7 +124,7 @@ fn compose_section(
         spans.extend(spans.first().map(|_| (w.t("annual-semicolon"), None)));
         spans.push((format_figure(figure, n, w), Some(format!("/annual-reports/{}/{}", of.id, figure.as_str()))));
         spans.extend((before > 0).then(|| (w.t1("annual-before", "n", before), None)));
-        let names_examples = matches!(figure, F::Programmes | F::Projects)
+        let names_examples = figure == F::Programmes
             || matches!(
                 section,
                 AnnualReportSection::Share | AnnualReportSection::Problems | AnnualReportSection::NextSteps
@@ -166,6 +167,7 @@ fn build_table(
         w.t(key)
     };
     AnnexTable {
+        label: String::new(),
         caption,
         columns,
         head,
@@ -199,12 +201,12 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
         ]
     });
     let columns = [
-        ("annual-task", Wide),
+        ("annual-task", Text),
         ("annual-owner", Text),
         ("annual-helpers", Text),
         ("annual-due", Text),
-        ("annual-state", Text),
-        ("annual-document", Wide),
+        ("annual-state", ColumnLayout::Narrow),
+        ("annual-document", Text),
     ];
     let mut tables = vec![build_table(
         "annual-ledger",
@@ -241,13 +243,13 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
     Ok(tables)
 }
 
-/// Numbers the captions, and returns the list of annexes that GB/T 9704 puts one empty line below the body.
+/// Numbers the tables, and returns the list of annexes that GB/T 9704 puts one empty line below the body.
 fn number_annexes(tables: &mut [AnnexTable], w: &Locale) -> String {
     let mut lines = vec![String::new()];
     for (table, n) in tables.iter_mut().zip(1_u32..) {
         let lead = if n == 1 { w.t("annual-annex-list") } else { "\u{3000}".repeat(3) };
         lines.push(format!("{lead}{n}. {}", table.caption));
-        table.caption = w.t2("annual-annex", "n", n, "title", &table.caption);
+        table.label = w.t1("annual-annex", "n", n);
     }
     lines.join("\n")
 }
@@ -312,13 +314,11 @@ impl ReportDocument {
             }
         });
         let captions = (!self.annexes.is_empty()).then(|| DocumentPart::paragraph(self.annex_list));
-        let annexes = self.annexes.into_iter().map(|AnnexTable { caption, columns, head, rows }| DocumentPart::Table {
-            caption,
-            columns,
-            head,
-            rows,
-            sum: Vec::new(),
-            tall: 0,
+        let annexes = self.annexes.into_iter().flat_map(|AnnexTable { label, caption, columns, head, rows }| {
+            [
+                DocumentPart::Annex { label, title: caption },
+                DocumentPart::Table { caption: String::new(), columns, head, rows, sum: Vec::new(), tall: 0 },
+            ]
         });
         let parts =
             body.chain(captions).chain([DocumentPart::Closing { text: self.signature }]).chain(annexes).collect();

@@ -61,10 +61,12 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
     };
     let mut f = FormState::empty(&ctx.app).with_value("month", format_month(until));
     if let Some(one) = ctx.read_transaction(move |tx| Ok(annual_report::list_editions(tx, key, year)?.pop())).await? {
+        // A new edition of the running year reaches up to today.
+        let last = if one.is_public() && year == until.year() { until } else { one.until };
         let reason = one.reason.clone().filter(|_| !one.is_public()).unwrap_or_default();
         f = f
             .with_value("subject", one.subject_id().to_string())
-            .with_replaced_value("month", format_month(one.until))
+            .with_replaced_value("month", format_month(last))
             .with_value("reason", reason)
             .with_value("opening", one.opening)
             .with_value("problems", one.problems)

@@ -87,7 +87,11 @@ pub(super) async fn import_tasks(ctx: RequestContext, Path(id): Path<String>, mu
             let line = w.join_list(&[
                 &row.goal,
                 &row.owner.name,
-                &w.join_list(&helpers),
+                &if helpers.is_empty() {
+                    String::new()
+                } else {
+                    w.t1("task-import-helpers", "names", w.join_list(&helpers))
+                },
                 &w.format_day(&row.due, &ctx.today),
                 &form.document,
                 &row.remark,
