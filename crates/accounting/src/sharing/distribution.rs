@@ -189,13 +189,15 @@ impl Distribution {
         Ok(Self { filed_on: Some(today), ..self.move_to(State::Filed, |it| it.state == State::Resolved, today)? })
     }
 
+    /// A batch that came back whole has paid nobody.
+    pub fn is_decided_and_unpaid(&self) -> bool {
+        matches!(self.state, State::Resolved | State::Filed | State::Paying)
+            && self.lines.iter().all(PayoutLine::is_open)
+    }
+
     /// The board cannot take back what the members decided, and nobody can once money has left.
     pub fn can_be_withdrawn_by(&self, post: StaffRole) -> bool {
-        if post == StaffRole::Township {
-            matches!(self.state, State::Resolved | State::Filed)
-        } else {
-            self.is_undecided()
-        }
+        if post == StaffRole::Township { self.is_decided_and_unpaid() } else { self.is_undecided() }
     }
 
     pub fn withdraw(self, reason: String, post: StaffRole, today: Day) -> Result<Self, SharingRefusal> {

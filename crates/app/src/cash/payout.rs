@@ -2,7 +2,7 @@
 
 use super::sharing::check_resolution_holds;
 use crate::{Error, OrRefuse, Result};
-use accounting::sharing::distribution::{Distribution, DistributionState};
+use accounting::sharing::distribution::Distribution;
 use accounting::sharing::payout::PayoutLine;
 use civic::build::award::remaining_amount;
 use civic::cash::CashRefusal;
@@ -75,8 +75,8 @@ pub fn send_batch(
 ) -> Result<Distribution> {
     let (bill, is_cash) = (load_payable_bill(uow.tx, &one)?, uow.get(batch.till)?.kind == CashOrBankKind::CashBox);
     // Once some members are paid, the others are owed the same.
-    if one.state == DistributionState::Filed {
-        check_resolution_holds(uow.tx, &one, uow.today)?;
+    if one.is_decided_and_unpaid() {
+        check_resolution_holds(uow.tx, &one)?;
     }
     if batch.day < bill.says.dated {
         return Err(Error::refused(&BillRefusal::Early { day: bill.says.dated }));

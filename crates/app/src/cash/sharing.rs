@@ -109,9 +109,13 @@ pub fn list_resolutions(tx: &mut Tx<'_>, one: &Distribution, today: Day) -> Resu
 }
 
 /// A recount or an objection can undo the resolution after the money was set apart.
-pub fn check_resolution_holds(tx: &mut Tx<'_>, one: &Distribution, today: Day) -> Result<()> {
-    let holds = list_resolutions(tx, one, today)?.iter().any(|it| Some(it.id) == one.resolution);
-    if holds { Ok(()) } else { Err(Error::invalid("sharing-no-resolution", None)) }
+pub fn check_resolution_holds(tx: &mut Tx<'_>, one: &Distribution) -> Result<()> {
+    match one.resolution {
+        Some(id) if store::decide::resolution::is_overturned(tx, id)? => {
+            Err(Error::invalid("sharing-no-resolution", None))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Adopts the plan, and moves the collective's own money into the reserve and to the members.
@@ -156,7 +160,7 @@ pub fn set_money_apart(uow: &mut UnitOfWork<'_, '_>, one: &Distribution) -> Resu
     cash::book_voucher(uow, &Voucher { cashbook: one.cashbook, day: uow.today, lines, hold: None })?.refuse().map(drop)
 }
 
-/// Withdraws the plan with its bill, and gives back what was set apart.
+/// Withdraws the plan with its bill, unless that one has movements, and gives back what was set apart.
 pub fn withdraw(
     uow: &mut UnitOfWork<'_, '_>,
     one: Distribution,
@@ -165,7 +169,7 @@ pub fn withdraw(
 ) -> Result<Distribution> {
     let one = one.withdraw(reason.to_owned(), post, uow.today).refuse()?;
     if let Some(id) = one.bill
-        && uow.get(id)?.state != BillState::Withdrawn
+        && uow.get(id).map(|bill| bill.state != BillState::Withdrawn && bill.paid.is_none())?
     {
         cash::bill::withdraw(uow, id, reason)??;
     }

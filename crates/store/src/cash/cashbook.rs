@@ -175,9 +175,10 @@ pub fn find_by_project_preferring_body(
     let (funded, paid): (Option<CashbookId>, Option<CashbookId>) = tx.fetch_one(
         sql!(
             "SELECT (SELECT cashbook_id FROM purse WHERE county_id = $1 AND subject = $2 ORDER BY id LIMIT 1),
-                 (SELECT cashbook_id FROM movement WHERE county_id = $1 AND project_id = $2 ORDER BY number LIMIT 1)"
+                 (SELECT cashbook_id FROM movement WHERE county_id = $1 AND project_id = $2 ORDER BY number LIMIT 1)
+             FROM place WHERE county_id = $1 AND id = $3"
         ),
-        args![project.id],
+        args![project.id, project.place],
     )?;
     if let Some(id) = funded {
         return books.into_iter().find(|book| book.id == id).map_or_else(|| tx.get(id), Ok).map(Some);

@@ -232,7 +232,7 @@ pub(super) async fn show_movement_form(
     let (loaded, _) = load_authorised_cashbook(&ctx, &id).await?;
     let f =
         FormState::empty(&ctx.app).with_value("kind", parse_form_kind(&asked)).with_value("day", ctx.today.to_string());
-    let f = asked.all_values("purse").into_iter().fold(f, |f, purse| f.with_value("purse", purse));
+    let f = asked.all_values("purse").fold(f, |f, purse| f.with_value("purse", purse));
     let corrects = text::parse_count(asked.value("corrects"), u32::MAX).map(|number| number.to_string());
     build_form_page(&ctx, &loaded, f.with_value("corrects", corrects.unwrap_or_default())).await?.render_ok()
 }

@@ -66,7 +66,7 @@ impl DistributionData {
 
     /// Whether the resolution fell before any money left. Once some members are paid, the others are owed the same.
     fn is_stopped(&self) -> bool {
-        self.is_overturned() && matches!(self.one.state, DistributionState::Resolved | DistributionState::Filed)
+        self.is_overturned() && self.one.is_decided_and_unpaid()
     }
 
     fn is_overturned(&self) -> bool {
@@ -75,11 +75,18 @@ impl DistributionData {
 
     fn list_warnings(&self, w: &Locale) -> Vec<String> {
         let others = self.other_motions.iter().map(|text| w.t1("sharing-other-motion", "text", text));
-        self.objections.map(|status| status.describe(w)).into_iter().chain(others).collect()
+        let stays_owed = self.is_overturned() && !self.is_stopped() && self.one.state == DistributionState::Paying;
+        self.objections
+            .map(|status| status.describe(w))
+            .into_iter()
+            .chain(stays_owed.then(|| w.t("sharing-stays-owed")))
+            .chain(others)
+            .collect()
     }
 
     fn is_payable(&self) -> bool {
-        !self.is_stopped()
+        self.one.state != DistributionState::Withdrawn
+            && !self.is_stopped()
             && self.bill.as_ref().is_some_and(payout::is_payable)
             && self.one.lines.iter().any(PayoutLine::is_open)
     }
@@ -112,7 +119,7 @@ async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<Distributio
                 resolution.as_ref().map(|it| ObjectionStatus::load(tx, it, is_paid, today)).transpose()?.flatten();
             Ok(DistributionData {
                 objections,
-                other_motions: if resolution.is_some() {
+                other_motions: if one.is_public() {
                     app::cash::sharing::list_other_passed_motions(tx, &one)?
                 } else {
                     Vec::new()

@@ -195,7 +195,7 @@ pub(super) async fn take_township_step(
                 f.add_error("others", w.t("sharing-others-unread"));
             }
             save_step(at, (Some(ctx.today), f), |uow, one, today| {
-                sharing::check_resolution_holds(uow.tx, &one, today)?;
+                sharing::check_resolution_holds(uow.tx, &one)?;
                 one.file(today).refuse()
             })
             .await

@@ -195,7 +195,7 @@ pub(super) async fn show_lines(ctx: RequestContext, Path(id): Path<String>, aske
         )
         .await;
     }
-    if data.is_stopped() {
+    if data.is_stopped() || data.one.state == accounting::sharing::distribution::DistributionState::Withdrawn {
         return Err(Error::invalid("sharing-no-resolution", None));
     }
     if !data.bill.as_ref().is_some_and(payout::is_payable) {

@@ -40,9 +40,13 @@ fn list_current_options(tx: &mut Tx<'_>, matter: MatterId) -> Result<(Vec<TopicO
     let Some(last) = store::decide::topic::list_by_matter(tx, matter)?.into_iter().rfind(Topic::is_public) else {
         return Ok((Vec::new(), false));
     };
+    // A topic stays open between its vote and the writing of the resolution.
+    let (motions, written) =
+        (store::decide::motion::list_by_matter(tx, matter)?, store::decide::resolution::list_by_matter(tx, matter)?);
+    let is_voted = motions.iter().any(|one| one.needs_resolution() && written.iter().all(|made| made.motion != one.id));
     Ok((
         option::list_by_topic(tx, last.id)?.into_iter().filter(TopicOption::is_active).collect(),
-        last.state == TopicState::Open && !store::revision::is_topic_locked(tx, matter, &last)?,
+        last.state == TopicState::Open && !is_voted,
     ))
 }
 

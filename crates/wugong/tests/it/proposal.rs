@@ -285,6 +285,7 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
         crate::room::motion(&staff, &meeting);
         crate::room::count_form(&staff, &meeting, ["5", "0", "0"]).send().is(303);
         room().form_ending("/close").send().says("村民提议没有表决");
+        assert_eq!(town.verify().problems, []);
         let option = ids(town, "SELECT option_id FROM idea WHERE county_id = $1")[0].to_string();
         let form = staff.get(&format!("{meeting}/motions")).form_ending("/motions").set("option", &option);
         form.set("ballot_mode", "hands").send().is(303);

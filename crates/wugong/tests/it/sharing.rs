@@ -441,7 +441,7 @@ fn a_column_that_a_new_register_lacks_changes_no_certificate() {
 }
 
 #[test]
-fn an_overturned_resolution_stops_the_payout_before_any_sheet_is_printed() {
+fn an_overturned_resolution_stops_a_payout_that_has_reached_nobody() {
     on_both(|town| {
         town.at("2027-01-02 9:00");
         let (cash, _) = (cash::opened(town, "20000"), bodies::people(town, town.hamlet, MembershipKind::Collective, 6));
@@ -462,7 +462,15 @@ fn an_overturned_resolution_stops_the_payout_before_any_sheet_is_printed() {
             .into_iter()
             .find(|form| form.action.starts_with("/objections/"))
             .unwrap();
+        step(&who, &plan, "send")
+            .set("till", &cash.bank.to_string())
+            .set("amount", "1350")
+            .set("reference", "DF1")
+            .send()
+            .is(303);
         answer.set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
+        town.visitor().get(&plan).says("账上仍然欠着");
+        step(&who, &plan, "answer").set("numbers", "1-5").send().is(303);
         who.get(&keep).says("先不要发钱").hides("记一批").click("报账单和签字").says("不算数了");
         who.get(&format!("{plan}/lines?bank=1&as=csv")).is(422);
         who.get(&format!("{plan}/signatures")).is(303);
@@ -478,6 +486,8 @@ fn an_overturned_resolution_stops_the_payout_before_any_sheet_is_printed() {
             Err(civic::cash::bill::BillRefusal::ResolutionNotInForce)
         );
         step(&township, &plan, "annul").set("reason", "要重议").send().is(303);
+        who.get(&keep).hides("记一批");
+        assert_eq!(balance(town, cash, FundPurpose::Own), 2_000_000);
         assert_eq!(town.verify().problems, []);
     });
 }

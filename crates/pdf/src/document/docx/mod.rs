@@ -133,8 +133,8 @@ pub fn render_docx(sheet: &PrintableDocument) -> Result<Vec<u8>, PdfError> {
     for (at, part) in sheet.parts.iter().enumerate() {
         let xml = format_part(part, &mut images)?;
         // The signature shares its page with the list of annexes and the last paragraph of the body.
-        let is_before_signature = sheet.find_first_annex().is_some_and(|first| at + 1 < first && first <= at + 3);
-        body += &if is_before_signature { xml.replace("</w:pPr>", "<w:keepNext/></w:pPr>") } else { xml };
+        let is_on_last_page = sheet.find_first_annex().is_some_and(|first| at < first && first <= at + 3);
+        body += &if is_on_last_page { xml.replace("</w:pPr>", "<w:keepNext/></w:pPr>") } else { xml };
     }
     body.extend(sheet.chop.iter().map(|line| format_paragraphs("Signature", line)));
     body.extend(sheet.foot.iter().map(|line| format_paragraphs("TableText", line)));

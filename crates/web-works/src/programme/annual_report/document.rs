@@ -201,7 +201,7 @@ fn compose_annexes(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec
         ]
     });
     let columns = [
-        ("annual-task", Text),
+        ("annual-task", Wide),
         ("annual-owner", Text),
         ("annual-helpers", Text),
         ("annual-due", Text),
