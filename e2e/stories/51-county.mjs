@@ -53,7 +53,6 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   await step("an office advises on it", async () => {
     const office = await as("office");
     await office.locator(`main a[href^="${matter}"]`).first().click();
-    await link(office, "options-compare").click();
     await pick(office, PROPOSAL);
     await choose(office, "verdict", "conditional");
     await fill(office, { text: "门口的水沟先盖上。" });

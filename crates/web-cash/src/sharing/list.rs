@@ -99,7 +99,7 @@ pub(super) async fn begin_distribution(ctx: RequestContext, Path(id): Path<Strin
     let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
     let (placed, chosen) = (loaded.clone(), f.value("matter").to_owned());
     let year = civic::text::parse_count(f.value("year"), 9999).unwrap_or(0);
-    let title = ctx.app.locale(app::Lang::Zh).t1("sharing-title", "year", year.to_string());
+    let title = ctx.app.locale(app::Lang::Zh).t1("sharing-matter-title", "year", year.to_string());
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         let matter = if chosen == NEW_MATTER {
             create_matter(uow, &placed, &title)?

@@ -53,7 +53,7 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 48] = [
+const LATER: [(&str, &str); 47] = [
     ("/mine/wechat", "once WeChat is linked: pressed in its story"),
     ("/operator/services", "once the operator allows a service: sent in the stories of carriers"),
     ("/annual-reports/{id}", "on a draft: pressed in the stories of the report"),
@@ -73,7 +73,6 @@ const LATER: [(&str, &str); 48] = [
     ("/rosters/{id}/slots/{slot}/leave", "on a turn of one's own: pressed in the story of the roster"),
     ("/rosters/{id}/worked", "after a day of works of one's own: sent in the story of that day"),
     ("/cashbooks/{id}/cash-seen", "in a later state: sent in the stories of controls and sharing"),
-    ("/cashbooks/{id}/distributions", "in a later state: sent in the stories of controls and sharing"),
     ("/distributions/{id}/answer", "in a later state: sent in the stories of controls and sharing"),
     ("/distributions/{id}/photos", "in a later state: sent in the stories of controls and sharing"),
     ("/f/{number}/award", "in a later state: sent in the stories of controls and sharing"),

@@ -273,3 +273,4 @@ sharing-overturned = the resolution goes back to the meeting
 sharing-next-ask-township = Next, the township and the village confer before more is paid.
 sharing-money-moved = The money that was set apart has moved. The village must first pay drawn cash back into its account.
 sharing-stays-owed = Some money has left, so the plan cannot be withdrawn. The other members stay owed.
+sharing-matter-title = How to share the proceeds of { $year }
