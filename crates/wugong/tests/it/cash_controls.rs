@@ -345,3 +345,18 @@ fn a_reversal_explains_no_debit_of_the_bank() {
         town.staff(StaffRole::Supervision, town.village).get(&month).says("4月13日 −8,000").says("账上只有冲销");
     });
 }
+
+#[test]
+fn a_payment_before_its_approval_is_marked_wherever_its_signers_stand() {
+    on_both(|town| {
+        let (cash, day) = (cash::opened(town, "1000"), town.today().to_string());
+        let early = bill::written(town, cash, "", "供电所", "100");
+        town.at("2026-04-15 9:00");
+        bill::sign(town, &early);
+        let who = committee(town);
+        bill::step(&who, &early, "pay").set("day", &day).set("reference", "ZZ1").send().is(303);
+        for page in [cash.path(), format!("{}/bills", cash.path()), open_month(town, cash)] {
+            who.get(&page).says("先付钱，后批准");
+        }
+    });
+}
