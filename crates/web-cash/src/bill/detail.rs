@@ -77,7 +77,6 @@ impl BillDetail {
     pub(super) fn load_by_id(tx: &mut Tx<'_>, rules: &Rules, id: BillId, today: Day) -> Result<Self> {
         let bill = tx.get(id)?;
         let is_photo = |tx: &mut Tx<'_>, file| files::get(tx, file).map(|file| file.media_type.starts_with("image/"));
-        let resolution = bill.resolution.map(|id| tx.get(id)).transpose()?;
         let payout = bill
             .subject
             .filter(|_| bill.is_payout())
@@ -88,15 +87,15 @@ impl BillDetail {
                 .map(|one| app::cash::sharing::list_other_passed_motions(tx, &one))
                 .transpose()?
                 .unwrap_or_default(),
-            objections: resolution
-                .as_ref()
-                .map(|one| ObjectionStatus::load(tx, one, bill.paid.is_some(), today))
+            objections: bill
+                .resolution
+                .map(|id| ObjectionStatus::load(tx, id, bill.paid.is_some(), today))
                 .transpose()?
                 .flatten(),
             facing: bill::load_requirements(tx, rules, &bill, today)?,
             photos: bill.papers.iter().map(|one| is_photo(tx, one.file)).collect::<store::Result<_>>()?,
             project: bill.project.map(|id| tx.get(id)).transpose()?.map(|one| one.plan.title),
-            resolution: resolution.map(|one| one.text),
+            resolution: bill.resolution.map(|id| tx.get(id)).transpose()?.map(|one| one.text),
             bill,
         })
     }

@@ -109,14 +109,9 @@ async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<Distributio
     let data = ctx
         .read_transaction(move |tx| {
             let one = tx.get(id)?;
-            let resolution = one
-                .resolution
-                .filter(|_| one.state != DistributionState::Withdrawn)
-                .map(|id| tx.get(id))
-                .transpose()?;
+            let resolution = one.resolution.filter(|_| one.state != DistributionState::Withdrawn);
             let is_paid = one.state == DistributionState::Closed;
-            let objections =
-                resolution.as_ref().map(|it| ObjectionStatus::load(tx, it, is_paid, today)).transpose()?.flatten();
+            let objections = resolution.map(|id| ObjectionStatus::load(tx, id, is_paid, today)).transpose()?.flatten();
             Ok(DistributionData {
                 objections,
                 other_motions: if one.is_public() {

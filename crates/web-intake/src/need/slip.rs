@@ -153,8 +153,7 @@ fn load_need_for_change(tx: &mut Tx<'_>, ctx: &RequestContext, code: ReceiptCode
 pub(crate) fn build_deadline_view(need: &Need, w: &Locale, today: Day) -> Option<DeadlineView> {
     let due = need.due.as_ref()?;
     let (left, over) = match need.reply_deadline_status(today) {
-        ReplyDeadlineStatus::Left(0) => (w.t("need-clock-today"), false),
-        ReplyDeadlineStatus::Left(days) => (w.t1("days-left", "n", days), false),
+        ReplyDeadlineStatus::Left(days) => (w.format_days_left(days), false),
         ReplyDeadlineStatus::Overdue(days) => (w.t1("days-over", "n", days), true),
         ReplyDeadlineStatus::None | ReplyDeadlineStatus::Answered(_) | ReplyDeadlineStatus::Withdrawn => return None,
     };

@@ -770,3 +770,14 @@ fn no_other_field_and_no_correction_adds_to_what_was_voted() {
         }
     });
 }
+
+#[test]
+fn a_posting_counts_down_to_its_last_day() {
+    on_both(|town| {
+        let (.., posting) = resolved_and_posted(town);
+        for (day, text) in [("27", "还剩1天"), ("28", "今天是最后一天"), ("29", "公示的天数满了")] {
+            town.at(&format!("2026-04-{day} 9:00"));
+            town.visitor().get(&posting).says(text);
+        }
+    });
+}

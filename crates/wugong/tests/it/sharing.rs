@@ -191,8 +191,22 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
         .send()
         .is(303);
     let adopt = step(&who, plan, "adopt");
-
-    adopt.clone().set("resolution", &adopt.first("resolution")).send().is(303);
+    let adopt_with_words = |text: String| {
+        town.write(move |tx| {
+            tx.execute("UPDATE resolution SET text = $2 WHERE county_id = $1", store::args![text.as_str()])?;
+            Ok(tx.commit_unaudited(store::UnauditedWriteReason::Nothing, ()))
+        });
+        adopt.clone().set("resolution", &adopt.first("resolution")).send()
+    };
+    for text in [
+        "今年先放着".to_owned(),
+        prepared.replace("一共分", "修路用"),
+        format!("不同意{prepared}"),
+        format!("原来{prepared}，改成3元"),
+    ] {
+        adopt_with_words(text).is(422).says("方案以外的话");
+    }
+    adopt_with_words(prepared).is(303);
     motion().set("text", "春节前发完").send().is(303);
     let count = who
         .get(&format!("{meeting}/motions"))

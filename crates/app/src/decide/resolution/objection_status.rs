@@ -1,8 +1,8 @@
-//! Whether an objection can still overturn a resolution. Those who pay on it are told; the law does not make them wait.
+//! Whether an objection can still overturn a resolution. Those who pay on it are told, and need not wait.
 
 use crate::Locale;
 use civic::decide::objection::{ObjectionState, ObjectionTarget};
-use civic::decide::resolution::Resolution;
+use civic::id::ResolutionId;
 use civic::time::Day;
 use store::Tx;
 use store::decide::{objection, posting};
@@ -17,22 +17,17 @@ pub enum ObjectionStatus {
 
 impl ObjectionStatus {
     /// `None` once the period has ended and every objection is answered. After the payment, only an overturn is told.
-    pub fn load(tx: &mut Tx<'_>, resolution: &Resolution, is_paid: bool, today: Day) -> store::Result<Option<Self>> {
-        if store::decide::resolution::is_overturned(tx, resolution.id)? {
+    pub fn load(tx: &mut Tx<'_>, id: ResolutionId, is_paid: bool, today: Day) -> store::Result<Option<Self>> {
+        if store::decide::resolution::is_overturned(tx, id)? {
             return Ok(Some(Self::Overturned));
         }
         if is_paid {
             return Ok(None);
         }
-        let mut postings = posting::list_by_matter(tx, resolution.matter)?;
-        postings.retain(|one| one.resolution == resolution.id);
-        let Some(until) = postings.iter().map(|one| one.objections_until).max() else {
-            return Ok(Some(Self::NotPosted));
-        };
-        let awaits_answer = objection::list_by_matter(tx, resolution.matter)?.iter().any(|one| {
-            one.state == ObjectionState::Waiting
-                && postings.iter().any(|it| one.against == ObjectionTarget::Posting(it.id))
-        });
+        let Some(posted) = posting::find_by_resolution(tx, id)? else { return Ok(Some(Self::NotPosted)) };
+        let (objections, until) =
+            (objection::list_by_target(tx, ObjectionTarget::Posting(posted.id))?, posted.objections_until);
+        let awaits_answer = objections.iter().any(|one| one.state == ObjectionState::Waiting);
         Ok(awaits_answer.then_some(Self::AwaitsAnswer).or((today <= until).then_some(Self::OpenUntil(until))))
     }
 
