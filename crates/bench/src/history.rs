@@ -170,6 +170,10 @@ impl HistoryBenchmark {
     fn generate_county_if_missing(&self, table: &mut BenchReport) -> Result<()> {
         let (matters, began) = (self.matters.to_string(), instant_now());
         mark_folder_with_history_size(&self.place, &matters)?;
+        // A county that `wugong demo` made, or that was restored here, brings its own secret.
+        if let Ok(own) = std::fs::read(self.place.join("data").join("secret")) {
+            *super::lock_secret() = own.try_into().ok().context("the kept secret must have 32 bytes")?;
+        }
         table.print_note(&format!(
             "it is made unless it is there; {} shows how far it is",
             self.place.join("log").display()

@@ -293,12 +293,16 @@ fn start_server_for_existing_county(folder: &Path, database: &str) -> Result<Ser
     start_server(&[], &["serve", "--listen", "127.0.0.1:0"], folder, database)
 }
 
-/// Every county of the bench has this secret, so that a baseline can write beside its server. Its people are invented.
-const SECRET: [u8; 32] = [7; 32];
+/// The counties of the bench share a secret, so that a baseline can write beside its server. Their people are invented.
+static SECRET: std::sync::Mutex<[u8; 32]> = std::sync::Mutex::new([7; 32]);
+
+fn lock_secret() -> std::sync::MutexGuard<'static, [u8; 32]> {
+    SECRET.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
+}
 
 fn open_database(url: &str, threads: usize) -> Result<store::Db> {
     let db = store::Db::open(&store::DbOptions { url: url.to_owned(), threads })?;
-    db.set_secret(SECRET);
+    db.set_secret(*lock_secret());
     Ok(db)
 }
 
@@ -315,7 +319,7 @@ fn start_server_of(
 ) -> Result<ServerProcess> {
     std::fs::create_dir_all(folder)?;
     let data = folder.join("data").display().to_string();
-    installation::read_or_create_key_file(&Path::new(&data).join("secret"), &SECRET)?;
+    installation::read_or_create_key_file(&Path::new(&data).join("secret"), lock_secret().as_slice())?;
     let settings = ["--data", &data, "--database", database, "--behind-proxy", "true", "--log", "json"];
     ServerProcess::start_program(program, before, &[arguments, &settings].concat(), folder)
 }

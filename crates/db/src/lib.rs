@@ -71,10 +71,15 @@ pub struct DataVersion(DataVersionSource);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum DataVersionSource {
-    /// SQLite: this process's commit counter, plus the write-ahead log's length and time for other processes' commits.
-    Log { generation: u64, len: u64, time: std::time::SystemTime },
+    /// SQLite: a number that each commit of any process changes.
+    Counter(i64),
     /// PostgreSQL: the county's stamp.
     Stamp(Uuid),
+}
+
+enum VersionReader {
+    Sqlite(sqlite::CommitWatcher),
+    Postgres(postgres::StampSource),
 }
 
 /// The database's location and number of connection threads.
@@ -91,10 +96,6 @@ pub struct DbOptions {
 const QUEUED_UNITS_MAX: usize = 4096;
 /// How long an async caller waits for its result. By then the user will have retried anyway.
 const REPLY_TIMEOUT: Duration = Duration::from_secs(30);
-
-/// Resolution of file modification times: the clock ticks in steps of up to ten milliseconds, so two writes within this
-/// span may share a time.
-const FILE_TIME_RESOLUTION: Duration = Duration::from_millis(20);
 
 /// The type-erased result or refusal of a unit of work; `downcast_outcome` restores the types. Erasing them means the
 /// queueing code is compiled once, not for each of hundreds of closures.
@@ -222,8 +223,6 @@ struct DbCounters {
     round_trips: AtomicU64,
     read_transactions: AtomicU64,
     writes_by_county: Mutex<BTreeMap<Option<Uuid>, u64>>,
-    /// Incremented by every commit that wrote something, before any of its callers gets a reply.
-    generation: AtomicU64,
 }
 
 impl DbCounters {
@@ -250,12 +249,8 @@ struct DbInner {
     write: Sender<QueuedUnitOfWork>,
     read: Sender<QueuedUnitOfWork>,
     counters: Arc<DbCounters>,
-    /// The source of data versions on PostgreSQL.
-    stamps: Option<postgres::StampSource>,
+    versions: VersionReader,
     cluster: Arc<postgres::cluster::Cluster>,
-    /// SQLite's write-ahead log, for data versions. SQLite puts no lock on that file, and deletes it only when the last
-    /// connection closes.
-    log: std::sync::OnceLock<std::fs::File>,
     hints: Arc<hints::WakeUpHintRouter>,
 }
 
@@ -275,14 +270,15 @@ impl Db {
     pub fn open(options: &DbOptions) -> Result<Self> {
         let counters = Arc::new(DbCounters::default());
         let hints: Arc<hints::WakeUpHintRouter> = Arc::default();
-        let (log, cluster) = (std::sync::OnceLock::new(), Arc::default());
+        let cluster = Arc::default();
         let threads = options.threads.clamp(1, 64);
         let (write, writes) = crossbeam_channel::bounded(QUEUED_UNITS_MAX);
         if options.url.starts_with("postgres://") || options.url.starts_with("postgresql://") {
-            let stamps = Some(postgres::start_pool(&options.url, threads, &writes, &counters, &cluster)?);
+            let versions =
+                VersionReader::Postgres(postgres::start_pool(&options.url, threads, &writes, &counters, &cluster)?);
             let (url, read) = (options.url.clone(), write.clone());
             Ok(Self(
-                Arc::new(DbInner { engine: Engine::Postgres, url, write, read, counters, stamps, cluster, log, hints }),
+                Arc::new(DbInner { engine: Engine::Postgres, url, write, read, counters, versions, cluster, hints }),
                 PausedCountyWritePolicy::Hold,
             ))
         } else {
@@ -297,9 +293,8 @@ impl Db {
                     write,
                     read,
                     counters,
-                    stamps: None,
+                    versions: VersionReader::Sqlite(sqlite::CommitWatcher::open(&path)?),
                     cluster,
-                    log,
                     hints,
                 }),
                 PausedCountyWritePolicy::Hold,
@@ -371,12 +366,6 @@ impl Db {
         self.0.counters.commits.load(Ordering::SeqCst)
     }
 
-    /// A counter that is incremented before a write of this process is acknowledged, so a page rendered under the
-    /// current value is not stale. Writes of other processes do not change it.
-    pub fn local_write_generation(&self) -> u64 {
-        self.0.counters.generation.load(Ordering::SeqCst)
-    }
-
     /// Numbers of queued (reads, writes). On PostgreSQL both share a queue and count as reads.
     pub fn queue_lengths(&self) -> (usize, usize) {
         match self.0.engine {
@@ -406,34 +395,15 @@ impl Db {
     }
 
     /// Returns a value that changes by the time any write of the county is acknowledged. `None` if that cannot be
-    /// determined: on SQLite just after a write, when the log's time cannot yet tell two writes apart; on PostgreSQL
-    /// while the server is unreachable.
+    /// determined, as while the server is unreachable.
     pub async fn data_version(&self, county: CountyId) -> Option<DataVersion> {
         // What the caller reads next must be no older than this version.
         shared_read::end_transaction();
-        match &self.0.stamps {
-            Some(stamps) => {
-                stamps.read_stamp(county.uuid()).await.map(|stamp| DataVersion(DataVersionSource::Stamp(stamp)))
-            }
-            None => self.data_version_from_wal(),
+        match &self.0.versions {
+            VersionReader::Postgres(stamps) => stamps.read_stamp(county.uuid()).await.map(DataVersionSource::Stamp),
+            VersionReader::Sqlite(watcher) => watcher.read_data_version().map(DataVersionSource::Counter),
         }
-    }
-
-    #[expect(
-        clippy::disallowed_methods,
-        reason = "compared with the time of a file, and with nothing that a rule looks at"
-    )]
-    fn data_version_from_wal(&self) -> Option<DataVersion> {
-        if self.0.log.get().is_none() {
-            let path = self.0.url.strip_prefix("sqlite:").unwrap_or(&self.0.url);
-            let _ = self.0.log.set(std::fs::File::open(format!("{path}-wal")).ok()?);
-        }
-        let log = self.0.log.get()?.metadata().ok()?;
-        let time = log.modified().ok()?;
-        let age = std::time::SystemTime::now().duration_since(time).ok()?;
-        (age > FILE_TIME_RESOLUTION).then(|| {
-            DataVersion(DataVersionSource::Log { generation: self.local_write_generation(), len: log.len(), time })
-        })
+        .map(DataVersion)
     }
 
     fn enqueue_unit_of_work<T, E, F>(

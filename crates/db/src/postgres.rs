@@ -168,13 +168,10 @@ impl Pool {
     fn run_in_own_transaction(&self, connections: &mut Connections, unit: QueuedUnitOfWork) {
         let mut group = vec![unit];
         let outcome = run_with_retries(self, connections, &mut group, &mut || None);
-        self.reply_to_all(group, outcome);
+        Self::reply_to_all(group, outcome);
     }
 
-    fn reply_to_all(&self, group: Vec<QueuedUnitOfWork>, outcome: std::result::Result<(), TransactionFailure>) {
-        if group.iter().any(|unit| unit.writes) {
-            self.counters.generation.fetch_add(1, Ordering::SeqCst);
-        }
+    fn reply_to_all(group: Vec<QueuedUnitOfWork>, outcome: std::result::Result<(), TransactionFailure>) {
         let outcome = outcome.map_err(Error::from);
         for unit in group {
             unit.send_reply(outcome.clone());
@@ -191,7 +188,7 @@ impl Pool {
                 Err(TransactionFailure::Nothing) if group.len() > 1 && !self.away.load(Ordering::SeqCst) => {
                     group.into_iter().for_each(|unit| self.run_in_own_transaction(connections, unit));
                 }
-                outcome => self.reply_to_all(group, outcome),
+                outcome => Self::reply_to_all(group, outcome),
             }
             connections.values_mut().for_each(Connection::release_write_lock);
         }

@@ -7,6 +7,9 @@ const RESULTS_MAX: usize = 128;
 /// A copy of a long list would double its memory.
 pub(crate) const CACHED_ROWS_MAX: usize = 64;
 
+/// A statement with its arguments, the county left out.
+pub(crate) type Query = (&'static str, Vec<Value>);
+
 pub(crate) enum CachedRow {
     Sqlite(Vec<rusqlite::types::Value>),
     Postgres(postgres::Row),
@@ -37,6 +40,11 @@ pub(crate) struct QueryCache(Vec<(&'static str, Vec<Value>, Vec<CachedRow>)>);
 impl QueryCache {
     pub(crate) fn find_rows(&self, sql: &str, args: &[Value]) -> Option<&[CachedRow]> {
         self.0.iter().find(|(text, values, _)| *text == sql && values == args).map(|(_, _, rows)| rows.as_slice())
+    }
+
+    /// Ignores the limits, because the load that asked for these rows is about to read them.
+    pub(crate) fn insert_prefetched(&mut self, (sql, args): Query, rows: Vec<postgres::Row>) {
+        self.0.push((sql, args, rows.into_iter().map(CachedRow::Postgres).collect()));
     }
 
     pub(crate) fn insert_rows(&mut self, sql: &'static str, args: &[Value], rows: Vec<CachedRow>) {

@@ -108,7 +108,7 @@ pub(crate) fn run_joined_reads(reads: &Receiver<JoinedRead>, tx: &mut Tx<'_>) ->
     tx.cache = Some(crate::query_cache::QueryCache::default());
     while let Ok(mut read) = reads.recv_timeout(IDLE_TIMEOUT) {
         let Some(mut unit) = read.unit.take().filter(|unit| !unit.is_abandoned_by_caller()) else { continue };
-        tx.reset_statement_counts();
+        tx.reset_for_next_read();
         unit.run(tx);
         if tx.broken.is_some() {
             read.unit = Some(unit);

@@ -94,6 +94,23 @@ fn open_reader(path: &Path) -> Result<rusqlite::Connection> {
     Ok(conn)
 }
 
+/// A connection that never writes, so that its `data_version` changes with every commit
+/// (<https://www.sqlite.org/pragma.html#pragma_data_version>).
+pub(super) struct CommitWatcher(Box<std::sync::Mutex<rusqlite::Connection>>);
+
+impl CommitWatcher {
+    pub(super) fn open(path: &Path) -> Result<Self> {
+        let conn = open_connection(path, false)?;
+        // It runs on the threads that serve requests, which must not wait for a lock.
+        conn.busy_timeout(Duration::ZERO).map_err(|e| Error::from_sqlite(&e))?;
+        Ok(Self(Box::new(conn.into())))
+    }
+
+    pub(super) fn read_data_version(&self) -> Option<i64> {
+        self.0.lock().ok()?.prepare_cached("PRAGMA data_version").ok()?.query_row([], |row| row.get(0)).ok()
+    }
+}
+
 /// Moves the write-ahead log's content into the database file and truncates the log. If readers block this, nothing is
 /// lost: the next open reads the log.
 pub(super) fn checkpoint_wal(path: &Path) -> Result<()> {
@@ -130,7 +147,6 @@ fn run_write_thread(conn: &rusqlite::Connection, queue: &UnitOfWorkReceiver, cou
             let _ = conn.execute_batch("ROLLBACK");
         }
         counters.commits.fetch_add(1, Ordering::SeqCst);
-        counters.generation.fetch_add(1, Ordering::SeqCst);
         for unit in group {
             unit.send_reply(committed.clone());
         }

@@ -3,7 +3,7 @@
 use crate::change_tracking::{WrittenRanges, find_table_of_returned_keys};
 use crate::postgres::cluster::Outage;
 use crate::postgres::session::Session;
-use crate::query_cache::{CACHED_ROWS_MAX, CachedRow, QueryCache};
+use crate::query_cache::{CACHED_ROWS_MAX, CachedRow, Query, QueryCache};
 use crate::row::DriverRow;
 use crate::{Engine, Error, PendingWakeUpHints, Result, Row, Value};
 use civic::id::CountyId;
@@ -29,6 +29,11 @@ pub trait Transaction {
     fn execute_deferred(&mut self, sql: &'static str, args: &[Value]) -> Result<()>;
     /// Executes several statements without arguments.
     fn execute_batch(&mut self, sql: &str) -> Result<()>;
+    /// From now on, a query that is not cached gives no rows and is only noted.
+    /// Returns `false` and does nothing outside of a request's read on PostgreSQL, or if a dry run has begun.
+    fn begin_dry_run(&mut self) -> bool;
+    /// Ends the dry run, and caches the results of the noted queries. Returns whether there were any.
+    fn prefetch_noted_queries(&mut self) -> Result<bool>;
 }
 
 type RowHandler<'h> = &'h mut dyn FnMut(Row<'_>) -> Result<()>;
@@ -41,6 +46,12 @@ pub(crate) enum Conn<'c> {
 
 /// How often one read transaction may run the same statement. More indicates an N+1 query.
 const SAME_STATEMENT_RUNS_MAX: u32 = 4;
+
+struct DryRun {
+    noted: Vec<Query>,
+    /// `Tx::ran` at the start, so that a discarded run does not count as a repetition.
+    ran_before: Vec<(&'static str, u32)>,
+}
 
 /// One run of a unit of work on a connection.
 pub(crate) struct Tx<'c> {
@@ -61,6 +72,7 @@ pub(crate) struct Tx<'c> {
     pub(crate) broken: Option<Error>,
     pub(crate) outage: Option<Outage>,
     pub(crate) cache: Option<QueryCache>,
+    dry_run: Option<DryRun>,
     /// Whether the last statements of a successful unit may travel with the next unit's first one.
     pub(crate) leaves_replies_pending: bool,
 }
@@ -80,6 +92,7 @@ impl<'c> Tx<'c> {
             broken: None,
             outage: None,
             cache: None,
+            dry_run: None,
             leaves_replies_pending: false,
         }
     }
@@ -168,7 +181,9 @@ impl<'c> Tx<'c> {
         Ok(rows)
     }
 
-    pub(crate) fn reset_statement_counts(&mut self) {
+    pub(crate) fn reset_for_next_read(&mut self) {
+        // A panic can leave a dry run open.
+        self.dry_run = None;
         self.statements = 0;
         self.ran.clear();
     }
@@ -219,6 +234,12 @@ impl Transaction for Tx<'_> {
         if let Some(rows) = cache.find_rows(sql, args) {
             return rows.iter().try_for_each(|row| take(row.as_row()));
         }
+        if let Some(DryRun { noted, .. }) = &mut self.dry_run {
+            if !noted.iter().any(|(text, values)| *text == sql && values == args) {
+                noted.push((sql, args.to_vec()));
+            }
+            return Ok(());
+        }
         let mut copies = Some(Vec::new());
         self.run_query(sql, args, &mut |row| {
             copies = copies.take().filter(|rows| rows.len() < CACHED_ROWS_MAX).and_then(|mut rows| {
@@ -231,6 +252,33 @@ impl Transaction for Tx<'_> {
             cache.insert_rows(sql, args, rows);
         }
         Ok(())
+    }
+
+    fn begin_dry_run(&mut self) -> bool {
+        let begins = self.engine() == Engine::Postgres && self.cache.is_some() && self.dry_run.is_none();
+        if begins {
+            self.dry_run = Some(DryRun { noted: Vec::new(), ran_before: self.ran.clone() });
+        }
+        begins
+    }
+
+    fn prefetch_noted_queries(&mut self) -> Result<bool> {
+        let dry_run = self.dry_run.take().filter(|run| !run.noted.is_empty());
+        let (Some(DryRun { noted, ran_before }), Conn::Postgres(session), Some(cache)) =
+            (dry_run, &mut self.conn, &mut self.cache)
+        else {
+            return Ok(false);
+        };
+        self.ran = ran_before;
+        let county = self.county.map(Value::Id);
+        let results = session
+            .fetch_pipelined(noted.iter().map(|(sql, args)| (*sql, county.iter().chain(args).cloned().collect())))
+            .map_err(|e| remember_first_error(&mut self.broken, map_postgres_error(&mut self.retry, &e)))?;
+        for (query, rows) in noted.into_iter().zip(results) {
+            self.statements += 1;
+            cache.insert_prefetched(query, rows);
+        }
+        Ok(true)
     }
 
     fn execute(&mut self, sql: &'static str, args: &[Value]) -> Result<u64> {

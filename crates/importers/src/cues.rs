@@ -70,15 +70,17 @@ static TOWNSHIP_POST_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
 
 /// Returns the first of a township's `officers` or posts that `text` names.
 pub fn find_named_township_post(text: &str, officers: &[String]) -> Option<String> {
-    let officer = officers.iter().find(|name| contains_name(text, name)).cloned();
-    officer.or_else(|| TOWNSHIP_POST_PATTERN.find(&normalise_letters(text)).map(|found| found.as_str().to_owned()))
+    let letters = normalise_letters(text);
+    let officer = officers.iter().find(|name| letters_contain_name(&letters, name)).cloned();
+    officer.or_else(|| TOWNSHIP_POST_PATTERN.find(&letters).map(|found| found.as_str().to_owned()))
 }
 
 /// Returns the first holder, post or accusation that `text` names. `holders` are the names of the village's staff.
 pub fn find_named_post(text: &str, holders: &[String]) -> Option<String> {
-    let mut named = holders.iter().filter(|name| contains_name(text, name));
-    let holder = named.clone().find(|name| text.contains(name.as_str())).or_else(|| named.next()).cloned();
-    let accusation = || ACCUSATION_PATTERN.find(&normalise_letters(text)).map(|found| found.as_str().to_owned());
+    let letters = normalise_letters(text);
+    let named: Vec<&String> = holders.iter().filter(|name| letters_contain_name(&letters, name)).collect();
+    let holder = named.iter().find(|name| text.contains(name.as_str())).or(named.first()).copied().cloned();
+    let accusation = || ACCUSATION_PATTERN.find(&letters).map(|found| found.as_str().to_owned());
     holder.or_else(|| list_titles(text).into_iter().next()).or_else(accusation)
 }
 
@@ -100,7 +102,15 @@ pub fn names_title_of(text: &str, role: StaffRole) -> bool {
 
 /// Whether `text` contains a name of at least two letters, however it is spaced, or calls the person as neighbours do.
 pub fn contains_name(text: &str, name: &str) -> bool {
-    let (text, name) = (normalise_letters(text), normalise_letters(name));
+    letters_contain_name(&normalise_letters(text), name)
+}
+
+/// `text` is normalised already, so that a long list of names costs one pass over it.
+fn letters_contain_name(text: &str, name: &str) -> bool {
+    let name = normalise_letters(name);
+    if !name.chars().any(|c| text.contains(c)) {
+        return false;
+    }
     let surname = civic::people::resident::extract_surname(&name);
     let given = name.strip_prefix(&surname).filter(|given| given.chars().count() > 1);
     // A given name is often an everyday word, as 桂花 in 桂花树, so the next word must fit a person.

@@ -3,7 +3,7 @@
 use crate::agenda::work_flag_for_table_write;
 use crate::encrypted::CountyKeys;
 use crate::{Engine, Error, FromRow, Result, RowReader, Value};
-use civic::id::CountyId;
+use civic::id::{AccountId, CountyId, ResidentId};
 use civic::people::sign_in::CodeHashingKey;
 use db::Transaction;
 use std::collections::BTreeSet;
@@ -17,8 +17,14 @@ pub struct Tx<'c> {
     pub(crate) stale_hits: Option<BTreeSet<Uuid>>,
     /// The county's key for private columns.
     pub(crate) key: Option<CodeHashingKey>,
-    /// The cache of `place::get_lineage`.
-    pub(crate) last_lineage: Option<crate::people::place::PlaceLineage>,
+    pub(crate) memos: Memos,
+}
+
+/// The last answers of frequent lookups. Keep every such cache here, because a dry run's false answers must be forgotten.
+#[derive(Default)]
+pub(crate) struct Memos {
+    pub(crate) lineage: Option<crate::people::place::PlaceLineage>,
+    pub(crate) sign_in_age: Option<((AccountId, ResidentId), crate::people::sign_in_age::SignInMethodLinkedSince)>,
 }
 
 /// The result of a write, and proof that the write was audited or declared unaudited. It can be created only by
@@ -91,7 +97,7 @@ pub enum UnauditedWriteReason {
 
 impl<'c> Tx<'c> {
     pub(crate) fn new(driver: &'c mut dyn Transaction) -> Self {
-        Self { driver, stale_hits: None, key: None, last_lineage: None }
+        Self { driver, stale_hits: None, key: None, memos: Memos::default() }
     }
 
     pub(crate) fn with_county_key(driver: &'c mut dyn Transaction, keys: &CountyKeys) -> Result<Self> {
@@ -126,6 +132,29 @@ impl<'c> Tx<'c> {
             Ok(())
         })?;
         Ok(out)
+    }
+
+    /// Runs `load` so that its independent queries share round trips on PostgreSQL (decision 0541).
+    ///
+    /// `load` runs several times, and sees no rows for a query that is not fetched yet. It must have no effect beyond its
+    /// result. Only a run that saw true rows for all its queries counts.
+    pub fn pipeline_reads<T, E: From<Error>>(
+        &mut self,
+        load: impl Fn(&mut Self) -> std::result::Result<T, E>,
+    ) -> std::result::Result<T, E> {
+        // A longer chain of dependent queries gains nothing, and each run decodes all rows again.
+        const DRY_RUNS_MAX: usize = 8;
+        for _ in 0..DRY_RUNS_MAX {
+            if !self.driver.begin_dry_run() {
+                break;
+            }
+            let loaded = load(self);
+            if !self.driver.prefetch_noted_queries()? {
+                return loaded;
+            }
+            self.memos = Memos::default();
+        }
+        load(self)
     }
 
     /// The first row, if there is one.

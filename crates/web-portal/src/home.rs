@@ -99,14 +99,17 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, line: Vec<Place>) -> Re
     let id = line.first().ok_or(Error::NotFound)?.id;
     let within = PlaceListScope::from_ancestors(&line);
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-    Ok(HomeData {
-        counts: matter::count_by_state(tx, within)?,
-        waits: agenda::load_place_pending_tasks(tx, ctx, id)?,
-        featured: load_featured_matter(tx, within)?,
-        news: announced(tx, &path, ctx.today)?,
-        places: place::list_children(tx, id, ctx.today, "", CHILD_PLACES_MAX)?,
-        line,
-    })
+    let (counts, waits, news, places) = tx.pipeline_reads(|tx| {
+        Ok::<_, Error>((
+            matter::count_by_state(tx, within)?,
+            agenda::load_place_pending_tasks(tx, ctx, id)?,
+            announced(tx, &path, ctx.today)?,
+            place::list_children(tx, id, ctx.today, "", CHILD_PLACES_MAX)?,
+        ))
+    })?;
+    // Its lists depend on the counts. In the same pipeline, a dry run would fetch photos for half of the candidates.
+    let featured = tx.pipeline_reads(|tx| load_featured_matter(tx, within))?;
+    Ok(HomeData { counts, waits, featured, news, places, line })
 }
 
 /// Loads the matter with the newest photos, or else the first one that is in progress or decided.
@@ -239,7 +242,7 @@ async fn render_place(ctx: &RequestContext, line: Vec<Place>) -> Result<Response
     let (place, words, day) = (own.clone(), ctx.locale(), ctx.today);
     let brands = match place.kind.level() {
         PlaceLevel::Hamlet => String::new(),
-        _ => ctx.read_transaction(move |tx| web_works::evaluate::render_brands(tx, &place, &words, day)).await?,
+        _ => ctx.read_pipelined(move |tx| web_works::evaluate::render_brands(tx, &place, &words, day)).await?,
     };
     Page(HomePage {
         brands,

@@ -17,8 +17,10 @@ use flate2::write::GzEncoder;
 use std::collections::HashMap;
 use std::io::Write;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 use store::DataVersion;
 use store::people::county::County;
+use tokio::sync::watch;
 
 /// Maximum number of cached pages. Beyond this or `CACHE_BYTES_MAX` the whole cache is cleared, instead of letting a crawl
 /// through old pages decide which entries are evicted.
@@ -28,6 +30,8 @@ const CACHED_PAGES_MAX: usize = 2000;
 const CACHE_BYTES_MAX: usize = 32 * 1024 * 1024;
 /// Maximum size of a cached page, in bytes.
 const PAGE_BYTES_MAX: usize = 128 * 1024;
+/// How long a request waits for another one to render its page. A stalled client must not hold up the others.
+const RENDER_WAIT_MAX: Duration = Duration::from_secs(2);
 /// Shorter bodies are not compressed, since they would not shrink.
 const COMPRESS_BYTES_MIN: usize = 256;
 
@@ -112,10 +116,24 @@ impl CachedPage {
 pub struct CachedPageMap {
     all: HashMap<CacheKey, Arc<CachedPage>>,
     bytes: usize,
+    /// The pages being rendered. An entry whose sender is gone is dead.
+    rendering: Vec<(CacheKey, DataVersion, watch::Receiver<Option<Arc<CachedPage>>>)>,
+}
+
+/// A page that the request must render. Other requests for it wait until this is stored or dropped.
+pub(super) struct CacheMiss {
+    key: CacheKey,
+    stamp: DataVersion,
+    waiters: watch::Sender<Option<Arc<CachedPage>>>,
+}
+
+pub(super) enum CacheLookup {
+    Hit(Response),
+    Miss(CacheMiss),
 }
 
 impl CachedPageMap {
-    fn insert(&mut self, key: CacheKey, kept: CachedPage) {
+    fn insert(&mut self, key: CacheKey, kept: Arc<CachedPage>) {
         let weight = kept.size_bytes(&key);
         if let Some(before) = self.all.remove(&key) {
             self.bytes = self.bytes.saturating_sub(before.size_bytes(&key));
@@ -125,7 +143,7 @@ impl CachedPageMap {
         }
         if weight <= CACHE_BYTES_MAX {
             self.bytes += weight;
-            self.all.insert(key, Arc::new(kept));
+            self.all.insert(key, kept);
         }
     }
 }
@@ -139,12 +157,35 @@ impl PageCache {
         self.0.lock().ok()?.all.get(key).cloned()
     }
 
+    /// Finds the page of this data version, or waits for a request that is rendering it. Otherwise each write would make
+    /// all readers render the same page at once.
+    pub(super) async fn find_or_await_render(&self, key: CacheKey, stamp: DataVersion) -> CacheLookup {
+        let (waiters, receiver) = watch::channel(None);
+        let mut other = {
+            let mut pages = self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+            if let Some(page) = pages.all.get(&key).and_then(|kept| kept.response_if_fresh(&stamp)) {
+                return CacheLookup::Hit(page);
+            }
+            pages.rendering.retain(|(.., render)| render.has_changed().is_ok());
+            let Some((.., other)) = pages.rendering.iter().find(|(of, version, _)| (of, version) == (&key, &stamp))
+            else {
+                pages.rendering.push((key.clone(), stamp.clone(), receiver));
+                return CacheLookup::Miss(CacheMiss { key, stamp, waiters });
+            };
+            other.clone()
+        };
+        // A request waits only once, so pages that cannot be cached are not rendered in single file.
+        let _ = tokio::time::timeout(RENDER_WAIT_MAX, other.changed()).await;
+        let page = other.borrow().as_ref().and_then(|kept| kept.response_if_fresh(&stamp));
+        page.map_or(CacheLookup::Miss(CacheMiss { key, stamp, waiters }), CacheLookup::Hit)
+    }
+
     /// Caches a response if it is cacheable, and returns it, compressed if the client accepts that. `asked` is whether
     /// the handler checked authorisation. A page that sets a cookie is user-specific and is not cached, except for the
     /// `place` cookie, which depends only on the URL.
     pub(super) async fn store_response(
         &self,
-        (key, stamp): (CacheKey, DataVersion),
+        CacheMiss { key, stamp, waiters }: CacheMiss,
         route: &str,
         asked: bool,
         response: Response,
@@ -176,6 +217,8 @@ impl PageCache {
             // Insert an empty request id header now, so that each cache hit only replaces its value and does not grow
             // the header map.
             kept.headers.insert(REQUEST_ID_HEADER, HeaderValue::from_static(""));
+            let kept = Arc::new(kept);
+            waiters.send_replace(Some(kept.clone()));
             pages.insert(key, kept);
         }
         Response::from_parts(parts, Body::from(body))
@@ -202,18 +245,45 @@ fn gzip_body(body: &[u8]) -> Option<Bytes> {
 mod tests {
     use super::*;
 
-    fn stamp() -> DataVersion {
-        let folder = std::env::temp_dir().join(format!("wugong-cache-{}", std::process::id()));
-        std::fs::create_dir_all(&folder).unwrap();
-        let url = folder.join("stamp.db").display().to_string();
+    /// The versions before and after a write.
+    async fn make_versions(name: &str) -> [DataVersion; 2] {
+        let url = std::env::temp_dir().join(format!("wugong-{name}-{}.db", std::process::id())).display().to_string();
         let db = store::Db::open(&store::DbOptions { url, threads: 1 }).unwrap();
-        store::migrate::migrate(&db, civic::time::Timestamp::from_millis(0)).unwrap();
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-        let stamps = std::iter::repeat_with(|| {
-            std::thread::sleep(std::time::Duration::from_millis(25));
-            runtime.block_on(db.data_version(uuid::Uuid::nil().into()))
+        let before = db.data_version(uuid::Uuid::nil().into()).await.unwrap();
+        std::thread::scope(|scope| {
+            scope.spawn(|| store::migrate::migrate(&db, civic::time::Timestamp::from_millis(0)).unwrap());
         });
-        stamps.take(100).flatten().next().unwrap()
+        [before, db.data_version(uuid::Uuid::nil().into()).await.unwrap()]
+    }
+
+    fn make_key(lines: String) -> CacheKey {
+        let today = civic::time::CountyTimeZone::china().local_day_of(civic::time::Timestamp::from_millis(0));
+        CacheKey {
+            county: uuid::Uuid::nil().into(),
+            today,
+            manner: read_display_preferences(&HeaderMap::new()),
+            packed: true,
+            notices: Vec::new(),
+            lines,
+        }
+    }
+
+    #[tokio::test]
+    async fn readers_share_a_render_unless_it_is_older_or_personal() {
+        let [old, new] = make_versions("renders").await;
+        for (version, cookie, shares) in [(&old, "place=1", true), (&new, "place=1", false), (&old, "session=1", false)]
+        {
+            let cache = PageCache::default();
+            let find = |version: &DataVersion| cache.find_or_await_render(make_key("/".to_owned()), version.clone());
+            let CacheLookup::Miss(first) = find(&old).await else { panic!("the cache is empty") };
+            let page = Response::builder()
+                .extension(CacheableResponseMarker)
+                .header(header::SET_COOKIE, cookie)
+                .body(Body::empty())
+                .unwrap();
+            let (second, _) = tokio::join!(biased; find(version), cache.store_response(first, "/", true, page));
+            assert_eq!(matches!(second, CacheLookup::Hit(_)), shares, "{version:?} {cookie}");
+        }
     }
 
     #[test]
@@ -227,32 +297,23 @@ mod tests {
         );
     }
 
-    #[test]
-    fn kept_pages_never_weigh_more_than_their_bound() {
-        let (stamp, body) = (stamp(), Bytes::from(vec![b'x'; PAGE_BYTES_MAX]));
-        let county = CountyId::from(uuid::Uuid::nil());
-        let today = civic::time::CountyTimeZone::china().local_day_of(civic::time::Timestamp::from_millis(0));
+    #[tokio::test]
+    async fn kept_pages_never_weigh_more_than_their_bound() {
+        let ([stamp, _], body) = (make_versions("weight").await, Bytes::from(vec![b'x'; PAGE_BYTES_MAX]));
         let mut pages = CachedPageMap::default();
         for n in 0..1000 {
             // Half of them under a key that is as long as a request's head may be.
             let lines = if n % 2 == 0 { format!("/{n}") } else { format!("/{n}{}", "x".repeat(60_000)) };
-            let key = CacheKey {
-                county,
-                today,
-                manner: read_display_preferences(&HeaderMap::new()),
-                packed: true,
-                notices: Vec::new(),
-                lines,
-            };
+            let key = make_key(lines);
             for _ in 0..2 {
                 pages.insert(
                     key.clone(),
-                    CachedPage {
+                    Arc::new(CachedPage {
                         stamp: stamp.clone(),
                         route: String::new(),
                         headers: HeaderMap::new(),
                         body: body.clone(),
-                    },
+                    }),
                 );
             }
             let held: usize = pages.all.iter().map(|(key, kept)| kept.size_bytes(key)).sum();

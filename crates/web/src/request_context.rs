@@ -6,7 +6,7 @@ use super::form_state::FormState;
 use super::handler::{ErrorResponse, error_to_response};
 use super::layout::{append_submitted_text_if_missing, render_error};
 use super::origin::{self, RequestOrigin};
-use super::page_cache::{CacheKey, PageCache};
+use super::page_cache::{CacheKey, CacheLookup, PageCache};
 use super::route::{HistoryRestorableMarker, RouteTable, add_security_headers, apply_if_none_match};
 use super::session::{self, SignedInUser};
 use super::submitted_form::SubmittedForm;
@@ -543,13 +543,15 @@ async fn handle_request(
     // stale at once.
     let may_be_kept = matches!(loaded, Ok(None)) && method == Method::GET && routes.cacheable.contains(route.as_str());
     let stamp = if may_be_kept { app.db().data_version(county.id).await } else { None };
-    let keep = stamp.map(|stamp| (CacheKey::new(&county, &notices, today, &here, headers), stamp));
-    if let Some((key, stamp)) = &keep {
-        let found = app.get_or_init_extension::<PageCache>().find(key).and_then(|kept| kept.response_if_fresh(stamp));
-        app.metrics().record_cache_lookup(county.id, found.is_some());
-        // A cached page needs no authorisation check: only pages that passed one when they were rendered are cached.
-        if let Some(page) = found {
-            return log_response(app, page, (request_id, method, route, started));
+    let mut keep = None;
+    if let Some(stamp) = stamp {
+        let key = CacheKey::new(&county, &notices, today, &here, headers);
+        let found = app.get_or_init_extension::<PageCache>().find_or_await_render(key, stamp).await;
+        app.metrics().record_cache_lookup(county.id, matches!(found, CacheLookup::Hit(_)));
+        match found {
+            // A cached page needs no authorisation check: only pages that passed one when they were rendered are cached.
+            CacheLookup::Hit(page) => return log_response(app, page, (request_id, method, route, started)),
+            CacheLookup::Miss(miss) => keep = Some(miss),
         }
     }
     let mut ctx = RequestContext {

@@ -15,6 +15,15 @@ impl RequestContext {
         self.app.db().read(self.county.id, f)
     }
 
+    /// Like `read_transaction`, for many independent lists. `Tx::pipeline_reads` says what `f` must not do.
+    pub fn read_pipelined<T, F>(&self, f: F) -> impl Future<Output = Result<T>>
+    where
+        F: Fn(&mut Tx<'_>) -> Result<T> + Send + 'static,
+        T: Send + 'static,
+    {
+        self.read_transaction(move |tx| tx.pipeline_reads(&f))
+    }
+
     /// Runs a write of the current user that has no idempotency key, such as a sign-in. `quiet` is the reason to give
     /// if the write produces no audit entry.
     pub fn write_transaction<T, F>(

@@ -3,7 +3,7 @@
 use crate::lifecycle::matter::Category;
 use crate::token::StrEnum;
 use serde::Deserialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::LazyLock;
 use unicode_normalization::UnicodeNormalization;
 
@@ -55,8 +55,8 @@ pub(super) const WORDS_TOML: &str = include_str!("words.toml");
 pub(super) static WORD_LIST: LazyLock<WordList> = LazyLock::new(|| toml::from_str(WORDS_TOML).unwrap_or_default());
 
 /// Maps each word to the names of its meanings. A filler word has none.
-static MEANINGS_BY_WORD: LazyLock<BTreeMap<&'static str, Vec<&'static str>>> = LazyLock::new(|| {
-    let mut words: BTreeMap<_, _> = WORD_LIST.filler.split_whitespace().map(|word| (word, Vec::new())).collect();
+static MEANINGS_BY_WORD: LazyLock<HashMap<&'static str, Vec<&'static str>>> = LazyLock::new(|| {
+    let mut words: HashMap<_, _> = WORD_LIST.filler.split_whitespace().map(|word| (word, Vec::new())).collect();
     for (name, meaning) in &WORD_LIST.meaning {
         for word in meaning.words.split_whitespace().chain(meaning.hints.split_whitespace()) {
             words.entry(word).or_default().push(name.as_str());
@@ -105,6 +105,13 @@ pub(super) fn segment_text(text: &str) -> Vec<SegmentedWord> {
         .chunk_by(|a, b| a.is_ascii_alphanumeric() && b.is_ascii_alphanumeric())
         .map(|unit| unit.iter().collect())
         .collect();
+    let normal = units.concat();
+    let offsets: Vec<usize> = std::iter::once(0)
+        .chain(units.iter().scan(0, |at, unit| {
+            *at += unit.len();
+            Some(*at)
+        }))
+        .collect();
     let known = |text: &str| {
         MEANINGS_BY_WORD.get(text).or_else(|| MEANINGS_BY_WORD.get(text.strip_suffix('s')?)).map(Vec::as_slice)
     };
@@ -113,7 +120,7 @@ pub(super) fn segment_text(text: &str) -> Vec<SegmentedWord> {
     for end in 1..=units.len() {
         let ways = (end.saturating_sub(LONGEST_WORD_CHARS)..end).filter_map(|start| {
             let len = end - start;
-            let gain = match known(&units.get(start..end)?.concat()) {
+            let gain = match known(normal.get(*offsets.get(start)?..*offsets.get(end)?)?) {
                 Some(meanings) => 2 * len * len + usize::from(!meanings.is_empty()),
                 None if len == 1 => 0,
                 None => return None,

@@ -73,7 +73,7 @@ impl PostgresAddress {
             Some(tls) => config.connect(tls.clone()),
         };
         let mut client = connected.map_err(|e| Error::from_postgres(&e))?;
-        client.batch_execute(limits::SESSION_TIMEOUT_SETTINGS_SQL).map_err(|e| Error::from_postgres(&e))?;
+        client.batch_execute(limits::SESSION_SETTINGS_SQL).map_err(|e| Error::from_postgres(&e))?;
         if let Err(error) = client.batch_execute(limits::CLIENT_CONNECTION_CHECK_SQL) {
             tracing::debug!(%error, "the database cannot watch its clients during a statement");
         }
@@ -86,7 +86,7 @@ impl PostgresAddress {
             None => spawn_connection(self.config.connect(postgres::NoTls).await?),
             Some(tls) => spawn_connection(self.config.connect(tls.clone()).await?),
         };
-        client.batch_execute(limits::SESSION_TIMEOUT_SETTINGS_SQL).await?;
+        client.batch_execute(limits::SESSION_SETTINGS_SQL).await?;
         let _ = client.batch_execute(limits::CLIENT_CONNECTION_CHECK_SQL).await;
         Ok(client)
     }

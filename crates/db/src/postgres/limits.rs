@@ -2,8 +2,11 @@
 
 /// Timeouts set on every session. The server drops an unresponsive client after about eleven seconds, and a stalled
 /// transaction after twenty. Running statements have no timeout, so a long migration survives.
-pub const SESSION_TIMEOUT_SETTINGS_SQL: &str = "SET lock_timeout = '10s'; SET idle_in_transaction_session_timeout = '20s';
-    SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3; SET tcp_user_timeout = 10000";
+///
+/// Our statements are short. Starting parallel workers or compiling a plan takes longer than running them.
+pub const SESSION_SETTINGS_SQL: &str = "SET lock_timeout = '10s'; SET idle_in_transaction_session_timeout = '20s';
+    SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3; SET tcp_user_timeout = 10000;
+    SET max_parallel_workers_per_gather = 0; SET jit = off";
 
 /// Makes the server notice a dropped connection during a long statement. Servers on Windows refuse this setting.
 pub const CLIENT_CONNECTION_CHECK_SQL: &str = "SET client_connection_check_interval = '2s'";

@@ -127,6 +127,17 @@ impl Session {
         self.wait_for(reply)
     }
 
+    /// Runs all queries in one round trip, once this connection has prepared them.
+    pub(crate) fn fetch_pipelined(
+        &mut self,
+        queries: impl Iterator<Item = (&'static str, Vec<Value>)>,
+    ) -> DriverResult<Vec<Vec<Row>>> {
+        let prepared: Vec<_> =
+            queries.map(|(sql, args)| Ok((self.prepare_cached(sql)?, args))).collect::<DriverResult<_>>()?;
+        let replies: Vec<_> = prepared.into_iter().map(|(statement, args)| self.queue_query(statement, args)).collect();
+        replies.into_iter().map(|reply| self.wait_for(reply)).collect()
+    }
+
     /// For a text that is made at run time, and so must not fill the cache of statements.
     pub(crate) fn fetch_rows_uncached(&mut self, sql: String, args: Vec<Value>) -> DriverResult<Vec<Row>> {
         let client = self.client.clone();

@@ -85,9 +85,9 @@ pub fn load_follow_up_context(tx: &mut Tx<'_>, subject: TicketId) -> Result<Foll
     })
 }
 
-/// Lists up to 200 needs and faults for the worker to check, by id, starting after `after`: those reported done a few
-/// weeks ago, and those with an open follow-up question or a stored phone number.
-pub fn list_tickets_to_check(tx: &mut Tx<'_>, today: Day, after: Option<TicketId>) -> Result<Vec<TicketId>> {
+/// Lists the needs and faults for the worker to check: those reported done a few weeks ago, and those with an open
+/// follow-up question or a stored phone number. It has no pages, because each page would compute the whole union again.
+pub fn list_tickets_to_check(tx: &mut Tx<'_>, today: Day) -> Result<Vec<TicketId>> {
     tx.fetch_all(
         sql!(
             "SELECT c.noun, c.id FROM (
@@ -100,9 +100,9 @@ pub fn list_tickets_to_check(tx: &mut Tx<'_>, today: Day, after: Option<TicketId
                  UNION SELECT subject_id, noun FROM follow_up WHERE county_id = $1 AND state = 'asked'
                  UNION SELECT subject_id, noun FROM follow_up WHERE county_id = $1 AND state = 'waiting' AND phone IS NOT NULL
                  LIMIT 1000000
-             ) c WHERE c.id > $4 ORDER BY c.id LIMIT 200"
+             ) c ORDER BY c.id LIMIT 1000000"
         ),
-        args![today.plus_days(-FOLLOW_UP_START_CUTOFF_DAYS), today.plus_days(-FOLLOW_UP_DELAY_DAYS), after.map(TicketId::uuid).unwrap_or_default()],
+        args![today.plus_days(-FOLLOW_UP_START_CUTOFF_DAYS), today.plus_days(-FOLLOW_UP_DELAY_DAYS)],
     )
 }
 

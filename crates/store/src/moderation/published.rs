@@ -33,9 +33,12 @@ pub struct PublicTextColumnValue {
 
 /// The texts of a place and its hamlets, including drafts, for one entity type or for all.
 pub fn list_texts(tx: &mut Tx<'_>, place: PlaceId, noun: Option<EntityKind>) -> Result<Vec<PublicTextColumnValue>> {
+    let tables = || PUBLIC_TEXT_TABLES.iter().filter(|table| noun.is_none_or(|noun| noun == table.noun));
+    let found: Vec<Vec<(Uuid, String)>> = tx.pipeline_reads(|tx| {
+        tables().map(|table| tx.fetch_all(table.read, args![place, COLUMN_SEPARATOR])).collect::<Result<_>>()
+    })?;
     let mut texts = Vec::new();
-    for table in PUBLIC_TEXT_TABLES.iter().filter(|table| noun.is_none_or(|noun| noun == table.noun)) {
-        let mut rows: Vec<(Uuid, String)> = tx.fetch_all(table.read, args![place, COLUMN_SEPARATOR])?;
+    for (table, mut rows) in tables().zip(found) {
         rows.sort();
         for (id, joined) in rows {
             for (&(column, write), text) in table.columns.iter().zip(joined.split(COLUMN_SEPARATOR)) {

@@ -53,7 +53,7 @@ impl Entity for Place {
     }
 
     fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        tx.last_lineage = None;
+        tx.memos.lineage = None;
         entity::update(tx, self)
     }
 
@@ -150,7 +150,7 @@ pub(crate) struct PlaceLineage {
 
 /// The transaction keeps the last answer, because the rows of one write mostly share a place.
 pub(crate) fn get_lineage(tx: &mut Tx<'_>, place: PlaceId) -> Result<PlaceLineage> {
-    if let Some(last) = tx.last_lineage.filter(|last| last.place == place) {
+    if let Some(last) = tx.memos.lineage.filter(|last| last.place == place) {
         return Ok(last);
     }
     let (township, village, successor) = tx.fetch_one(
@@ -160,7 +160,7 @@ pub(crate) fn get_lineage(tx: &mut Tx<'_>, place: PlaceId) -> Result<PlaceLineag
         ),
         args![place],
     )?;
-    Ok(*tx.last_lineage.insert(PlaceLineage { place, township, village, successor }))
+    Ok(*tx.memos.lineage.insert(PlaceLineage { place, township, village, successor }))
 }
 
 /// Lists the child places valid on `day`, by code, after the code `after`.

@@ -24,13 +24,13 @@ pub struct SignInMethodLinkedSince {
 }
 
 impl SignInMethodLinkedSince {
-    /// Reads the database once per request.
+    /// Reads the database once per unit of work.
     pub fn load(tx: &mut Tx<'_>, signed: &SignedInUser, who: ResidentId) -> Result<Self> {
-        if let Some((_, known)) = signed.sign_in_age.get().filter(|(of, _)| *of == who) {
-            return Ok(*known);
+        if let Some((_, known)) = tx.memos.sign_in_age.filter(|(of, _)| *of == (signed.account, who)) {
+            return Ok(known);
         }
         let age = Self::query(tx, signed, who)?;
-        signed.sign_in_age.get_or_init(|| (who, age));
+        tx.memos.sign_in_age = Some(((signed.account, who), age));
         Ok(age)
     }
 

@@ -1,6 +1,5 @@
 //! The signed-in user of a session, loaded once per request in one transaction.
 
-use super::sign_in_age::SignInMethodLinkedSince;
 use super::{consent, factor_rule, standing, term};
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::{AccountId, PlaceId, ResidentId};
@@ -11,7 +10,6 @@ use civic::people::place::PlaceCode;
 use civic::people::sign_in::Session;
 use civic::people::standing::{AccessDecision, Action, Appointment, Principal, StaffRole, Visibility, decide_access};
 use civic::time::{Day, Timestamp};
-use std::sync::OnceLock;
 
 /// The identity and permissions of the signed-in user.
 #[derive(Clone, Debug)]
@@ -35,8 +33,6 @@ pub struct SignedInUser {
     pub owes_factor: bool,
     /// Where the user helps a resident, or else works, or else lives. The menu opens this place's lists.
     pub own_place: PlaceCode,
-    /// The cache of `SignInMethodLinkedSince::load`.
-    pub sign_in_age: OnceLock<(ResidentId, SignInMethodLinkedSince)>,
 }
 
 impl SignedInUser {
@@ -212,6 +208,5 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
         standings,
         organisation,
         owes_factor,
-        sign_in_age: OnceLock::new(),
     }))
 }

@@ -60,6 +60,8 @@ macro_rules! has_room {
 }
 
 /// Selects the pending tasks for a home page. `$3` is the place, `$4` the resident or NULL.
+///
+/// The hamlets are found through `here`. With `$3` in its place, PostgreSQL plans anew each time, at ten times the cost of the run.
 pub(super) const HOME_PAGE_TASKS_SQL: &str = concat!(
     "WITH reader AS (
         SELECT r.id AS id FROM resident r WHERE r.county_id = $1 AND r.id = $4
@@ -83,7 +85,7 @@ pub(super) const HOME_PAGE_TASKS_SQL: &str = concat!(
             "SELECT * FROM (SELECT w.* FROM wait w WHERE", current!(), has_room!("$4"), "AND w.whom_id IN (
                     SELECT id FROM reader UNION ALL SELECT id FROM here UNION ALL SELECT village_id FROM here
                     UNION ALL SELECT township_id FROM here UNION ALL SELECT root_id FROM here
-                    UNION ALL SELECT p.id FROM place p WHERE p.county_id = $1 AND p.village_id = $3)
+                    UNION ALL SELECT p.id FROM place p WHERE p.county_id = $1 AND p.village_id = (SELECT id FROM here))
                 ORDER BY w.kind = 'roster_turn', w.due_on, w.noun_id LIMIT 60) chances
             UNION ALL SELECT * FROM (SELECT w.* FROM wait w WHERE", current!(), "AND w.post IS NOT NULL AND w.audience = 'public'
                     AND w.village_id = (SELECT village_id FROM here) AND w.due_on < '9999-12-31'

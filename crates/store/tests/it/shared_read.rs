@@ -29,8 +29,11 @@ fn a_request_reads_one_snapshot_until_it_waits_or_its_process_writes() {
             assert_eq!(count_keys(&db, county).await, 1);
             assert_eq!(count_keys(&db, uuid::Uuid::max().into()).await, 0);
             assert_eq!(count_keys(&db, county).await, 1);
+            let before = db.data_version(county).await.unwrap();
+            assert_eq!(db.data_version(county).await.unwrap(), before);
+            count_keys(&db, county).await;
             add_key(&other_process, county, 2);
-            db.data_version(county).await;
+            assert_ne!(db.data_version(county).await.unwrap(), before);
             assert_eq!(count_keys(&db, county).await, 2, "no older than the version that a cached page gets");
             add_key(&other_process, county, 3);
             tokio::task::yield_now().await;
@@ -72,5 +75,38 @@ fn an_idle_connection_holds_no_lock() {
     for _ in 0..50 {
         runtime.block_on(share_read_transaction(count_keys(&db, ground.county)));
         assert_eq!(operator.run_on_shared_tables_blocking(true, |tx| tx.execute("LOCK TABLE form_key", &[])), Ok(0));
+    }
+}
+
+#[test]
+fn independent_queries_share_a_round_trip_and_only_true_rows_count() {
+    const ADD: &str = "SELECT COUNT(*) + $2 FROM form_key WHERE county_id = $1";
+    fn add_one(tx: &mut store::Tx<'_>, n: i64) -> store::Result<i64> {
+        tx.fetch_number(ADD, &[n.into()])
+    }
+    for ground in grounds() {
+        let (db, county) =
+            (Db::open(&DbOptions { url: ground.db.url().to_owned(), threads: 1 }).unwrap(), ground.county);
+        add_key(&db, county, 1);
+        let runtime = tokio::runtime::Runtime::new().unwrap();
+        let read = |load: fn(&mut store::Tx<'_>) -> store::Result<i64>| {
+            runtime.block_on(share_read_transaction(async { db.read(county, move |tx| tx.pipeline_reads(load)).await }))
+        };
+        assert_eq!(read(|tx| (0..20).try_fold(0, |n, _| add_one(tx, n))), Ok(20), "a chain longer than the dry runs");
+        assert_eq!(read(|tx| tx.pipeline_reads(|tx| Ok(tx.fetch_one::<(i64,)>(ADD, &[4.into()])?.0))), Ok(5));
+        let broken = read(|tx| Ok(add_one(tx, 1)? + add_one(tx, i64::MAX)? + add_one(tx, 2)?));
+        assert!(broken.is_err(), "{broken:?}");
+        let wide = || read(|tx| (0..200).map(|n| add_one(tx, n)).sum());
+        let (_, before) = (wide(), db.round_trip_count());
+        assert_eq!(wide(), Ok(20_100));
+        assert_eq!(db.round_trip_count() - before, u64::from(ground.postgres.is_some()));
+    }
+}
+
+#[test]
+fn no_statement_starts_parallel_workers() {
+    for ground in grounds().into_iter().filter(|ground| ground.postgres.is_some()) {
+        let sql = "SELECT CAST(current_setting('max_parallel_workers_per_gather') AS BIGINT)";
+        assert_eq!(ground.db.run_on_shared_tables_blocking(false, move |tx| tx.fetch_one(sql, &[])), Ok((0_i64,)));
     }
 }

@@ -105,7 +105,7 @@ fn a_write_that_another_program_overtakes_runs_again_and_sees_what_that_one_wrot
 fn two_hundred_writers_at_once_are_each_answered_once_and_share_commits() {
     for ground in grounds() {
         let before = ground.db.commit_count();
-        let generation = ground.db.local_write_generation();
+        let version = runtime().block_on(ground.db.data_version(ground.county));
         let runs = Arc::new(AtomicU32::new(0));
         let answers: Vec<u128> = runtime().block_on(async {
             let tasks: Vec<_> = (0..200_u128)
@@ -140,7 +140,7 @@ fn two_hundred_writers_at_once_are_each_answered_once_and_share_commits() {
         });
         assert_eq!(answers, (0..200).collect::<Vec<_>>(), "{}", ground.name);
         assert_eq!(kept(&ground), 200, "{}", ground.name);
-        assert!(ground.db.local_write_generation() > generation, "{}", ground.name);
+        assert_ne!(runtime().block_on(ground.db.data_version(ground.county)), version, "{}", ground.name);
         let commits = ground.db.commit_count() - before;
         assert!(commits < 200, "{}: 200 writes, {commits} commits", ground.name);
         assert_eq!(runs.load(Ordering::SeqCst), 200, "{}: each ran once", ground.name);

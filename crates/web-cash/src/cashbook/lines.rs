@@ -46,12 +46,10 @@ impl MovementDisplayData {
             tills: till::list_by_book(tx, book)?,
             purses: purse::list_by_book(tx, book)?,
             papers: load_movement_source_documents(tx, movements)?,
-            reversed: movement::list_reversed_ids(
-                tx,
-                book,
-                numbers().min().unwrap_or(0),
-                numbers().max().unwrap_or(0),
-            )?,
+            reversed: match numbers().min().zip(numbers().max()) {
+                Some((first, last)) => movement::list_reversed_ids(tx, book, first, last)?,
+                None => Vec::new(),
+            },
         })
     }
 

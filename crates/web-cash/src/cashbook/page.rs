@@ -385,7 +385,7 @@ pub(super) async fn load_book_page(
     f: FormState,
 ) -> Result<Page<CashbookPage>> {
     let (book, is_current) = (loaded.book.clone(), month == Month::from_day(ctx.today));
-    let found = ctx.read_transaction(move |tx| load_month_data(tx, &book, month, is_current)).await?;
+    let found = ctx.read_pipelined(move |tx| load_month_data(tx, &book, month, is_current)).await?;
     let mut page = build_book_page(ctx, loaded, month, &found, f);
     page.v = page.v.with_money_entries(Some(loaded.book.id)).await?;
     Ok(Page(page))

@@ -100,7 +100,7 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
             for standing in &own.standings {
                 posts.push((standing.clone(), tx.get(standing.place)?.name));
             }
-            let things = lists::load_personal_page_lists(tx, &reader, &own)?;
+            let things = tx.pipeline_reads(|tx| lists::load_personal_page_lists(tx, &reader, &own))?;
             let (told, asking) = match &own.resident {
                 Some(resident) => {
                     let mut told = notification::list_by_resident(tx, resident.id, LISTED_NOTIFICATIONS_MAX)?;

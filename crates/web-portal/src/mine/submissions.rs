@@ -190,6 +190,9 @@ pub(super) fn load_submissions(
     faults.retain(|one| {
         one.finding == InspectionFinding::Defect && age.may_have_written_row(one.id.uuid(), one.noted_on)
     });
+    if needs.is_empty() && faults.is_empty() {
+        return Ok((Vec::new(), false));
+    }
     let links: Vec<EvidenceLink> = needs.iter().map(|need| EvidenceLink::Matter(need.matter)).collect();
     // Load related data only for the needs that are shown, not for older ones.
     let since = needs.last().map_or_else(|| NeedId::from(Uuid::max()), |oldest| oldest.id);

@@ -195,7 +195,7 @@ struct SmallMap {
 /// datum of phones' map apps.
 pub async fn render_small_map(ctx: &RequestContext, at: Option<GeoPoint>) -> Result<String> {
     let Some(at) = at else { return Ok(String::new()) };
-    let read = ctx.read_transaction(move |tx| {
+    let read = ctx.read_pipelined(move |tx| {
         let layers = map::list_active_layers(tx)?;
         BaseMap::load(tx, &layers, viewport_around_point(at, SMALL_MAP_SIZE_PIXELS))?.with_facility_landmarks(tx)
     });

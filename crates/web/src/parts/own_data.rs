@@ -34,7 +34,7 @@ pub fn load_own_visible_rows(
     kinds: &[PersonalDataColumns],
 ) -> Result<PersonalDataRows> {
     let (account, who) = current_account_and_resident(ctx)?;
-    let mut rows = PersonalDataRows::load(tx, kinds, account, who)?;
+    let mut rows = tx.pipeline_reads(|tx| PersonalDataRows::load(tx, kinds, account, who))?;
     let Some(who) = who else { return Ok(rows) };
     let age = SignInMethodLinkedSince::load(tx, ctx.signed.as_deref().ok_or(Error::SignIn)?, who)?;
 

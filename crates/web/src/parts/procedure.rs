@@ -63,7 +63,7 @@ fn detect_project_splitting(
 /// Loads a project with its approval procedure. The caller must authorise the request.
 pub async fn load_procedure_data(ctx: &RequestContext, id: ProjectId) -> Result<ApprovalProcedureData> {
     let (rules, today) = (ctx.app.rules(ctx.county.id).await?, ctx.today);
-    ctx.read_transaction(move |tx| {
+    ctx.read_pipelined(move |tx| {
         let loaded = load_project_data(tx, id)?;
         let procedure = procedure::load_project_procedure(tx, loaded.matter.id, Some(id))?;
         let rule = rules.rules_in_force_at(&loaded.place_path(), today).works_thresholds();

@@ -436,6 +436,24 @@ fn whoever_follows_the_links_of_the_demo_finds_a_page_behind_each() {
     assert_eq!(town.db.take_repeated_statements(), [""; 0], "pages that ask the database row by row");
 }
 
+#[test]
+fn the_fullest_pages_take_few_round_trips() {
+    let Some(Made { town, summary, .. }) = on_every_engine().nth(1) else { return };
+    // Other tests read this county at the same time, so this one counts on a connection of its own.
+    let db = store::Db::open(&store::DbOptions { url: town.db.url().to_owned(), threads: 1 }).unwrap();
+    let app = town.app_with(|setup| setup.db = db.clone());
+    let visitor = crate::page::Visitor::new(site::build_router(app), town.runtime.clone(), "demo.test");
+    let numbers = words(town, summary.county, "SELECT number FROM matter WHERE county_id = $1 AND build <> 'ahead'");
+    let count = |path: &str| {
+        // The first request prepares the statements.
+        visitor.get(path).ok();
+        let before = db.round_trip_count();
+        visitor.get(&format!("{path}?uncached")).ok();
+        db.round_trip_count() - before
+    };
+    assert_eq!((count("/"), numbers.iter().map(|number| count(&format!("/m/{number}"))).max()), (11, Some(14)));
+}
+
 /// The first id that a statement finds in the demo county.
 fn id(town: &Town, county: CountyId, sql: &'static str) -> uuid::Uuid {
     let found: Option<(uuid::Uuid,)> = town.db.read_blocking(county, move |tx| tx.fetch_optional(sql, &[])).unwrap();

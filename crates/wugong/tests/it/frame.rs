@@ -124,8 +124,7 @@ fn only_a_page_that_asked_and_is_for_everybody_is_kept() {
         ];
         let visitor = Visitor::new(assemble_router(town.app.clone(), routes), town.runtime.clone(), HOST);
         visitor.get("/public").ok();
-        // Nothing is kept while the file was written just now.
-        std::thread::sleep(std::time::Duration::from_millis(60));
+
         for _ in 0..3 {
             visitor.get("/forgetful").is(404).hides("nobody asked");
         }

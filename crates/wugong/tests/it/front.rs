@@ -36,7 +36,6 @@ impl Server {
         let front = axum::Router::new().fallback_service(site::build_cached_service(&app));
         let [front, routes] =
             [front, site::build_router(app.clone())].map(|router| Visitor::new(router, town.runtime.clone(), HOST));
-        rest();
         town.runtime.block_on(town.db.data_version(town.county)).map(|_| Self { app, front, routes, draws })
     }
 
@@ -52,11 +51,6 @@ impl Server {
         let mut answers = std::iter::repeat_with(|| self.ask(path)).take(5_000);
         answers.find(|(_, own)| *own).unwrap_or_else(|| panic!("the front never gives out {path}")).0
     }
-}
-
-/// Nothing is kept while SQLite's file was written just now.
-fn rest() {
-    std::thread::sleep(std::time::Duration::from_millis(60));
 }
 
 fn browse(visitor: &Visitor, path: &str) -> Page {
@@ -109,7 +103,6 @@ fn the_front_gives_nothing_stale_and_nothing_to_somebody_else() {
         town.public_matter(town.village, "桥头的路灯不亮");
         let (page, own) = server.ask(&list);
         assert!(!own && unpacked(&page).contains("路灯不亮"), "a write ends the kept page");
-        rest();
 
         server.kept(&list);
         server.front.get(&list).ok().says("排水沟");
@@ -126,7 +119,6 @@ fn the_front_gives_nothing_stale_and_nothing_to_somebody_else() {
         assert!(!server.ask(&list).1);
 
         let session = town.staff(StaffRole::Committee, town.village).cookie(SESSION_COOKIE).unwrap();
-        rest();
         let public = server.kept(&list);
         server.front.set_cookie(SESSION_COOKIE, &session);
         let (page, own) = server.ask(&list);

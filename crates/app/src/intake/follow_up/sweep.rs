@@ -31,22 +31,17 @@ fn advance_follow_up(uow: &mut UnitOfWork<'_, '_>, app: &App, subject: TicketId)
 /// Called daily by the worker. Safe to run twice, and writes only the follow-ups that change.
 pub fn advance_follow_ups(app: &App, county: &County) -> Result<()> {
     let today = App::county_time_zone(county).local_day_of(app.now());
-    let mut after: Option<TicketId> = None;
-    loop {
-        let page = app.db().read_blocking(county.id, move |tx| follow_up::list_tickets_to_check(tx, today, after))?;
-        let Some(last) = page.last() else { return Ok(()) };
-        after = Some(*last);
-        for subject in page {
-            let changes = app.db().read_blocking(county.id, move |tx| {
-                let report = follow_up::load_follow_up_context(tx, subject)?;
-                let unwritten = FollowUp::new(FollowUpId::from(subject.uuid()), &report, today);
-                let before = follow_up::find_by_need_or_fault(tx, subject)?.unwrap_or(unwritten);
-                Ok::<_, Error>(before.advance_to_day(&report, today).0 != before)
-            })?;
-            if changes {
-                let own = app.clone();
-                app.try_periodic_job_step(county, move |uow| advance_follow_up(uow, &own, subject))?;
-            }
+    for subject in app.db().read_blocking(county.id, move |tx| follow_up::list_tickets_to_check(tx, today))? {
+        let changes = app.db().read_blocking(county.id, move |tx| {
+            let report = follow_up::load_follow_up_context(tx, subject)?;
+            let unwritten = FollowUp::new(FollowUpId::from(subject.uuid()), &report, today);
+            let before = follow_up::find_by_need_or_fault(tx, subject)?.unwrap_or(unwritten);
+            Ok::<_, Error>(before.advance_to_day(&report, today).0 != before)
+        })?;
+        if changes {
+            let own = app.clone();
+            app.try_periodic_job_step(county, move |uow| advance_follow_up(uow, &own, subject))?;
         }
     }
+    Ok(())
 }

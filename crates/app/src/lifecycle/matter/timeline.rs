@@ -76,6 +76,22 @@ pub struct TimelineEvent {
     pub details: Vec<EventDetail>,
 }
 
+impl TimelineEvent {
+    /// An empty event, to be completed with struct update syntax.
+    pub fn on_day(day: Day, w: &Locale, today: Day) -> Self {
+        Self {
+            id: String::new(),
+            day,
+            when: w.format_day(&day, &today),
+            figure: EventHighlightNumber::default(),
+            say: String::new(),
+            turn: "",
+            opt: false,
+            details: Vec::new(),
+        }
+    }
+}
+
 /// Sorts events by day, keeping the order within a day.
 pub fn sort_by_day(mut events: Vec<TimelineEvent>) -> Vec<TimelineEvent> {
     events.sort_by_key(|event| event.day);
@@ -123,67 +139,62 @@ pub async fn load_matter_page_data(
                 let survivor = tx.get(survivor)?;
                 return Ok(Err((matter, survivor)));
             }
-            let line = place::ancestors(tx, matter.place)?;
-            let has = find_parts(tx, matter.id)?;
-            let under = load_if(has.merged, || matter::list_merged_into(tx, matter.id))?;
-            let needs = need::list_by_matter(tx, matter.id)?;
-            let topics = load_if(has.topics, || topic::list_by_matter(tx, matter.id))?;
-            let options = if topics.is_empty() {
-                Vec::new()
-            } else {
-                filter_public_entities(option::list_by_matter(tx, matter.id)?)
-            };
-            let steps = filter_public_entities(load_if(has.steps, || prior_step::list_by_matter(tx, matter.id))?);
-            let rounds = filter_public_entities(load_if(has.steps, || {
-                store::decide::competence::list_by_matter(tx, matter.id)
-            })?);
-            let meetings = load_if(has.meetings, || meeting::list_by_matter(tx, matter.id))?;
-            let points = filter_public_entities(load_if(has.meetings, || point::list_by_matter(tx, matter.id))?);
-            let conversations =
-                filter_public_entities(load_if(has.consultations, || conversation::list_by_matter(tx, matter.id))?);
-            let polls = filter_public_entities(load_if(has.consultations, || poll::list_by_matter(tx, matter.id))?);
-            let panels = filter_public_entities(load_if(has.consultations, || panel::list_by_matter(tx, matter.id))?);
-            let hung = if meetings.is_empty() {
-                MeetingHistory::default()
-            } else {
-                formal::load_meeting_history(tx, matter.id)?
-            };
-            let after = resolved::load_timeline(tx, matter.id, has)?;
-            let waivers =
-                filter_public_entities(load_if(has.waivers, || store::stage::list_waivers_by_matter(tx, matter.id))?);
-            let mut built = load_if(has.projects, || crate::build::timeline::load_build_stage_records(tx, matter.id))?;
-            built.distribution = crate::cash::sharing::find_distribution(tx, &matter)?;
-            let managed = load_if(has.facilities, || managed::load_facility_upkeep_records(tx, matter.id))?;
-            let judged = load_if(has.evaluations, || judged::load_evaluation(tx, matter.id))?;
-            let shared = load_if(has.shares, || shared::load_share_stage_records(tx, matter.id))?;
-            Ok::<_, Error>(Ok(MatterPageData {
-                trail: ReferralHistory::load_for_matter(tx, &matter, &needs)?,
-                has,
-                revised: has.revisions
-                    && store::revision::has_history(tx, RevisablePageKind::Matter, matter.id.uuid())?,
-                matter,
-                line,
-                under,
-                needs,
-                topics: filter_public_entities(topics),
-                options,
-                rounds,
-                steps,
-                meetings: filter_public_entities(meetings),
-                points,
-                conversations,
-                polls,
-                panels,
-                hung,
-                after,
-                waivers,
-                built,
-                managed,
-                judged,
-                shared,
-            }))
+            tx.pipeline_reads(|tx| load_matter_records(tx, &matter)).map(Ok)
         })
         .await
+}
+
+fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter) -> Result<MatterPageData> {
+    let line = place::ancestors(tx, matter.place)?;
+    let has = find_parts(tx, matter.id)?;
+    let under = load_if(has.merged, || matter::list_merged_into(tx, matter.id))?;
+    let needs = need::list_by_matter(tx, matter.id)?;
+    let topics = load_if(has.topics, || topic::list_by_matter(tx, matter.id))?;
+    let options =
+        if topics.is_empty() { Vec::new() } else { filter_public_entities(option::list_by_matter(tx, matter.id)?) };
+    let steps = filter_public_entities(load_if(has.steps, || prior_step::list_by_matter(tx, matter.id))?);
+    let rounds =
+        filter_public_entities(load_if(has.steps, || store::decide::competence::list_by_matter(tx, matter.id))?);
+    let meetings = load_if(has.meetings, || meeting::list_by_matter(tx, matter.id))?;
+    let points = filter_public_entities(load_if(has.meetings, || point::list_by_matter(tx, matter.id))?);
+    let conversations =
+        filter_public_entities(load_if(has.consultations, || conversation::list_by_matter(tx, matter.id))?);
+    let polls = filter_public_entities(load_if(has.consultations, || poll::list_by_matter(tx, matter.id))?);
+    let panels = filter_public_entities(load_if(has.consultations, || panel::list_by_matter(tx, matter.id))?);
+    let hung =
+        if meetings.is_empty() { MeetingHistory::default() } else { formal::load_meeting_history(tx, matter.id)? };
+    let after = resolved::load_timeline(tx, matter.id, has)?;
+    let waivers = filter_public_entities(load_if(has.waivers, || store::stage::list_waivers_by_matter(tx, matter.id))?);
+    let mut built = load_if(has.projects, || crate::build::timeline::load_build_stage_records(tx, matter.id))?;
+    built.distribution = crate::cash::sharing::find_distribution(tx, matter)?;
+    let managed = load_if(has.facilities, || managed::load_facility_upkeep_records(tx, matter.id))?;
+    let judged = load_if(has.evaluations, || judged::load_evaluation(tx, matter.id))?;
+    let shared = load_if(has.shares, || shared::load_share_stage_records(tx, matter.id))?;
+    Ok(MatterPageData {
+        trail: ReferralHistory::load_for_matter(tx, matter, &needs)?,
+        has,
+        revised: has.revisions && store::revision::has_history(tx, RevisablePageKind::Matter, matter.id.uuid())?,
+        matter: matter.clone(),
+        line,
+        under,
+        needs,
+        topics: filter_public_entities(topics),
+        options,
+        rounds,
+        steps,
+        meetings: filter_public_entities(meetings),
+        points,
+        conversations,
+        polls,
+        panels,
+        hung,
+        after,
+        waivers,
+        built,
+        managed,
+        judged,
+        shared,
+    })
 }
 
 /// A public matter with its events, grouped by stage.
@@ -296,13 +307,12 @@ fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatCont
         }
         events.push(TimelineEvent {
             id: format!("need-{}", one.id.public_alias()),
-            day: one.raised,
-            when: w.format_day(&one.raised, &today),
-            figure: EventHighlightNumber { n: "1".to_owned(), unit: w.t("matter-unit-raised") },
             say: w.t2("matter-said", "who", who, "text", text),
+            figure: EventHighlightNumber { n: "1".to_owned(), unit: w.t("matter-unit-raised") },
             turn: if one.is_open() { "wait" } else { "" },
             opt: merged,
             details,
+            ..TimelineEvent::on_day(one.raised, w, today)
         });
         if let (Some(day), Some(reply)) = (one.answered, public.reply) {
             // The same answer to several residents is shown as one event.
@@ -328,13 +338,9 @@ fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatCont
             };
             events.push(TimelineEvent {
                 id: format!("answer-{}", one.id.public_alias()),
-                day,
-                when: w.format_day(&day, &today),
-                figure: EventHighlightNumber::default(),
                 say,
-                turn: "",
-                opt: false,
                 details,
+                ..TimelineEvent::on_day(day, w, today)
             });
         }
     }
@@ -368,17 +374,14 @@ fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatCont
         }
         events.push(TimelineEvent {
             id: format!("topic-{}", one.id),
-            day,
-            when: w.format_day(&day, &today),
+            say: w.t1("matter-topic-opened", "title", &one.title),
             figure: if n > 0 {
                 EventHighlightNumber { n: n.to_string(), unit: w.t("matter-unit-options") }
             } else {
                 EventHighlightNumber::default()
             },
-            say: w.t1("matter-topic-opened", "title", &one.title),
-            turn: "",
-            opt: false,
             details,
+            ..TimelineEvent::on_day(day, w, today)
         });
     }
     events.extend(crate::decide::competence::build_events(&loaded.rounds, w, today));

@@ -241,7 +241,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         .iter()
         .filter(|n| n.is_open())
         .filter_map(|n| match n.reply_deadline_status(ctx.today) {
-            ReplyDeadlineStatus::Left(days) => n.due.as_ref().map(|d| (d.day, w.t1("days-left", "n", days), false)),
+            ReplyDeadlineStatus::Left(days) => n.due.as_ref().map(|d| (d.day, w.format_days_left(days), false)),
             ReplyDeadlineStatus::Overdue(days) => n.due.as_ref().map(|d| (d.day, w.t1("days-over", "n", days), true)),
             _ => None,
         })
@@ -259,7 +259,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         || loaded.matter.before.or(loaded.matter.after).is_some();
     let shown = Vec::from_iter(has_photos.then(|| loaded.matter.clone()));
     let (waits, pictured) = ctx
-        .read_transaction(move |tx| {
+        .read_pipelined(move |tx| {
             Ok((next_steps::load_pending_tasks(tx, &reader, id, &own)?, load_photo_pairs(tx, &shown)?))
         })
         .await?;
