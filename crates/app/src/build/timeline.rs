@@ -77,13 +77,9 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
         let day = one.ended_on.unwrap_or(one.opened_on);
         events.push(TimelineEvent {
             id: format!("doorstep-{}", one.id),
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t2("doorstep-say", "title", &one.title, "state", w.enum_label(one.state)),
-            turn: "",
-            opt: false,
             details: vec![EventDetail::Link { href: format!("/doorstep/{}", one.id), text: w.t("doorstep-read") }],
+            ..TimelineEvent::on_day(day, w, today)
         });
     }
     for one in built.projects.iter().filter(|one| one.public().is_some()) {
@@ -94,13 +90,10 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
                 if let Some(day) = day {
                     events.push(TimelineEvent {
                         id: format!("project-{name}-{}", one.id),
-                        day,
-                        when: w.format_day(&day, &today),
-                        figure,
                         say: w.t1(key, "title", &one.plan.title),
-                        turn: "",
-                        opt: false,
+                        figure,
                         details,
+                        ..TimelineEvent::on_day(day, w, today)
                     });
                 }
             };
@@ -122,13 +115,9 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
     for (one, day) in built.money.iter().filter_map(|one| Some((one, one.moved_on?))) {
         events.push(TimelineEvent {
             id: format!("money-{}", one.project),
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber::default(),
             say: one.summary_sentence(w),
-            turn: "",
-            opt: false,
             details: vec![EventDetail::Link { href: one.journal_url(), text: w.t("cash-project-read") }],
+            ..TimelineEvent::on_day(day, w, today)
         });
     }
     for (of, n, last) in &built.works {
@@ -148,24 +137,15 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
         let href = format!("/projects/{}/milestones#milestone-{}", one.project, one.id);
         events.push(TimelineEvent {
             id: format!("milestone-{}", one.id),
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t2("milestone-say", "what", &one.what, "state", w.enum_label(one.state)),
-            turn: "",
-            opt: false,
             details: vec![EventDetail::Link { href, text: w.t("milestone-title") }],
+            ..TimelineEvent::on_day(day, w, today)
         });
     }
     for one in built.acceptances.iter().filter(|one| one.state == AcceptanceState::Confirmed) {
         events.push(TimelineEvent {
             id: format!("acceptance-{}", one.id),
-            day: one.held_on,
-            when: w.format_day(&one.held_on, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t2("acceptance-say", "level", w.enum_label(one.level), "verdict", w.enum_label(one.verdict)),
-            turn: "",
-            opt: false,
             details: vec![
                 EventDetail::Text(one.quality.clone()),
                 EventDetail::Link {
@@ -173,17 +153,14 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
                     text: w.t("acceptance-read"),
                 },
             ],
+            ..TimelineEvent::on_day(one.held_on, w, today)
         });
         if let Some(day) = one.passed_on.filter(|day| *day > one.held_on) {
             events.push(TimelineEvent {
                 id: format!("acceptance-passed-{}", one.id),
-                day,
-                when: w.format_day(&day, &today),
-                figure: EventHighlightNumber::default(),
                 say: w.t("acceptance-say-passed"),
-                turn: "",
                 opt: true,
-                details: Vec::new(),
+                ..TimelineEvent::on_day(day, w, today)
             });
         }
     }
@@ -193,13 +170,11 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
         let mut say = |name: &str, day: Day, key: &str, figure: EventHighlightNumber, details: Vec<EventDetail>| {
             events.push(TimelineEvent {
                 id: format!("claim-{name}-{}", one.id),
-                day,
-                when: w.format_day(&day, &today),
-                figure,
                 say: w.t(key),
-                turn: "",
+                figure,
                 opt: name == "made",
                 details,
+                ..TimelineEvent::on_day(day, w, today)
             });
         };
         say("made", one.claimed_on, "claim-say", figure.clone(), vec![link()]);
@@ -229,12 +204,8 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
         let back = one.kind == PaymentKind::Back;
         events.push(TimelineEvent {
             id: format!("payment-{}", one.id),
-            day: one.paid_on,
-            when: w.format_day(&one.paid_on, &today),
-            figure: EventHighlightNumber { n: one.amount.to_string(), unit: w.t("project-yuan") },
             say: w.t(if back { "payment-say-back" } else { "payment-say" }),
-            turn: "",
-            opt: false,
+            figure: EventHighlightNumber { n: one.amount.to_string(), unit: w.t("project-yuan") },
             details: one
                 .reason
                 .clone()
@@ -242,34 +213,27 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
                 .into_iter()
                 .chain([EventDetail::Link { href: format!("/claims/{}#paid", one.claim), text: w.t("claim-read") }])
                 .collect(),
+            ..TimelineEvent::on_day(one.paid_on, w, today)
         });
     }
     for one in built.accounts.iter().filter(|one| one.state == FinalAccountState::Checked) {
         let Some(day) = one.posted_on else { continue };
         events.push(TimelineEvent {
             id: format!("account-{}", one.id),
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber { n: one.total_spent().to_string(), unit: w.t("project-yuan") },
             say: w.t1("final-account-say", "rest", describe_surplus_or_deficit(one, w)),
-            turn: "",
-            opt: false,
+            figure: EventHighlightNumber { n: one.total_spent().to_string(), unit: w.t("project-yuan") },
             details: vec![EventDetail::Link {
                 href: format!("/projects/{}/account", one.project),
                 text: w.t("final-account-read"),
             }],
+            ..TimelineEvent::on_day(day, w, today)
         });
     }
     for order in &built.orders {
         let Some(of) = built.projects.iter().find(|one| one.id == order.project) else { continue };
         events.push(TimelineEvent {
             id: format!("order-{}", order.id),
-            day: order.approved_on,
-            when: w.format_day(&order.approved_on, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t1("project-say-changed", "title", &of.plan.title),
-            turn: "",
-            opt: false,
             details: vec![
                 EventDetail::Text(order.reason.clone()),
                 EventDetail::Text(w.t1("project-order-by", "who", &order.approved_by)),
@@ -278,6 +242,7 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
                     text: w.t("project-order-read"),
                 },
             ],
+            ..TimelineEvent::on_day(order.approved_on, w, today)
         });
     }
     for one in built.given.iter().filter(|one| built.projects.iter().any(|project| project.id == one.project)) {
@@ -293,12 +258,8 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
         };
         events.push(TimelineEvent {
             id: format!("given-{}-{}", one.kind.as_str(), one.project),
-            day: one.until,
-            when: w.format_day(&one.until, &today),
-            figure,
             say: w.t(&format!("gift-say-{}", one.kind.as_str())),
-            turn: "",
-            opt: false,
+            figure,
             details: vec![
                 EventDetail::Text(w.t2(
                     "gift-say-entries",
@@ -309,6 +270,7 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
                 )),
                 EventDetail::Link { href: format!("/projects/{}/book", one.project), text: w.t("book-read") },
             ],
+            ..TimelineEvent::on_day(one.until, w, today)
         });
     }
     events

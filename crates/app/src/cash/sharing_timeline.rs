@@ -1,7 +1,7 @@
 //! What a matter's pages say about its distribution. No holder is named.
 
 use crate::Locale;
-use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
+use crate::lifecycle::matter::timeline::{EventDetail, TimelineEvent};
 use accounting::sharing::distribution::{Distribution, DistributionState};
 use accounting::sharing::payout::LineState;
 use civic::stage::Stage;
@@ -28,12 +28,8 @@ pub fn build_event(one: &Distribution, stage: Stage, w: &Locale, today: Day) -> 
     };
     Some(TimelineEvent {
         id: format!("distribution-{}", stage.as_str()),
-        day,
-        when: w.format_day(&day, &today),
-        figure: EventHighlightNumber::default(),
         say,
-        turn: "",
-        opt: false,
         details: vec![EventDetail::Link { href: format!("/distributions/{}", one.id), text: w.t("sharing-figures") }],
+        ..TimelineEvent::on_day(day, w, today)
     })
 }

@@ -1,7 +1,7 @@
 //! This module checks that a meeting's body may decide a matter (its competence), and builds the timeline events for
 //! the questionnaire that selects that body.
 
-use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
+use crate::lifecycle::matter::timeline::{EventDetail, TimelineEvent};
 use crate::{Error, Locale, Result};
 use civic::decide::competence::{
     DecidingBodyAnswerRound, DecidingBodyAnswers, DecidingBodyContext, find_meeting_place,
@@ -61,13 +61,10 @@ pub fn build_events(rounds: &[DecidingBodyAnswerRound], w: &Locale, today: Day) 
         let key = if one.round == 1 { "competence-answered" } else { "competence-corrected" };
         TimelineEvent {
             id: format!("competence-{}", one.round),
-            day: one.answered_on,
-            when: w.format_day(&one.answered_on, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t1(key, "what", describe_competence_answers(w, one.answers)),
-            turn: "",
             opt: true,
             details: one.reason.iter().map(|reason| EventDetail::Text(reason.clone())).collect(),
+            ..TimelineEvent::on_day(one.answered_on, w, today)
         }
     };
     rounds.iter().map(event).collect()

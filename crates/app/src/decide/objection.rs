@@ -11,30 +11,24 @@ pub fn build_objection_events(one: &Objection, page: &str, w: &Locale, today: Da
     let waits = one.state == ObjectionState::Waiting;
     events.push(TimelineEvent {
         id: format!("objection-{}", one.id.public_alias()),
-        day: one.received_on,
-        when: w.format_day(&one.received_on, &today),
-        figure: EventHighlightNumber { n: "1".to_owned(), unit: w.t("objection-unit") },
         say: match one.due_on.filter(|_| waits) {
             Some(due) => w.t1("objection-say-due", "day", w.format_day(&due, &today)),
             None => w.t("objection-say"),
         },
+        figure: EventHighlightNumber { n: "1".to_owned(), unit: w.t("objection-unit") },
         turn: if waits { "wait" } else { "" },
-        opt: false,
         details: vec![EventDetail::Link {
             href: format!("{page}#o-{}", one.id.public_alias()),
             text: w.t("objection-read"),
         }],
+        ..TimelineEvent::on_day(one.received_on, w, today)
     });
     if let (Some(on), Some(answer), Some(outcome)) = (one.answered_on, &one.answer, one.outcome) {
         events.push(TimelineEvent {
             id: format!("objection-answer-{}", one.id.public_alias()),
-            day: on,
-            when: w.format_day(&on, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t1("objection-say-answered", "what", w.enum_label(outcome)),
-            turn: "",
-            opt: false,
             details: vec![EventDetail::Text(answer.clone())],
+            ..TimelineEvent::on_day(on, w, today)
         });
     }
     events

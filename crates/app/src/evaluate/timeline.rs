@@ -33,9 +33,6 @@ pub fn build_events(judged: &SurveysAndRectifications, w: &Locale, today: Day) -
         let runs = one.check_accepts_answers(today).is_ok();
         events.push(TimelineEvent {
             id: format!("survey-{}", one.id),
-            day: one.from,
-            when: w.format_day(&one.from, &today),
-            figure: EventHighlightNumber::default(),
             say: one.title.clone().unwrap_or_else(|| {
                 w.t3(
                     "survey-say-asked",
@@ -48,8 +45,8 @@ pub fn build_events(judged: &SurveysAndRectifications, w: &Locale, today: Day) -
                 )
             }),
             turn: if runs { "act" } else { "" },
-            opt: false,
             details: vec![EventDetail::Link { href: href.clone(), text: w.t("survey-read") }],
+            ..TimelineEvent::on_day(one.from, w, today)
         });
         let Some(outcome) = &one.outcome else { continue };
         let mut details = vec![EventDetail::Text(describe_response_rate(one, w))];
@@ -61,19 +58,16 @@ pub fn build_events(judged: &SurveysAndRectifications, w: &Locale, today: Day) -
         details.push(EventDetail::Link { href, text: w.t("survey-read") });
         events.push(TimelineEvent {
             id: format!("survey-result-{}", one.id),
-            day: outcome.closed_on,
-            when: w.format_day(&outcome.closed_on, &today),
-            figure: one
-                .public_outcome()
-                .map(|shown| EventHighlightNumber { n: shown.answered.to_string(), unit: w.t("survey-answers") })
-                .unwrap_or_default(),
             say: one
                 .title
                 .as_ref()
                 .map_or_else(|| w.t("survey-say-counted"), |title| w.t1("survey-say-result", "title", title)),
-            turn: "",
-            opt: false,
+            figure: one
+                .public_outcome()
+                .map(|shown| EventHighlightNumber { n: shown.answered.to_string(), unit: w.t("survey-answers") })
+                .unwrap_or_default(),
             details,
+            ..TimelineEvent::on_day(outcome.closed_on, w, today)
         });
     }
     for one in &judged.rectifications {
@@ -81,12 +75,8 @@ pub fn build_events(judged: &SurveysAndRectifications, w: &Locale, today: Day) -
         let day = one.rechecked_on.filter(|_| !waits).or(one.done_on).unwrap_or(one.due);
         events.push(TimelineEvent {
             id: format!("rectification-{}", one.id),
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t2("rectification-say", "issue", &one.issue, "state", w.enum_label(one.state)),
             turn: if waits { "wait" } else { "" },
-            opt: false,
             details: vec![
                 EventDetail::Text(w.t2(
                     "rectification-who",
@@ -97,6 +87,7 @@ pub fn build_events(judged: &SurveysAndRectifications, w: &Locale, today: Day) -
                 )),
                 EventDetail::Link { href: format!("/rectifications/{}", one.id), text: w.t("rectification-read") },
             ],
+            ..TimelineEvent::on_day(day, w, today)
         });
     }
     events

@@ -1,7 +1,7 @@
 //! Builds the timeline events of a matter's management (upkeep) stage.
 
 use crate::Locale;
-use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
+use crate::lifecycle::matter::timeline::{EventDetail, TimelineEvent};
 use civic::id::MatterId;
 use civic::manage::convention::UpkeepAgreement;
 use civic::manage::facility::Facility;
@@ -40,16 +40,7 @@ pub fn load_facility_upkeep_records(tx: &mut Tx<'_>, matter: MatterId) -> store:
 pub fn build_events(managed: &FacilityUpkeepRecords, w: &Locale, today: Day) -> Vec<TimelineEvent> {
     let mut events = Vec::new();
     let mut add = |id: String, day: Day, say: String, turn: &'static str, details: Vec<EventDetail>| {
-        events.push(TimelineEvent {
-            id,
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber::default(),
-            say,
-            turn,
-            opt: false,
-            details,
-        });
+        events.push(TimelineEvent { id, say, turn, details, ..TimelineEvent::on_day(day, w, today) });
     };
     for one in &managed.facilities {
         let link = |text: &str| EventDetail::Link { href: format!("/f/{}", one.number), text: w.t(text) };

@@ -47,42 +47,31 @@ pub fn build_events(shared: &ShareStageRecords, w: &Locale, today: Day) -> Vec<T
         details.push(EventDetail::Text(w.t1("benefit-basis-is", "basis", &one.basis)));
         events.push(TimelineEvent {
             id: format!("benefit-{}", one.edition),
-            day: one.published_on,
-            when: w.format_day(&one.published_on, &today),
-            figure: EventHighlightNumber { n: one.households.to_string(), unit: w.t("benefit-households-unit") },
             say: w.t(if one.edition == 1 { "benefit-say" } else { "benefit-say-corrected" }),
-            turn: "",
-            opt: false,
+            figure: EventHighlightNumber { n: one.households.to_string(), unit: w.t("benefit-households-unit") },
             details,
+            ..TimelineEvent::on_day(one.published_on, w, today)
         });
     }
     for one in &shared.cases {
         let Some(day) = one.published_on else { continue };
         events.push(TimelineEvent {
             id: format!("case-{}", one.edition),
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t1(if one.edition == 1 { "case-say" } else { "case-say-corrected" }, "title", &one.story.title),
-            turn: "",
-            opt: false,
             details: vec![
                 EventDetail::Text(w.t1("case-failed-is", "text", &one.story.failed)),
                 EventDetail::Link { href: format!("/cases/{}", one.id), text: w.t("case-read") },
             ],
+            ..TimelineEvent::on_day(day, w, today)
         });
     }
     for one in shared.honours.iter().filter(|one| one.state == HonourState::Shown) {
         let (Some((_, day)), Some(name), Some(words)) = (one.consent, &one.name, &one.words) else { continue };
         events.push(TimelineEvent {
             id: format!("honour-{}", one.id),
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t1("honour-say", "name", name),
-            turn: "",
-            opt: false,
             details: vec![EventDetail::Text(words.clone())],
+            ..TimelineEvent::on_day(day, w, today)
         });
     }
     events

@@ -2,7 +2,7 @@
 //! conditions.
 
 use crate::Locale;
-use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
+use crate::lifecycle::matter::timeline::{EventDetail, TimelineEvent};
 use civic::stage::{Stage, StageConditionWaiver};
 use civic::time::Day;
 
@@ -16,12 +16,7 @@ pub fn build_waiver_events(
     let here = waivers.iter().filter(|one| one.stage == stage);
     let event = |one: &StageConditionWaiver| TimelineEvent {
         id: format!("waiver-{}", one.id),
-        day: one.waived_on,
-        when: w.format_day(&one.waived_on, &today),
-        figure: EventHighlightNumber::default(),
         say: w.t2("waiver-say", "who", &one.name, "condition", w.enum_label(one.condition)),
-        turn: "",
-        opt: false,
         details: vec![
             EventDetail::Text(w.t1("waiver-because", "reason", &one.reason)),
             // Link to the waiver list filtered by this waiver's date, so that the waiver is on the first page.
@@ -30,6 +25,7 @@ pub fn build_waiver_events(
                 text: w.t("waiver-register-read"),
             },
         ],
+        ..TimelineEvent::on_day(one.waived_on, w, today)
     };
     here.map(event).collect()
 }

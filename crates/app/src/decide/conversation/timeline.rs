@@ -19,16 +19,14 @@ pub fn build_events(
             .map(|outcome| EventHighlightNumber { n: outcome.people.to_string(), unit: w.t("panel-unit") });
         TimelineEvent {
             id: format!("conversation-{}", one.id),
-            day,
-            when: w.format_day(&day, &today),
-            figure: figure.unwrap_or_default(),
             say: w.t1("conversation-say", "title", &one.title),
+            figure: figure.unwrap_or_default(),
             turn: if one.check_accepts_answers(today).is_ok() { "act" } else { "" },
-            opt: false,
             details: vec![
                 EventDetail::Text(describe_conversation_state(one, w, today)),
                 EventDetail::Link { href: format!("/conversations/{}", one.id), text: w.t("conversation-read") },
             ],
+            ..TimelineEvent::on_day(day, w, today)
         }
     };
     conversations.iter().map(one).collect()

@@ -87,13 +87,10 @@ fn build_meeting_notice_event(
     details.push(build_meeting_link(meeting, w));
     TimelineEvent {
         id: format!("call-{}", call.id),
-        day: call.call.notice_on,
-        when: w.format_day(&call.call.notice_on, &today),
-        figure: EventHighlightNumber::default(),
         say: w.t2("chain-called", "body", w.enum_label(body), "day", w.format_day(&call.call.held_on, &today)),
-        turn: "",
         opt: true,
         details,
+        ..TimelineEvent::on_day(call.call.notice_on, w, today)
     }
 }
 
@@ -112,13 +109,10 @@ fn build_outcome_events(
         details.push(build_meeting_link(meeting, w));
         TimelineEvent {
             id: format!("{id}-{}", meeting.id),
-            day,
-            when: w.format_day(&day, &today),
-            figure,
             say: text,
-            turn: "",
-            opt: false,
+            figure,
             details,
+            ..TimelineEvent::on_day(day, w, today)
         }
     };
     let came_figure = || build_attendance_figure(w, mode, came);
@@ -227,16 +221,13 @@ fn build_motion_events(
     };
     let mut events = vec![TimelineEvent {
         id: format!("motion-{}", one.id),
-        day,
-        when: w.format_day(&day, &today),
+        say: w.t2(key, "body", w.enum_label(body), "text", one.current_wording()),
         figure: EventHighlightNumber {
             n: why.in_favour.0.clone(),
             unit: w.t1("chain-in-favour", "unit", &why.in_favour.1),
         },
-        say: w.t2(key, "body", w.enum_label(body), "text", one.current_wording()),
-        turn: "",
-        opt: false,
         details,
+        ..TimelineEvent::on_day(day, w, today)
     }];
     for count in counts.iter().skip(1) {
         let on = say.zone.local_day_of(count.recorded_at);
@@ -252,13 +243,9 @@ fn build_motion_events(
         details.push(build_meeting_link(meeting, w));
         events.push(TimelineEvent {
             id: format!("count-{}", count.id),
-            day: on,
-            when: w.format_day(&on, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t("chain-recount"),
-            turn: "",
-            opt: false,
             details,
+            ..TimelineEvent::on_day(on, w, today)
         });
     }
     events

@@ -13,16 +13,14 @@ pub fn build_events(panels: &[Panel], w: &Locale, (today, zone): (Day, &CountyTi
         let day = one.drawn.map(|(_, on)| on).or(one.booked.as_ref().map(|booked| booked.on)).unwrap_or(asked);
         TimelineEvent {
             id: format!("panel-{}", one.id),
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber { n: one.seats.to_string(), unit: w.t("panel-unit") },
             say: w.t1("panel-say", "title", &one.title),
+            figure: EventHighlightNumber { n: one.seats.to_string(), unit: w.t("panel-unit") },
             turn: if one.check_accepts_volunteers(today).is_ok() { "act" } else { "" },
-            opt: false,
             details: vec![
                 EventDetail::Text(describe_panel_state(one, w, today)),
                 EventDetail::Link { href: format!("/panels/{}", one.id), text: w.t("panel-read") },
             ],
+            ..TimelineEvent::on_day(day, w, today)
         }
     };
     panels.iter().map(one).collect()

@@ -13,27 +13,21 @@ pub fn build_events(polls: &[Poll], w: &Locale, today: Day) -> Vec<TimelineEvent
         let link = || EventDetail::Link { href: format!("/polls/{}", one.id), text: w.t("poll-read") };
         events.push(TimelineEvent {
             id: format!("poll-{}", one.id),
-            day: one.from,
-            when: w.format_day(&one.from, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t2("poll-say-asked", "title", &one.title, "until", w.format_day(&one.until, &today)),
             turn: if one.check_accepts_ballots(today).is_ok() { "act" } else { "" },
-            opt: false,
             details: vec![link()],
+            ..TimelineEvent::on_day(one.from, w, today)
         });
         let Some(outcome) = &one.outcome else { continue };
         events.push(TimelineEvent {
             id: format!("poll-result-{}", one.id),
-            day: outcome.closed_on,
-            when: w.format_day(&outcome.closed_on, &today),
+            say: w.t1("poll-say-counted", "title", &one.title),
             figure: outcome
                 .ballots
                 .map(|n| EventHighlightNumber { n: n.to_string(), unit: w.t("poll-ballots") })
                 .unwrap_or_default(),
-            say: w.t1("poll-say-counted", "title", &one.title),
-            turn: "",
-            opt: false,
             details: vec![EventDetail::Text(describe_poll_state(one, w, today)), link()],
+            ..TimelineEvent::on_day(outcome.closed_on, w, today)
         });
     }
     events

@@ -2,7 +2,7 @@
 
 use super::format_status_line;
 use crate::Locale;
-use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
+use crate::lifecycle::matter::timeline::{EventDetail, TimelineEvent};
 use civic::decide::promise::Promise;
 use civic::time::Day;
 use store::decide::promise::list::PromiseListSection;
@@ -17,13 +17,10 @@ pub(crate) fn build_events(promises: &[Promise], w: &Locale, today: Day) -> Vec<
         details.push(EventDetail::Link { href: format!("/promises/{}", one.id), text: w.t("promise-see") });
         TimelineEvent {
             id: format!("promise-{}", one.id),
-            day,
-            when: w.format_day(&day, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t2("promise-event", "state", state, "what", one.title()),
             turn: if late { "wait" } else { "" },
-            opt: false,
             details,
+            ..TimelineEvent::on_day(day, w, today)
         }
     };
     promises.iter().map(event).collect()

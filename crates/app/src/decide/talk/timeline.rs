@@ -73,13 +73,11 @@ pub fn build_informal_meeting_events(
             let say = w.t1(key, "form", meeting.form_name.clone().unwrap_or_else(|| w.enum_label(form)));
             TimelineEvent {
                 id: format!("talk-{}", meeting.id),
-                day,
-                when: w.format_day(&day, &today),
-                figure,
                 say,
+                figure,
                 turn: if overdue { "wait" } else { "" },
-                opt: false,
                 details,
+                ..TimelineEvent::on_day(day, w, today)
             }
         })
         .collect()

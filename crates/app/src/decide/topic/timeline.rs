@@ -28,13 +28,11 @@ pub fn build_pre_decision_step_events(steps: &[PriorStep], w: &Locale, today: Da
             }
             TimelineEvent {
                 id: format!("step-{}", step.id),
-                day: taken.on,
-                when: w.format_day(&taken.on, &today),
-                figure,
                 say: w.t1("step-said", "body", w.enum_label(taken.body)),
-                turn: "",
+                figure,
                 opt: true,
                 details,
+                ..TimelineEvent::on_day(taken.on, w, today)
             }
         })
         .collect()
