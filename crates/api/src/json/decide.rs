@@ -233,7 +233,11 @@ pub(crate) async fn one_matter(ctx: RequestContext, Path(number): Path<String>) 
     json_response(&matter_to_json(told, hanging))
 }
 
-fn resolution_summary_to_json(one: &Resolved, (matter, title, place): (String, String, String)) -> ResolutionLine {
+fn resolution_summary_to_json(
+    one: &Resolved,
+    overturned: bool,
+    (matter, title, place): (String, String, String),
+) -> ResolutionLine {
     ResolutionLine {
         id: one.id.to_string(),
         matter,
@@ -245,6 +249,7 @@ fn resolution_summary_to_json(one: &Resolved, (matter, title, place): (String, S
         resolved_on: one.resolved_on.to_string(),
         effective_on: one.effective_on.to_string(),
         state: one.state.as_str().to_owned(),
+        overturned,
         href: api_url("resolutions", one.id),
     }
 }
@@ -263,7 +268,7 @@ pub(crate) async fn resolutions(ctx: RequestContext, asked: FormState) -> Result
     .await?;
     let mark = |last: &resolution::ListedResolution| format!("{}.{}", last.resolution.resolved_on, last.resolution.id);
     render_public_rows_as_json_page((&ctx, &asked, &["at"]), rows, mark, |row| {
-        resolution_summary_to_json(&row.resolution, (row.number, row.title, row.official_place_name))
+        resolution_summary_to_json(&row.resolution, row.is_overturned, (row.number, row.title, row.official_place_name))
     })
 }
 
@@ -280,7 +285,11 @@ pub(crate) async fn one_resolution(ctx: RequestContext, Path(id): Path<String>) 
     let place = loaded.line.first().map(|place| place.official_name().to_owned()).unwrap_or_default();
     let title = loaded.matter.title.clone().unwrap_or_default();
     json_response(&Resolution {
-        line: resolution_summary_to_json(&loaded.resolution, (loaded.matter_number(), title, place)),
+        line: resolution_summary_to_json(
+            &loaded.resolution,
+            loaded.status.is_overturned(),
+            (loaded.matter_number(), title, place),
+        ),
         sum_fen: loaded.resolution.sum.map(civic::money::Fen::as_i64),
         count: vote_count_to_json(&loaded.count),
         meeting: api_url("meetings", loaded.meeting.id),
@@ -300,6 +309,7 @@ fn public_notice_to_json(row: posting::ListedPosting) -> Posting {
         until: one.until.to_string(),
         objections_until: one.objections_until.to_string(),
         state: one.state.as_str().to_owned(),
+        overturned: row.is_overturned,
         corrections: one.corrections,
         href: api_url("postings", one.id),
     }
@@ -367,7 +377,7 @@ pub(crate) async fn one_posting(ctx: RequestContext, Path(id): Path<String>) -> 
                 (correction::list_by_posting(tx, id)?, objection::list_by_target(tx, ObjectionTarget::Posting(id))?);
             Ok((
                 posting::ListedPosting {
-                    void: tx.get(one.resolution)?.state == civic::decide::resolution::ResolutionState::Void,
+                    is_overturned: resolution::is_overturned(tx, one.resolution)?,
                     posting: one,
                     title: about.title,
                     number,

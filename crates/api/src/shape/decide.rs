@@ -346,6 +346,8 @@ pub struct ResolutionLine {
     pub effective_on: String,
     /// Where it stands.
     pub state: String,
+    /// Whether a recount or an objection overturned it. `state` tells only the first.
+    pub overturned: bool,
     /// Where more of it stands.
     pub href: String,
 }
@@ -389,6 +391,8 @@ pub struct Posting {
     pub objections_until: String,
     /// Where it stands.
     pub state: String,
+    /// Whether a recount or an objection overturned its resolution.
+    pub overturned: bool,
     /// How many corrections it has had.
     pub corrections: u32,
     /// Where more of it stands.

@@ -294,23 +294,23 @@ impl PublicNotice {
     }
 }
 
-/// What a recount did to a posted resolution.
+/// What became of a resolution after it was posted.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct RecountEffect {
+pub struct PostedResolutionState {
     /// Whether the numbers changed after the text was written.
     pub outdated: bool,
-    pub void: bool,
+    pub is_overturned: bool,
 }
 
 impl Waits for PublicNotice {
-    type Known = RecountEffect;
-    fn waits(&self, recount: &RecountEffect) -> Vec<PendingTask> {
+    type Known = PostedResolutionState;
+    fn waits(&self, resolution: &PostedResolutionState) -> Vec<PendingTask> {
         let duty = |kind| {
             PendingTask::new_staff_task(kind, self.place)
                 .with_matter(self.matter)
                 .with_pending_since_day(self.posted_on)
         };
-        let mut waits = duty(PendingTaskKind::PostingCorrect).into_vec_if(recount.outdated);
+        let mut waits = duty(PendingTaskKind::PostingCorrect).into_vec_if(resolution.outdated);
         if self.state == PublicNoticeState::Up {
             // The paper may stay up longer than required, so taking it down is never overdue.
             let end = duty(PendingTaskKind::PostingEnd).with_visibility(PendingTaskVisibility::Staff);
@@ -319,7 +319,7 @@ impl Waits for PublicNotice {
                 end.with_first_shown_day(self.until.plus_days(1)),
             ]);
         }
-        if !recount.void && self.taken_down_on.is_none_or(|day| day <= self.objections_until) {
+        if !resolution.is_overturned && self.taken_down_on.is_none_or(|day| day <= self.objections_until) {
             waits.push(
                 PendingTask::new_participation_opportunity(
                     PendingTaskKind::PostingObject,

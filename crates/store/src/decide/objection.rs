@@ -43,6 +43,9 @@ impl Entity for Objection {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
     fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
+        if let ObjectionTarget::Posting(id) = self.against {
+            crate::wait::refresh_pending_tasks(tx, id)?;
+        }
         self.matter.map_or(Ok(()), |id| crate::effect::refresh_matter_pending_tasks(tx, id))
     }
 

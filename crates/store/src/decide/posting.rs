@@ -74,8 +74,8 @@ pub struct ListedPosting {
     /// The public number of the notice's matter.
     pub number: Option<String>,
     pub place_name: String,
-    /// Whether a recount made the resolution void.
-    pub void: bool,
+    /// Whether a recount or an objection overturned the resolution.
+    pub is_overturned: bool,
     pub official_place_name: String,
 }
 
@@ -93,7 +93,7 @@ impl FromRow for ListedPosting {
                 shorten_place_name(&official)
             },
             official_place_name: official,
-            void: row.get()?,
+            is_overturned: row.get()?,
         })
     }
 }
@@ -111,6 +111,7 @@ pub fn list_current(
     match PlaceScopeSqlParams::from_scope(within) {
         PlaceScopeSqlParams::Near(village, whole, hamlet) => tx.fetch_all(
             sql!(PublicNotice, "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
+                     OR EXISTS (SELECT 1 FROM objection o WHERE o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                      LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
@@ -122,6 +123,7 @@ pub fn list_current(
         ),
         PlaceScopeSqlParams::Wide(whole, township) => tx.fetch_all(
             sql!(PublicNotice, "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
+                     OR EXISTS (SELECT 1 FROM objection o WHERE o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                      LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
@@ -148,6 +150,7 @@ pub fn list_ended(
             sql!(
                 PublicNotice,
                 "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
+                     OR EXISTS (SELECT 1 FROM objection o WHERE o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                      LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
@@ -161,6 +164,7 @@ pub fn list_ended(
             sql!(
                 PublicNotice,
                 "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
+                     OR EXISTS (SELECT 1 FROM objection o WHERE o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                      LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
@@ -173,6 +177,7 @@ pub fn list_ended(
             sql!(
                 PublicNotice,
                 "SELECT {p}, m.title, m.number, l.name, r.state = 'void'
+                     OR EXISTS (SELECT 1 FROM objection o WHERE o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')
                  FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      JOIN place l ON l.county_id = p.county_id AND l.id = p.place_id
                      LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
@@ -207,4 +212,20 @@ pub fn list_matters_ready_to_disclose(
         args![today, after.map_or(Uuid::nil(), |id| id.uuid()), rows_max],
     )?;
     Ok(rows.into_iter().map(|(id,)| id).collect())
+}
+
+/// Lists the ids of these matters' postings whose resolution is overturned, and the ids of those resolutions.
+pub fn list_overturned_ids(tx: &mut Tx<'_>, matters: &[Uuid]) -> Result<Vec<Uuid>> {
+    let mut ids = Vec::new();
+    for six in matters.chunks(6) {
+        let nth = |n: usize| six.get(n).copied();
+        let rows: Vec<(Uuid, Uuid)> = tx.fetch_all(
+            sql!("SELECT p.id, r.id FROM posting p CROSS JOIN resolution r
+                 WHERE p.county_id = $1 AND p.matter_id IN ($2, $3, $4, $5, $6, $7) AND r.county_id = $1 AND r.id = p.resolution_id AND (r.state = 'void'
+                     OR EXISTS (SELECT 1 FROM objection o WHERE o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')) LIMIT 600"),
+            args![nth(0), nth(1), nth(2), nth(3), nth(4), nth(5)],
+        )?;
+        ids.extend(rows.into_iter().flat_map(<[Uuid; 2]>::from));
+    }
+    Ok(ids)
 }

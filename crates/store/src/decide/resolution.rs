@@ -159,6 +159,7 @@ pub struct ListedResolution {
     pub number: String,
     pub place_name: String,
     pub official_place_name: String,
+    pub is_overturned: bool,
 }
 
 impl FromRow for ListedResolution {
@@ -174,6 +175,7 @@ impl FromRow for ListedResolution {
                 shorten_place_name(&official)
             },
             official_place_name: official,
+            is_overturned: row.get()?,
         })
     }
 }
@@ -192,7 +194,9 @@ pub fn list_by_place(
         PlaceScopeSqlParams::Near(village, whole, hamlet) => tx.fetch_all(
             sql!(
                 Resolution,
-                "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name
+                "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name,
+                     r.state = 'void' OR EXISTS (SELECT 1 FROM posting p CROSS JOIN objection o WHERE p.county_id = $1
+                         AND p.resolution_id = r.id AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')
                  FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
                      JOIN place l ON l.county_id = r.county_id AND l.id = r.place_id
                      LEFT JOIN matter s ON s.county_id = m.county_id AND s.id = m.merged_into
@@ -205,7 +209,9 @@ pub fn list_by_place(
         PlaceScopeSqlParams::Wide(true, _) => tx.fetch_all(
             sql!(
                 Resolution,
-                "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name
+                "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name,
+                     r.state = 'void' OR EXISTS (SELECT 1 FROM posting p CROSS JOIN objection o WHERE p.county_id = $1
+                         AND p.resolution_id = r.id AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')
                  FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
                      JOIN place l ON l.county_id = r.county_id AND l.id = r.place_id
                      LEFT JOIN matter s ON s.county_id = m.county_id AND s.id = m.merged_into
@@ -218,7 +224,9 @@ pub fn list_by_place(
         PlaceScopeSqlParams::Wide(false, township) => tx.fetch_all(
             sql!(
                 Resolution,
-                "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name
+                "SELECT {r}, COALESCE(s.title, m.title, ''), COALESCE(s.number, m.number), l.name,
+                     r.state = 'void' OR EXISTS (SELECT 1 FROM posting p CROSS JOIN objection o WHERE p.county_id = $1
+                         AND p.resolution_id = r.id AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')
                  FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
                      JOIN place l ON l.county_id = r.county_id AND l.id = r.place_id
                      LEFT JOIN matter s ON s.county_id = m.county_id AND s.id = m.merged_into
@@ -231,18 +239,18 @@ pub fn list_by_place(
     }
 }
 
-/// Gets a resolution with only the first page of its signed paper, for a page that cites it.
-pub fn get_for_citation(tx: &mut Tx<'_>, id: ResolutionId) -> Result<Resolution> {
-    tx.fetch_one(sql!(Resolution, "SELECT {} FROM resolution WHERE county_id = $1 AND id = $2"), args![id])
+/// Gets a resolution with only the first page of its signed paper, and whether it is overturned.
+pub fn get_for_citation(tx: &mut Tx<'_>, id: ResolutionId) -> Result<(Resolution, bool)> {
+    let crate::RowWithExtraColumn(one, is_overturned) = tx.fetch_one(
+        sql!(Resolution, "SELECT {r}, r.state = 'void' OR EXISTS (SELECT 1 FROM posting p CROSS JOIN objection o WHERE p.county_id = $1
+                 AND p.resolution_id = $2 AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')
+             FROM resolution r WHERE r.county_id = $1 AND r.id = $2"),
+        args![id],
+    )?;
+    Ok((one, is_overturned))
 }
 
 /// Whether a recount voided it, or an objection sent it back to the meeting. Its own state tells only the first.
 pub fn is_overturned(tx: &mut Tx<'_>, id: ResolutionId) -> Result<bool> {
-    let found = tx.fetch_number(
-        sql!("SELECT COUNT(*) FROM resolution r WHERE r.county_id = $1 AND r.id = $2 AND (r.state = 'void' OR EXISTS (
-                 SELECT 1 FROM posting p CROSS JOIN objection o
-                 WHERE p.county_id = $1 AND p.resolution_id = $2 AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting'))"),
-        args![id],
-    )?;
-    Ok(found > 0)
+    Ok(get_for_citation(tx, id)?.1)
 }

@@ -11,9 +11,9 @@ use civic::decide::motion::Motion;
 use civic::decide::objection::{Objection, ObjectionTarget};
 use civic::decide::point::DiscussionPoint;
 use civic::decide::poll::Poll;
-use civic::decide::posting::{PublicNotice, RecountEffect};
+use civic::decide::posting::{PostedResolutionState, PublicNotice};
 use civic::decide::promise::source::PromiseSource;
-use civic::decide::resolution::{Resolution, ResolutionState};
+use civic::decide::resolution::Resolution;
 use civic::evaluate::rectification::Rectification;
 use civic::id::{AccountId, FacilityId, MatterId, ProjectId};
 use civic::intake::answer::AnswerDelivery;
@@ -263,13 +263,13 @@ impl LoadWaitContext<Poll> for bool {
     }
 }
 
-impl LoadWaitContext<PublicNotice> for RecountEffect {
+impl LoadWaitContext<PublicNotice> for PostedResolutionState {
     fn load(tx: &mut Tx<'_>, one: &PublicNotice) -> Result<Self> {
         let outdated = tx.fetch_number(sql!("SELECT COUNT(*) FROM resolution r JOIN motion_count c ON c.county_id = r.county_id AND c.id = r.count_id
                  WHERE r.county_id = $1 AND r.id = $3 AND c.corrects_id IS NOT NULL AND c.recorded_at > $4 AND NOT EXISTS
                      (SELECT 1 FROM posting_correction k WHERE k.county_id = $1 AND k.posting_id = $2
                          AND k.substantial AND k.recorded_at >= c.recorded_at)"), args![one.id, one.resolution, one.created_at])? > 0;
-        Ok(Self { outdated, void: tx.get(one.resolution)?.state == ResolutionState::Void })
+        Ok(Self { outdated, is_overturned: crate::decide::resolution::is_overturned(tx, one.resolution)? })
     }
 }
 

@@ -17,7 +17,7 @@ use civic::token::StrEnum;
 use store::RowWithExtraColumn;
 use store::cash::cashbook;
 use store::cash::levy::{self, relief};
-use store::decide::resolution;
+
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Maximum number of pending relief requests listed on the page.
@@ -55,8 +55,9 @@ async fn build_manage_page(
         .read_transaction(move |tx| {
             let (one, mut resolved, mut rest) = (&own.levy, Vec::new(), Fen::default());
             if let (LevyState::Posted, Some((_, until))) = (one.state, one.posted) {
-                let later =
-                    resolution::list_by_matter(tx, own.matter.id)?.into_iter().filter(|it| it.resolved_on > until);
+                let later = store::effect::list_valid_resolutions(tx, own.matter.id)?
+                    .into_iter()
+                    .filter(|it| it.resolved_on > until);
                 resolved = later.map(|it| (it.id, it.resolved_on, it.text)).collect();
             } else if let (LevyState::Closed, Some(project), Some(from)) = (one.state, one.project, one.started_on) {
                 (resolved, rest) = (

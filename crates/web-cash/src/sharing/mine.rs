@@ -31,11 +31,9 @@ pub(super) async fn show_own_shares(ctx: RequestContext) -> Result<Response> {
                 let loaded = load_cashbook_with_place(tx, book)?;
                 objection = super::build_objection_href(&loaded);
                 let all = distribution::list_by_village(tx, loaded.book.village)?;
-                for one in all
-                    .iter()
-                    .filter(|one| one.cashbook == book && one.is_public() && one.state != DistributionState::Withdrawn)
-                {
-                    let unpaid = one.resolution.filter(|_| one.state != DistributionState::Closed);
+                for one in all.iter().filter(|one| one.cashbook == book && one.is_public()) {
+                    let is_withdrawn = one.state == DistributionState::Withdrawn;
+                    let unpaid = one.resolution.filter(|_| one.state != DistributionState::Closed && !is_withdrawn);
                     let is_overturned =
                         unpaid.map(|id| store::decide::resolution::is_overturned(tx, id)).transpose()? == Some(true);
                     let warning = if is_overturned { w.t("sharing-overturned") } else { String::new() };
@@ -43,19 +41,28 @@ pub(super) async fn show_own_shares(ctx: RequestContext) -> Result<Response> {
                         .zip(&one.lines)
                         .filter_map(|(n, line)| Some((n, line, own.iter().find(|it| it.id == line.holding)?)));
                     payouts.extend(lines.map(|(n, line, holding)| {
-                        let state = if one.is_undecided() { w.enum_label(one.state) } else { w.enum_label(line.state) };
+                        let state = if one.is_undecided() || is_withdrawn {
+                            w.enum_label(one.state)
+                        } else {
+                            w.enum_label(line.state)
+                        };
                         ListItemLinkView {
                             href: format!("/distributions/{}", one.id),
-                            name: w.join_list(&[&super::format_title(one, &w), &w.format_money(&line.amount)]),
-                            text: w.t3(
-                                "sharing-own-line",
-                                "state",
-                                w.join_list(&[&state, &warning]),
-                                "shares",
-                                format_hundredths(holding.certificate.shares),
-                                "n",
-                                n.to_string(),
-                            ),
+                            name: w.join_list(&[
+                                &super::format_title(one, &w),
+                                &if is_withdrawn { state.clone() } else { w.format_money(&line.amount) },
+                            ]),
+                            text: one.reason.clone().filter(|_| is_withdrawn).unwrap_or_else(|| {
+                                w.t3(
+                                    "sharing-own-line",
+                                    "state",
+                                    w.join_list(&[&state, &warning]),
+                                    "shares",
+                                    format_hundredths(holding.certificate.shares),
+                                    "n",
+                                    n.to_string(),
+                                )
+                            }),
                         }
                     }));
                 }

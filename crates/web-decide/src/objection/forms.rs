@@ -3,6 +3,7 @@
 //! (docs/decisions/0020-who-may-object.md).
 
 use super::target::{ObjectionTargetData, ObjectionTargetId, load_authorised_target, load_objection_target};
+use app::decide::resolution::status::ResolutionStatus;
 use app::intake::need::is_account_named_in_text;
 use app::lifecycle::matter::progress::handle_overturned_resolution;
 use app::{Error, OrRefuse, Result};
@@ -418,6 +419,12 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
                 && (outcome == ObjectionOutcome::Stays || (is_posting && outcome == ObjectionOutcome::Changed))
             {
                 return Err(Error::invalid("named-staff-handler", None));
+            }
+            if let ObjectionTarget::Posting(posting) = waiting.against
+                && outcome != ObjectionOutcome::ToMeeting
+                && crate::posting::load_posting(uow.tx, posting)?.1.status == ResolutionStatus::Reopened
+            {
+                return Err(Error::invalid("objection-already-reopened", Some("outcome")));
             }
             let answered = law::answer_objection(&waiting, text.clone(), outcome, on, uow.today).refuse()?;
             uow.update(&answered, AuditVerb::Answer)?;

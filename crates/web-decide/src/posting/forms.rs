@@ -231,12 +231,19 @@ pub(super) async fn submit_correction(
             let voted = &loaded.resolution.text;
             let stands = loaded.resolution.state != civic::decide::resolution::ResolutionState::Void;
             let earlier_note = hung.text.strip_prefix(voted.as_str()).unwrap_or_default();
+            // Postings of earlier releases have words of their own around the voted ones.
+            let first_posted = correction::list_by_posting(uow.tx, id)?
+                .into_iter()
+                .min_by_key(|one| one.turn)
+                .map_or_else(|| hung.text.clone(), |one| one.before);
+            let only_respells = |old: &str, new: &str| {
+                importers::cues::is_spelling_correction(old, new) && store::people::sound::sounds_same(old, new)
+            };
             let text = if recounted {
                 let key = if stands { "correct-recounted" } else { "correct-recounted-void" };
                 format!("{voted}\n{}", stored.t1(key, "n", i64::from(hung.corrections) + 1))
-            } else if [importers::cues::is_spelling_correction, store::people::sound::sounds_same]
-                .iter()
-                .all(|holds| holds(voted, text.strip_suffix(earlier_note).unwrap_or(&text)))
+            } else if only_respells(voted, text.strip_suffix(earlier_note).unwrap_or(&text))
+                || (loaded.count.corrects.is_none() && only_respells(&first_posted, &text))
             {
                 text.clone()
             } else {

@@ -105,10 +105,17 @@ pub(super) async fn list_postings(ctx: RequestContext, asked: FormState) -> Resu
         .await?;
     let w = ctx.locale();
     if let Some(file) = file {
-        let head = ["list-number", "list-title", "list-place", "list-from", "list-until"];
-        let rows = open
-            .into_iter()
-            .map(|line| cells![line.number, line.title, line.place_name, line.posting.posted_on, line.posting.until]);
+        let head = ["list-number", "list-title", "list-place", "list-from", "list-until", "list-state"];
+        let rows = open.into_iter().map(|line| {
+            cells![
+                line.number,
+                line.title,
+                line.place_name,
+                line.posting.posted_on,
+                line.posting.until,
+                line.is_overturned.then(|| w.t("resolution-state-void"))
+            ]
+        });
         return export_list(&w, file, "postings", head, rows).await;
     }
     let code = line.first().map(|p| p.code.to_string()).unwrap_or_default();
@@ -161,7 +168,7 @@ fn build_row_view(line: &ListedPosting, w: &Locale, today: Day) -> PostingRowVie
             "until",
             w.format_day(&posting.until, &today),
         ),
-        left: if line.void {
+        left: if line.is_overturned {
             Some(w.t("resolution-state-void"))
         } else {
             (left >= 0).then(|| w.format_days_left(left))

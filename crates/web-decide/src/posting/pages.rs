@@ -1,13 +1,14 @@
 //! The page of a posting: its period, text, corrections, objections and answers.
 
 use app::decide::resolution::explanation::{CitedRuleView, CountExplanationView, build_cited_rule_view};
+use app::decide::resolution::status::ResolutionStatus;
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::objection::{ObjectionState, ObjectionTarget};
 use civic::decide::posting::{PublicNotice, PublicNoticeCorrection, PublicNoticeState};
-use civic::decide::resolution::ResolutionState;
+
 use civic::id::PostingId;
 use civic::people::standing::Action;
 use civic::time::Day;
@@ -56,6 +57,7 @@ struct PostingPage {
     text: String,
     voted: Option<String>,
     void: bool,
+    status: ResolutionStatus,
     recorded: Option<String>,
     span: String,
     left: i32,
@@ -94,8 +96,9 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
     let rules = ctx.app.rules(ctx.county.id).await?;
     let w = ctx.locale();
     let today = ctx.today;
-    let state = loaded.resolution.state;
-    let void = state == ResolutionState::Void;
+    let status = loaded.status;
+    // A recount can still be disputed, but a resolution that goes back to the meeting leaves nothing to dispute.
+    let is_disputable = status != ResolutionStatus::Reopened;
     let posts = ctx.is_allowed(Action::Post, &path);
     let handles = ctx.is_allowed(Action::AnswerObjection, &path);
     let left = today.days_until(posting.until).max(0);
@@ -116,8 +119,9 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         matter_title: loaded.matter.title.clone().unwrap_or_default(),
         text: posting.text.clone(),
         voted: quote_voted_words(&loaded.resolution.text, &corrections, &w),
-        void,
-        recorded: (state == ResolutionState::Recorded).then(|| w.t("resolution-note-recorded")),
+        void: status == ResolutionStatus::Void,
+        status,
+        recorded: (status == ResolutionStatus::Recorded).then(|| w.t("resolution-note-recorded")),
         span: w.t2(
             "posting-span",
             "from",
@@ -142,9 +146,10 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
             .then(|| format!("/postings/{id}/answers")),
         corrections: build_correction_views(&corrections, &w, today),
         objections: build_objection_views(&objections, &w, today, handles),
-        object: posting.accepts_objections_on(today).then(|| format!("/postings/{id}/object")),
+        object: (is_disputable && posting.accepts_objections_on(today)).then(|| format!("/postings/{id}/object")),
         until: w.format_day(&posting.objections_until, &today),
-        object_for: ctx.is_allowed(Action::RecordObjection, &path).then(|| format!("/postings/{id}/object-for")),
+        object_for: (is_disputable && ctx.is_allowed(Action::RecordObjection, &path))
+            .then(|| format!("/postings/{id}/object-for")),
         correct: posts.then(|| format!("/postings/{id}/correct")),
         take_down: (posts && posting.state == PublicNoticeState::Up && posting.is_display_period_over(today))
             .then(|| format!("/postings/{id}/take-down")),

@@ -2,6 +2,7 @@
 
 use super::pages::{load_posting, parse_posting_id, quote_voted_words};
 use app::decide::resolution::explanation::CountExplanationView;
+use app::decide::resolution::status::ResolutionStatus;
 use app::{Error, Lang, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -27,14 +28,17 @@ struct PostingPrintPage {
     text: String,
     voted: Option<String>,
     much: bool,
-    void: bool,
+    title: String,
+    /// The heading of the box on how to object.
+    objection_call: Option<String>,
+    overturned_note: Option<String>,
     recorded: bool,
     why: CountExplanationView,
     who_acts: String,
     sum: Option<String>,
     deadline: Option<String>,
-    effective: String,
-    until: String,
+    effective: Option<String>,
+
     answer_days: Option<String>,
     number: String,
     qr: String,
@@ -49,32 +53,30 @@ impl PostingPrintPage {
         let (v, t) = (&self.v, |key: &str| self.v.t(key));
         let mut parts = Vec::new();
         parts.extend(self.voted.clone().map(DocumentPart::bold_paragraph));
-        if self.void {
-            parts.push(DocumentPart::bold_paragraph(t("resolution-note-void")));
-        }
+        parts.extend(self.overturned_note.clone().map(DocumentPart::bold_paragraph));
         parts.extend(self.why.to_printable_parts(&v.w));
         parts.push(DocumentPart::labelled_values([
             (t("sheet-who-acts"), self.who_acts.clone()),
             (t("resolution-sum"), self.sum.clone().unwrap_or_default()),
             (t("sheet-deadline"), self.deadline.clone().unwrap_or_default()),
-            (t("sheet-effective"), self.effective.clone()),
+            (t("sheet-effective"), self.effective.clone().unwrap_or_default()),
             (t("why-dissent"), self.why.dissent.clone().unwrap_or_default()),
         ]));
         let phone = v.phone.as_ref().map(|phone| v.w.t1("sheet-object-phone", "phone", phone));
         let code = format!("{} {}", t("sheet-object-code"), self.number);
         let ways = [Some(t("sheet-object-said")), phone, Some(t("sheet-object-paper")), Some(code)];
-        parts.push(DocumentPart::Box {
-            heading: v.w.t1(if self.void { "posting-object-recount" } else { "sheet-object" }, "day", &self.until),
+        parts.extend(self.objection_call.clone().map(|heading| DocumentPart::Box {
+            heading,
             lines: ways.into_iter().flatten().collect(),
             note: self.answer_days.clone().unwrap_or_else(|| t("sheet-answer-none")),
             qr: self.qr.clone(),
-        });
+        }));
         let recorded = self.recorded.then(|| t("sheet-recorded"));
         let foot = [Some(self.hung.clone()), Some(self.sources.clone()), self.seal.clone(), recorded];
         PrintableDocument {
-            name: format!("{} {}", t(if self.void { "sheet-title-void" } else { "sheet-title" }), self.number),
+            name: format!("{} {}", self.title, self.number),
             organ: self.organ.clone(),
-            title: t("sheet-title"),
+            title: self.title.clone(),
             about: vec![self.text.clone()],
             parts,
             foot: foot.into_iter().flatten().collect(),
@@ -125,7 +127,7 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
     }
     let sources: Vec<&str> = sources.iter().map(String::as_str).collect();
     let voted = quote_voted_words(&loaded.resolution.text, &corrections, &w);
-    let void = loaded.resolution.state == civic::decide::resolution::ResolutionState::Void;
+    let is_overturned = loaded.status.is_overturned();
     let said = posting.text.chars().count()
         + voted.as_deref().map_or(0, |text| text.chars().count())
         + loaded.count.counting.dissent.as_deref().map_or(0, |text| text.chars().count())
@@ -136,17 +138,24 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
         signed: load_signed_receipt(&ctx, EntityKind::Resolution, loaded.resolution.id.uuid(), &loaded.line).await,
         back: format!("/postings/{id}"),
         organ: format_letterhead(&loaded.line),
-        text: if void { w.t1("sheet-void-words", "text", &posting.text) } else { posting.text.clone() },
+        text: if is_overturned { w.t1("sheet-void-words", "text", &posting.text) } else { posting.text.clone() },
         voted,
         much: said > if w.lang == Lang::Zh { SMALL_FONT_THRESHOLD_CHARS } else { 2 * SMALL_FONT_THRESHOLD_CHARS },
-        void,
-        recorded: loaded.resolution.state == civic::decide::resolution::ResolutionState::Recorded,
+        title: w.t(if is_overturned { "sheet-title-void" } else { "sheet-title" }),
+        objection_call: (loaded.status != ResolutionStatus::Reopened).then(|| {
+            w.t1(
+                if is_overturned { "posting-object-recount" } else { "sheet-object" },
+                "day",
+                w.format_day(&posting.objections_until, &posting.posted_on),
+            )
+        }),
+        overturned_note: is_overturned.then(|| loaded.status.format_note(&w)),
+        recorded: loaded.status == ResolutionStatus::Recorded,
         why,
         who_acts: loaded.resolution.who_acts.clone(),
         sum: loaded.resolution.sum.map(|sum| w.format_money(&sum)),
-        deadline: loaded.resolution.deadline.filter(|_| !void).map(|day| w.format_full_day(&day)),
-        effective: w.format_full_day(&loaded.resolution.effective_on),
-        until: w.format_day(&posting.objections_until, &posting.posted_on),
+        deadline: loaded.resolution.deadline.filter(|_| !is_overturned).map(|day| w.format_full_day(&day)),
+        effective: (!is_overturned).then(|| w.format_full_day(&loaded.resolution.effective_on)),
         answer_days: answer.map(|period| {
             let key = if period.value.working { "sheet-answer-working" } else { "sheet-answer" };
             w.t1(key, "n", period.value.days)

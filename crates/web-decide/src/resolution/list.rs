@@ -1,5 +1,6 @@
 //! Lists the resolutions of a place with their states, latest first.
 
+use app::decide::resolution::status::ResolutionStatus;
 use app::list_limits::truncate_to_page;
 use app::{Result, cells};
 use askama::Template;
@@ -52,7 +53,7 @@ pub(super) async fn list_resolutions(ctx: RequestContext, asked: FormState) -> R
         ];
         let rows = rows.into_iter().map(|line| {
             let one = line.resolution;
-            let state = w.enum_label(one.state);
+            let state = ResolutionStatus::new(one.state, line.is_overturned).format_label(&w);
             cells![
                 line.number,
                 line.title,
@@ -83,7 +84,7 @@ pub(super) async fn list_resolutions(ctx: RequestContext, asked: FormState) -> R
                         &line.number,
                         &w.format_day(&one.resolved_on, &today),
                         &line.place_name,
-                        &w.enum_label(one.state),
+                        &ResolutionStatus::new(one.state, line.is_overturned).format_label(&w),
                     ]),
                 }
             })

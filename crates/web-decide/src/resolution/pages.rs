@@ -2,7 +2,8 @@
 //! Only staff who manage meetings at the place may see the photos of the signed sheet.
 
 use app::decide::resolution::explanation::CountExplanationView;
-use app::decide::resolution::timeline::format_resolution_state_note;
+use app::decide::resolution::status::ResolutionStatus;
+
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -10,7 +11,7 @@ use axum::response::Response;
 use civic::decide::posting::PublicNotice;
 use civic::decide::prior_step::{self as prior_step_law, PriorStep};
 use civic::decide::promise::source::PromiseSource;
-use civic::decide::resolution::{Resolution, ResolutionState};
+use civic::decide::resolution::Resolution;
 use civic::decide::topic::Topic;
 use civic::id::{FileId, ResolutionId};
 use civic::intake::need::Need;
@@ -105,9 +106,9 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
     let w = ctx.locale();
     let today = ctx.today;
     let number = loaded.matter_number();
-    let Resolution { state, resolved_on, effective_on, .. } = loaded.resolution;
+    let Resolution { resolved_on, effective_on, .. } = loaded.resolution;
     let keeps = ctx.is_allowed(Action::KeepMeeting, &path);
-    let void = state == ResolutionState::Void;
+    let void = loaded.status.is_overturned();
     let page = ResolutionPage {
         id,
         taken_up: crate::findings::list_taken_up(&ctx, id).await?,
@@ -115,9 +116,9 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
         matter_title: loaded.matter.title.clone().unwrap_or_default(),
         text: loaded.resolution.text.clone(),
         void,
-        certified: state == ResolutionState::Certified,
-        state_title: w.enum_label(state),
-        state_text: format_resolution_state_note(&w, state),
+        certified: loaded.status == ResolutionStatus::Certified,
+        state_title: loaded.status.format_label(&w),
+        state_text: loaded.status.format_note(&w),
         who_acts: loaded.resolution.who_acts.clone(),
         sum: loaded.resolution.sum.map(|sum| w.format_money(&sum)),
         deadline: loaded.resolution.deadline.map(|day| w.format_day(&day, &today)),

@@ -104,7 +104,7 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
     let stage = Stage::parse(fields.value("stage"));
     let after = parse_cursor(fields.value("after"));
     let question = q.clone();
-    let (line, (words, up, mut hits)) = read_at_requested_place(&ctx, &fields, move |tx, _, line| {
+    let (line, (words, up, mut hits, overturned)) = read_at_requested_place(&ctx, &fields, move |tx, _, line| {
         let words = words_of::tokenise_query(&question);
         // An empty path means the whole county.
         let path = if line.len() > 1 { line.iter().map(|place| place.id).collect() } else { Vec::new() };
@@ -112,7 +112,13 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
         let (up, hits) = search_with_parent_place_fallback(tx, &asked, after)?;
         let marked: Vec<String> =
             asked.words.iter().flat_map(|word| words_of::expand_synonyms(word)).map(str::to_owned).collect();
-        Ok((marked, up, hits))
+        let decided = hits
+            .rows
+            .iter()
+            .filter(|hit| matches!(hit.kind, SearchListingKind::Resolution | SearchListingKind::Posting));
+        let overturned =
+            store::decide::posting::list_overturned_ids(tx, &decided.filter_map(|hit| hit.parent).collect::<Vec<_>>())?;
+        Ok((marked, up, hits, overturned))
     })
     .await?;
     let w = ctx.locale();
@@ -162,6 +168,7 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
                 text: highlight_snippet(&hit.text, &words),
                 meta: w.join_list(&[
                     &w.enum_label(hit.kind),
+                    &if overturned.contains(&hit.id) { w.t("resolution-state-void") } else { String::new() },
                     &hit.stage.map(|stage| w.enum_label(stage)).unwrap_or_default(),
                     hit.number.as_deref().unwrap_or_default(),
                     &hit.place_name,

@@ -163,9 +163,12 @@ pub(super) fn load_card(tx: &mut Tx<'_>, address: &str, w: &Locale, today: Day) 
                 w,
             )?
         }
+        ["r", key, ..] if store::decide::resolution::is_overturned(tx, id(key)?.into())? => {
+            return Err(Error::NotFound);
+        }
         ["postings", key, ..] => {
             let one = tx.get(civic::id::PostingId::from(id(key)?))?;
-            if tx.get(one.resolution)?.state == civic::decide::resolution::ResolutionState::Void {
+            if store::decide::resolution::is_overturned(tx, one.resolution)? {
                 return Err(Error::NotFound);
             }
             load_entity_summary(tx, SearchListingKind::Posting, one.id.uuid(), part, w)?

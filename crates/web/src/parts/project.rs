@@ -34,6 +34,7 @@ pub struct ProjectData {
     pub matter: Matter,
     /// The resolution that authorises the project.
     pub cause: Option<Resolution>,
+    pub is_cause_overturned: bool,
     /// The project's place and its ancestors, innermost first.
     pub line: Vec<Place>,
 }
@@ -64,7 +65,8 @@ pub fn parse_project_id(text: &str) -> Result<ProjectId> {
 pub fn load_project_data(tx: &mut Tx<'_>, id: ProjectId) -> Result<ProjectData> {
     let project = tx.get(id)?;
     let living = matter::get_following_merge(tx, project.matter)?;
-    let cause = project.resolution.map(|id| store::decide::resolution::get_for_citation(tx, id)).transpose()?;
+    let (cause, is_overturned) =
+        project.resolution.map(|id| store::decide::resolution::get_for_citation(tx, id)).transpose()?.unzip();
     let line = place::ancestors(tx, project.place)?;
-    Ok(ProjectData { project, matter: living, cause, line })
+    Ok(ProjectData { project, matter: living, cause, is_cause_overturned: is_overturned == Some(true), line })
 }

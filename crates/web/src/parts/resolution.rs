@@ -1,6 +1,7 @@
 //! This module loads a resolution with its matter, meeting, motion, count and posting.
 
 use app::decide::resolution::explanation::CountExplanationView;
+use app::decide::resolution::status::ResolutionStatus;
 use app::{Locale, Result};
 use civic::decide::meeting::Meeting;
 use civic::decide::motion::{Motion, MotionVoteCount};
@@ -20,6 +21,7 @@ use store::people::place;
 /// A resolution with its matter, meeting, motion, count and posting.
 pub struct ResolutionData {
     pub resolution: Resolution,
+    pub status: ResolutionStatus,
     /// The surviving matter after merges.
     pub matter: Matter,
     /// The resolution's place and its ancestors, innermost first.
@@ -62,5 +64,15 @@ pub fn load_resolution_data(tx: &mut Tx<'_>, id: ResolutionId) -> Result<Resolut
     let put = tx.get(made.motion)?;
     let count = tx.get(made.count)?;
     let hung = posting::find_by_resolution(tx, made.id)?;
-    Ok(ResolutionData { resolution: made, matter: living, line, meeting: held, motion: put, count, posting: hung })
+    let status = ResolutionStatus::new(made.state, hung.is_some() && store::decide::resolution::is_overturned(tx, id)?);
+    Ok(ResolutionData {
+        resolution: made,
+        status,
+        matter: living,
+        line,
+        meeting: held,
+        motion: put,
+        count,
+        posting: hung,
+    })
 }

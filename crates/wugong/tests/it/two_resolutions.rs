@@ -53,6 +53,59 @@ fn the_matter_goes_back_when_the_second_resolution_falls_and_not_before() {
 }
 
 #[test]
+fn no_page_vouches_for_an_overturned_resolution() {
+    for (overturn, label) in [(uphold as fn(&Town, &Visitor, &Posted), "要重新议"), (recount, "作废")] {
+        on_both(|town| {
+            let (who, passed, resolution, posting) = resolved_and_posted(town);
+            let one = Posted { passed, resolution, posting };
+            let pages = [
+                one.resolution.clone(),
+                one.posting.clone(),
+                format!("{}/print", one.posting),
+                format!("/m/{}", one.passed.number),
+            ];
+            let check_api = |overturned: bool| {
+                for path in ["/api/v1/resolutions".to_owned(), one.resolution.replace("/r/", "/api/v1/resolutions/")] {
+                    let json = String::from_utf8(who.get(&path).bytes).unwrap();
+                    assert!(json.contains(&format!("\"overturned\":{overturned}")), "{json}");
+                }
+            };
+            check_api(false);
+            who.get("/resolutions").ok().hides(label);
+            overturn(town, &who, &one);
+            check_api(true);
+            who.get("/resolutions").ok().says(label);
+            for path in pages {
+                who.get(&path).ok().says("这一页留着").hides("照样有效").hides("有意见请在").hides("起算");
+            }
+            who.get("/postings").ok().says("作废");
+            let words =
+                town.read(|tx| tx.fetch_one::<(String,)>("SELECT text FROM resolution WHERE county_id = $1", &[])).0;
+            let query: String = words.bytes().map(|byte| format!("%{byte:02X}")).collect();
+            who.get(&format!("/search?q={query}")).ok().says("作废");
+            assert_eq!(town.verify().problems, []);
+        });
+    }
+}
+
+#[test]
+fn a_later_answer_cannot_say_that_an_overturned_resolution_stays() {
+    on_both(|town| {
+        let (who, first, _) = two(town);
+        object(&town.visitor(), &first.posting, "钱数也不对").is(303);
+        uphold(town, &who, &first);
+        let forms = who.get(&first.posting).ok().hides("有异议，").click("去答复").ok().forms();
+        let form = forms
+            .into_iter()
+            .find(|form| form.action.starts_with("/objections/"))
+            .unwrap()
+            .set("answer", "开会时一起说。");
+        form.clone().set("outcome", "stays").send().is(422).says("已经不算数了");
+        form.set("outcome", "to_meeting").send().is(303);
+    });
+}
+
+#[test]
 fn the_standing_resolution_is_disclosed_and_no_project_rests_on_the_fallen_one() {
     on_both(|town| {
         let (who, first, second) = two(town);

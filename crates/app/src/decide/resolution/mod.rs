@@ -3,4 +3,5 @@
 pub mod explanation;
 pub mod objection_status;
 pub mod recount;
+pub mod status;
 pub mod timeline;

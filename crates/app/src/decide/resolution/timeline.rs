@@ -1,12 +1,13 @@
 //! Timeline events for what follows a passed motion: resolutions, promises, postings, corrections and objections.
 
+use super::status::ResolutionStatus;
 use crate::Locale;
 use crate::decide::objection::build_objection_events as objected;
 use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
 use civic::decide::objection::{Objection, ObjectionTarget};
 use civic::decide::posting::{PublicNotice, PublicNoticeCorrection};
 use civic::decide::promise::Promise;
-use civic::decide::resolution::{Resolution, ResolutionState};
+use civic::decide::resolution::Resolution;
 use civic::id::MatterId;
 use civic::time::Day;
 use store::Tx;
@@ -37,19 +38,12 @@ pub fn load_timeline(tx: &mut Tx<'_>, matter: MatterId, has: MatterParts) -> sto
     })
 }
 
-/// The localised note that explains a resolution's state.
-pub fn format_resolution_state_note(w: &Locale, state: ResolutionState) -> String {
-    w.t(match state {
-        ResolutionState::Recorded => "resolution-note-recorded",
-        ResolutionState::Certified => "resolution-note-certified",
-        ResolutionState::Void => "resolution-note-void",
-    })
-}
-
 /// Builds the timeline events. For an objection they show only that it exists and its answer, not its text.
 pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -> Vec<TimelineEvent> {
     let mut events = Vec::new();
+    let valid = civic::effect::filter_valid_resolutions(&after.resolutions, &after.postings, &after.objections);
     for one in &after.resolutions {
+        let status = ResolutionStatus::new(one.state, !valid.contains(one));
         let mut details = vec![
             EventDetail::Text(one.text.clone()),
             EventDetail::Text(w.t1("resolution-who-acts-is", "who", &one.who_acts)),
@@ -57,17 +51,17 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
         if let Some(deadline) = one.deadline {
             details.push(EventDetail::Text(w.t1("resolution-deadline-is", "day", w.format_day(&deadline, &today))));
         }
-        details.push(EventDetail::Text(format_resolution_state_note(w, one.state)));
+        details.push(EventDetail::Text(status.format_note(w)));
         details.push(EventDetail::Link { href: format!("/r/{}", one.id), text: w.t("resolution-read") });
         events.push(TimelineEvent {
             id: format!("resolution-{}", one.id),
-            day: one.resolved_on,
-            when: w.format_day(&one.resolved_on, &today),
-            figure: EventHighlightNumber::default(),
-            say: w.t(if one.state == ResolutionState::Void { "resolution-say-void" } else { "resolution-say" }),
-            turn: "",
-            opt: false,
+            say: w.t(match status {
+                ResolutionStatus::Void => "resolution-say-void",
+                ResolutionStatus::Reopened => "resolution-say-reopened",
+                _ => "resolution-say",
+            }),
             details,
+            ..TimelineEvent::on_day(one.resolved_on, w, today)
         });
     }
     events.extend(crate::decide::promise::timeline::build_events(&after.promises, w, today));
@@ -78,7 +72,7 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
             EventDetail::Text(w.t1("posting-hangs-at-is", "where", &one.hangs_at)),
             EventDetail::Text(w.t1("posting-until-is", "day", w.format_day(&one.until, &today))),
         ];
-        let void = after.resolutions.iter().any(|of| of.id == one.resolution && of.state == ResolutionState::Void);
+        let void = valid.iter().all(|of| of.id != one.resolution);
         if !void && one.accepts_objections_on(today) {
             details
                 .push(EventDetail::Link { href: format!("/postings/{}/object", one.id), text: w.t("objection-make") });
@@ -86,9 +80,6 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
         details.push(EventDetail::Link { href: format!("/postings/{}", one.id), text: w.t("posting-read") });
         events.push(TimelineEvent {
             id: format!("posting-{}", one.id),
-            day: one.posted_on,
-            when: w.format_day(&one.posted_on, &today),
-            figure: EventHighlightNumber { n: days.to_string(), unit: w.t("posting-unit-days") },
             say: if void {
                 w.t("posting-say-void")
             } else if today <= one.until {
@@ -96,9 +87,9 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
             } else {
                 w.t("posting-say-over")
             },
-            turn: "",
-            opt: false,
+            figure: EventHighlightNumber { n: days.to_string(), unit: w.t("posting-unit-days") },
             details,
+            ..TimelineEvent::on_day(one.posted_on, w, today)
         });
     }
     for one in &after.corrections {
@@ -116,13 +107,9 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
         });
         events.push(TimelineEvent {
             id: format!("correction-{}", one.id),
-            day: one.corrected_on,
-            when: w.format_day(&one.corrected_on, &today),
-            figure: EventHighlightNumber::default(),
             say: w.t("posting-corrected"),
-            turn: "",
-            opt: false,
             details,
+            ..TimelineEvent::on_day(one.corrected_on, w, today)
         });
     }
     for one in &after.objections {

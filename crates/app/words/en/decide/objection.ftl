@@ -72,3 +72,4 @@ refusal-objection-day-to-come = This day is still to come.
 refusal-objection-answered = It has been answered.
 refusal-objection-no-outcome = No meeting votes on whether a number is right; choose “changed” or “stays as it is”.
 refusal-objection-before-received = It came on { $day }; it cannot have been answered before.
+objection-already-reopened = This resolution no longer binds, so it can neither stay nor be changed. Choose “goes to a meeting again”.

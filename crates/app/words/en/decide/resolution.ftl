@@ -127,3 +127,6 @@ scan-other-format = This is { $format }, not a photo. Send JPEG, PNG, WebP or a 
 scan-pdf-pages = Each page of a PDF counts as a photo, and the limit here is { $max }
 scan-pdf-other = This PDF gives no whole picture of each page. Send a screenshot, or scan as JPEG
 need-voice-format = This kind of recording cannot be read. MP3, M4A, AAC, AMR, WAV, OGG and WebM can. Record it again here
+resolution-reopened = Back to the meeting
+resolution-note-reopened = An objection sent this back to the meeting. It no longer binds; the page stays so that everybody can see it.
+resolution-say-reopened = An objection overturned the meeting's resolution.

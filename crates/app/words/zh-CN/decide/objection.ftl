@@ -68,3 +68,4 @@ refusal-objection-day-to-come = 这一天还没有到。
 refusal-objection-answered = 这条已经答复过了。
 refusal-objection-no-outcome = 决算的数对不对，不用开会表决；请选“改了”或“不改”。
 refusal-objection-before-received = { $day }才提出来，不能答复得更早。
+objection-already-reopened = 这条决议已经不算数了，不能照原来的办，也不用改。请选“再开会议”。

@@ -121,3 +121,6 @@ scan-other-format = 这不是照片，是{ $format }。请交 JPG、PNG、WebP �
 scan-pdf-pages = PDF 的一页算一张照片，这里一次最多交{ $max }张
 scan-pdf-other = 这个 PDF 里取不出整页的扫描图。请打开它截个图，或者扫描成 JPG
 need-voice-format = 这种格式的录音读不了。能读的是 MP3、M4A、AAC、AMR、WAV、OGG 和 WebM。请在这里重新录
+resolution-reopened = 要重新议
+resolution-note-reopened = 有人提了异议，答复是再开会议。这一条不算数了，这一页留着，让大家看得到。
+resolution-say-reopened = 会上形成的决议，后来因为异议不算数了。

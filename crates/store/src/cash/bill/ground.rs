@@ -211,19 +211,19 @@ fn is_in_effect(resolution: &Resolution, today: Day) -> bool {
 /// Lists the resolutions that a bill may cite: its matter's, or its village's newest if the bill has no matter.
 pub fn list_citable_resolutions(tx: &mut Tx<'_>, bill: &Bill, today: Day) -> Result<Vec<Resolution>> {
     let mut all = match bill.matter {
-        Some(matter) => resolution::list_by_matter(tx, matter)?,
+        Some(matter) => crate::effect::list_valid_resolutions(tx, matter)?,
         None => {
             let listed =
                 resolution::list_by_place(tx, PlaceListScope::Village(bill.place), None, CITABLE_RESOLUTIONS_MAX)?;
-            listed.into_iter().map(|one| one.resolution).collect()
+            listed.into_iter().filter(|one| !one.is_overturned).map(|one| one.resolution).collect()
         }
     };
-    // An objection has overturned these, or they are about a dividend.
+    // These are about a dividend.
     let barred: Vec<(civic::id::ResolutionId,)> = tx.fetch_all(
-        sql!("SELECT p.resolution_id FROM posting p CROSS JOIN objection o
-             WHERE p.county_id = $1 AND p.village_id = $2 AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting'
-             UNION SELECT r.id FROM distribution d CROSS JOIN resolution r
-             WHERE d.county_id = $1 AND d.place_id = $2 AND r.county_id = $1 AND r.matter_id = d.matter_id LIMIT 2000"),
+        sql!(
+            "SELECT r.id FROM distribution d CROSS JOIN resolution r
+             WHERE d.county_id = $1 AND d.place_id = $2 AND r.county_id = $1 AND r.matter_id = d.matter_id LIMIT 2000"
+        ),
         args![bill.place],
     )?;
     all.retain(|one| is_in_effect(one, today) && !barred.contains(&(one.id,)));

@@ -9,7 +9,7 @@ use civic::build::project::{FundingSourceKind, Project, ProjectState};
 use civic::build::workday::Workdays;
 use civic::cash::movement::CategoryGroup;
 use civic::cash::purse::FundKind;
-use civic::decide::resolution::ResolutionState;
+
 use civic::id::{ClaimId, PlaceId};
 use civic::money::{Fen, sum_amounts};
 use civic::people::place::find_village;
@@ -171,7 +171,14 @@ pub(super) fn load_award_calculation_data(
     let last = last_passed_acceptance(&found);
     let mut there = Vec::new();
     let mut came = None;
-    if let Some(cause) = loaded.cause.as_ref().filter(|cause| cause.state != ResolutionState::Void) {
+    // A published project cannot cite another resolution, so the meeting's next one takes the place of an overturned one.
+    let cause = match &loaded.cause {
+        Some(old) if loaded.is_cause_overturned => store::effect::list_valid_resolutions(tx, loaded.matter.id)?
+            .into_iter()
+            .rfind(|new| new.resolved_on > old.resolved_on),
+        cause => cause.clone(),
+    };
+    if let Some(cause) = cause {
         there.push(AwardRequirement::Resolution);
         let count = tx.get(cause.count)?;
         came = Some((count.came.units, count.roll.units));

@@ -12,12 +12,12 @@ use civic::build::final_account::{
     build_income_lines,
 };
 use civic::build::project::BudgetResourceKind;
-use civic::decide::resolution::{Resolution, ResolutionState};
+use civic::decide::resolution::Resolution;
 use civic::id::ResolutionId;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use store::build::{acceptance, final_account};
-use store::decide::resolution;
+
 use web::parts::project::{ProjectData, load_project_data, parse_project_id};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -82,10 +82,7 @@ pub(super) async fn load_form_data(
                 .into_iter()
                 .rev()
                 .find(|one| one.state == AcceptanceState::Confirmed && one.passed_on.is_some());
-            let resolutions = resolution::list_by_matter(tx, loaded.matter.id)?
-                .into_iter()
-                .filter(|one| one.state != ResolutionState::Void)
-                .collect();
+            let resolutions = store::effect::list_valid_resolutions(tx, loaded.matter.id)?;
             Ok(FinalAccountFormData {
                 loaded,
                 books,

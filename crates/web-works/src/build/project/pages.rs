@@ -225,6 +225,7 @@ struct ProjectPage {
     result: Option<String>,
     orders: Vec<ChangeOrderView>,
     cause: Option<(String, String)>,
+    is_cause_overturned: bool,
     change: Option<String>,
     moves: Option<String>,
     book: String,
@@ -334,14 +335,14 @@ fn build_export_rows(budget: &Budget, w: &Locale) -> Vec<[SheetCell; 4]> {
 
 pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let id = parse_project_id(&id)?;
-    let (loaded, orders, paid, revised) = ctx
-        .read_transaction(move |tx| {
+    let (orders, paid, revised, loaded) = ctx
+        .read_pipelined(move |tx| {
             let paid = confirmed_total(&claim::list_project_payments(tx, id)?);
             Ok((
-                load_project_data(tx, id)?,
                 change_order::list_by_project(tx, id)?,
                 paid,
                 store::revision::has_history(tx, RevisablePageKind::Project, id.uuid())?,
+                load_project_data(tx, id)?,
             ))
         })
         .await?;
@@ -413,6 +414,7 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         .chain(money.map(|money| (money.bills_url(), w.t("bill-list"))))
         .collect(),
         cause: loaded.cause.as_ref().map(|cause| (format!("/r/{}", cause.id), cause.text.clone())),
+        is_cause_overturned: loaded.is_cause_overturned,
         book: format!("/projects/{id}/book"),
         money: money.map(|money| (money.summary_sentence(&w), money.journal_url())),
         here: format!("/projects/{id}"),
