@@ -178,11 +178,20 @@ pub fn names_sum_or_duty(text: &str) -> bool {
 || DUTY_PATTERN.is_match(&normalise_letters(text))
 }
 
+/// Lists the numbers as typed, with their signs and any marks between their digits.
+fn list_typed_numbers(text: &str) -> Vec<&str> {
+    static PATTERN: LazyLock<Regex> = LazyLock::new(|| {
+        let digit = "[0-9０-９零一二两三四五六七八九十百千万]";
+        compile_pattern(&format!(r"[-.]?{digit}(?:[\W_]*{digit})*[%％‰]?"))
+    });
+    PATTERN.find_iter(text).map(|found| found.as_str()).collect()
+}
+
 /// Whether `text` can be a correction of the spelling of `voted`: all numbers, units and negations stay, and at most
 /// `SPELLING_LETTERS_MAX` letters come or go.
 pub fn is_spelling_correction(voted: &str, text: &str) -> bool {
-    // Without its marks, 30.00元 reads like 3000元.
-    if list_amounts(voted) != list_amounts(text) {
+    // Without its marks, 30.00元 reads like 3000元, and 6.0米 like 60米.
+    if list_amounts(voted) != list_amounts(text) || list_typed_numbers(voted) != list_typed_numbers(text) {
         return false;
     }
     let (voted, text) = (normalise_letters(voted), normalise_letters(text));
@@ -248,6 +257,17 @@ mod tests {
     fn a_correction_of_spelling_keeps_numbers_and_negations() {
         let keeps = |text| is_spelling_correction("买两个带盖的厨余筒", text);
         assert!(keeps("买两个带盖的厨余桶。"));
+        for (voted, text) in [
+            ("60米", "6.0米"),
+            ("60米", "6，0米"),
+            ("1.5亩", "15亩"),
+            ("2-3天", "2.3天"),
+            ("提5%", "提5‰"),
+            ("十五根", "十、五根"),
+        ] {
+            assert!(!is_spelling_correction(voted, text), "{text}");
+            assert!(is_spelling_correction(voted, &format!("{voted}。")));
+        }
         assert!(!is_spelling_correction("租3000元", "租30.00元") && !is_spelling_correction("租一年", "租一天"));
         assert!(
             !keeps("买二十个带盖的厨余筒")

@@ -112,12 +112,14 @@ impl CachedPage {
     }
 }
 
+type PendingPage = watch::Receiver<Option<Arc<CachedPage>>>;
+
 #[derive(Default)]
 pub struct CachedPageMap {
     all: HashMap<CacheKey, Arc<CachedPage>>,
     bytes: usize,
     /// The pages being rendered. An entry whose sender is gone is dead.
-    rendering: Vec<(CacheKey, DataVersion, watch::Receiver<Option<Arc<CachedPage>>>)>,
+    rendering: Vec<(CacheKey, DataVersion, PendingPage)>,
 }
 
 /// A page that the request must render. Other requests for it wait until this is stored or dropped.
