@@ -8,9 +8,10 @@ use super::postgres_processes::{find_postmaster, total_cpu_time};
 use super::table::BenchReport;
 use super::write::build_need_request;
 use super::{READER_CONNECTIONS, SMALL_DEMO_ARGS, start_server_of};
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use std::net::SocketAddr;
 use std::path::Path;
+use std::process::Command;
 use std::time::Duration;
 
 const RATIO_MAX: f64 = 0.5;
@@ -45,6 +46,9 @@ pub(super) fn compare_cpu_time(
     let start = |program: &Path, name: &str, url: &str| -> Result<ServerProcess> {
         let (folder, demo) = (folder.join(name), [["demo", "--port", "0"].as_slice(), &SMALL_DEMO_ARGS].concat());
         start_server_of(earlier, &[], &demo, &folder, url)?.stop()?;
+        let migrated =
+            Command::new(program).args(["migrate", "--database", url, "--data"]).arg(folder.join("data")).output()?;
+        ensure!(migrated.status.success(), "migrate failed: {}", String::from_utf8_lossy(&migrated.stderr));
         let server = start_server_of(program, &[], &["serve", "--listen", "127.0.0.1:0"], &folder, url)?;
         wait_until_idle(&server).map(|_| server)
     };
