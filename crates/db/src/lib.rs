@@ -78,7 +78,7 @@ enum DataVersionSource {
 }
 
 enum VersionReader {
-    Sqlite(sqlite::CommitWatcher),
+    Sqlite(Box<sqlite::CommitWatcher>),
     Postgres(postgres::StampSource),
 }
 
@@ -293,7 +293,7 @@ impl Db {
                     write,
                     read,
                     counters,
-                    versions: VersionReader::Sqlite(sqlite::CommitWatcher::open(&path)?),
+                    versions: VersionReader::Sqlite(Box::new(sqlite::CommitWatcher::open(&path)?)),
                     cluster,
                     hints,
                 }),
@@ -401,7 +401,7 @@ impl Db {
         shared_read::end_transaction();
         match &self.0.versions {
             VersionReader::Postgres(stamps) => stamps.read_stamp(county.uuid()).await.map(DataVersionSource::Stamp),
-            VersionReader::Sqlite(watcher) => watcher.read_data_version().map(DataVersionSource::Counter),
+            VersionReader::Sqlite(watcher) => watcher.read_data_version().await.map(DataVersionSource::Counter),
         }
         .map(DataVersion)
     }

@@ -11,8 +11,8 @@ use crate::{Error, Result, Tx};
 use crossbeam_channel::Receiver;
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 type UnitOfWorkReceiver = Receiver<QueuedUnitOfWork>;
@@ -96,18 +96,33 @@ fn open_reader(path: &Path) -> Result<rusqlite::Connection> {
 
 /// A connection that never writes, so that its `data_version` changes with every commit
 /// (<https://www.sqlite.org/pragma.html#pragma_data_version>).
-pub(super) struct CommitWatcher(Box<std::sync::Mutex<rusqlite::Connection>>);
+pub(super) struct CommitWatcher {
+    /// The connection, and the result of its last read.
+    reader: Mutex<(rusqlite::Connection, Option<i64>)>,
+    reads_begun: AtomicU64,
+}
 
 impl CommitWatcher {
     pub(super) fn open(path: &Path) -> Result<Self> {
         let conn = open_connection(path, false)?;
         // It runs on the threads that serve requests, which must not wait for a lock.
         conn.busy_timeout(Duration::ZERO).map_err(|e| Error::from_sqlite(&e))?;
-        Ok(Self(Box::new(conn.into())))
+        Ok(Self { reader: Mutex::new((conn, None)), reads_begun: AtomicU64::new(0) })
     }
 
-    pub(super) fn read_data_version(&self) -> Option<i64> {
-        self.0.lock().ok()?.prepare_cached("PRAGMA data_version").ok()?.query_row([], |row| row.get(0)).ok()
+    /// Returns a version read after the call. A read takes several system calls, so requests that arrive together share one.
+    pub(super) async fn read_data_version(&self) -> Option<i64> {
+        let reads_before = self.reads_begun.load(Ordering::SeqCst);
+        tokio::task::yield_now().await;
+        let (conn, version) = &mut *self.reader.lock().ok()?;
+        if self.reads_begun.load(Ordering::SeqCst) == reads_before {
+            self.reads_begun.fetch_add(1, Ordering::SeqCst);
+            *version = conn
+                .prepare_cached("PRAGMA data_version")
+                .and_then(|mut read| read.query_row([], |row| row.get(0)))
+                .ok();
+        }
+        *version
     }
 }
 
