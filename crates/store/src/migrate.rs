@@ -6,9 +6,10 @@
 pub use db::list_distribution_statements as distribution;
 pub use db::{ADDITIVE_MIGRATION_HEADER, BREAKING_MIGRATION_HEADER, Migration, ServerOrMigrationLock};
 
-use crate::{Db, Engine, Error, Result, args, sql};
+use crate::{Db, Engine, Error, Result, Tx, args, sql};
 use civic::time::Timestamp;
 use db::Migrator;
+use sha2::{Digest, Sha256};
 use std::time::Duration;
 
 /// A migration's SQL: shared by both engines, or one version per engine.
@@ -271,6 +272,10 @@ fn apply_migrations(db: &Db, mut migrator: Option<&mut Migrator>, new: &[Migrati
     if !new.is_empty() {
         create_version_table(db)?;
     }
+    if migrator.is_none() && new == migrations_for(Engine::Sqlite) && retry_on_conflict(|| load_sqlite_schema(db, now))?
+    {
+        return Ok(new.len());
+    }
     // A new database has no rows to plan for, so it needs the planner's statistics only at the end.
     let starts_empty = new.first().is_some_and(|first| first.number == 1);
     let mut applied = 0;
@@ -321,6 +326,41 @@ fn retry_on_conflict<T>(f: impl Fn() -> Result<T>) -> Result<T> {
     result
 }
 
+fn insert_version_row(tx: &mut Tx<'_>, migration: Migration, now: Timestamp) -> Result<()> {
+    tx.execute(
+        sql!("INSERT INTO schema_version (number, name, digest, applied_at) VALUES ($1, $2, $3, $4)"),
+        args![migration.number, migration.name, migration.digest(), now],
+    )?;
+    if migration.is_additive() {
+        tx.execute(sql!("UPDATE schema_version SET only_adds = TRUE WHERE number = $1"), args![migration.number])?;
+    }
+    Ok(())
+}
+
+/// The comment that ties `schema.sqlite.snap` to the migrations that it was made from.
+#[doc(hidden)]
+pub fn format_sqlite_schema_header() -> String {
+    let digest = Sha256::digest(migrations_for(Engine::Sqlite).iter().map(|one| one.text).collect::<String>());
+    format!("-- The result of the migrations {}\n", civic::hex::encode_hex(&digest))
+}
+
+/// Gives a new database the result of all migrations at once, because SQLite parses its whole schema again after each
+/// `ALTER TABLE`. Returns `false` if the snapshot is out of date, or if another process began first.
+fn load_sqlite_schema(db: &Db, now: Timestamp) -> Result<bool> {
+    let Some((_, schema)) = include_str!("../schema.sqlite.snap").split_once(&format_sqlite_schema_header()) else {
+        return Ok(false);
+    };
+    db.run_on_shared_tables_blocking(true, move |tx| {
+        if tx.fetch_number(sql!("SELECT number FROM schema_version LIMIT 1"), &[])? > 0 {
+            return Ok(false);
+        }
+        tx.execute_batch("DROP TABLE schema_version")?;
+        tx.execute_batch(schema)?;
+        migrations_for(Engine::Sqlite).into_iter().try_for_each(|one| insert_version_row(tx, one, now))?;
+        crate::sizes::write_planner_stats(tx).map(|()| true)
+    })
+}
+
 /// Applies one migration on SQLite; `false` when another process had applied it.
 fn apply_on_sqlite(db: &Db, migration: Migration, writes_stats: bool, now: Timestamp) -> Result<bool> {
     let Migration { number, name, text } = migration;
@@ -332,13 +372,7 @@ fn apply_on_sqlite(db: &Db, migration: Migration, writes_stats: bool, now: Times
             Some((known,)) if known == digest => Ok(false),
             Some(_) => Err(migration_error(format!("migration {name} was changed after it had been applied"))),
             None => {
-                tx.execute(
-                    sql!("INSERT INTO schema_version (number, name, digest, applied_at) VALUES ($1, $2, $3, $4)"),
-                    args![number, name, digest.as_str(), now],
-                )?;
-                if migration.is_additive() {
-                    tx.execute(sql!("UPDATE schema_version SET only_adds = TRUE WHERE number = $1"), args![number])?;
-                }
+                insert_version_row(tx, migration, now)?;
                 tx.execute_batch(text)?;
                 if writes_stats {
                     crate::sizes::write_planner_stats(tx)?;

@@ -1,7 +1,7 @@
 //! The schema as the engines have it after all migrations: fit to be spread over several servers by county, the same on both,
 //! and written down, so that no change comes unnoticed.
 
-use crate::ground::{self, NOW, grounds, on_postgres, on_sqlite};
+use crate::ground::{self, NOW, grounds, on_postgres};
 use std::fmt::Write;
 use store::{Db, DbOptions, Error, args, migrate};
 
@@ -107,17 +107,34 @@ fn tables_that_could_not_be_spread_are_found() {
 }
 
 #[test]
-fn the_schema_of_sqlite_is_as_written_down() {
-    let ground = on_sqlite();
-    let conn = rusqlite::Connection::open(ground.sqlite.as_ref().unwrap()).unwrap();
-    let mut statement = conn
-        .prepare(
-            "SELECT sql FROM sqlite_master WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite_%'
-             ORDER BY tbl_name, CASE type WHEN 'table' THEN 0 ELSE 1 END, name",
-        )
-        .unwrap();
-    let texts: Vec<String> = statement.query_map([], |row| row.get(0)).unwrap().map(Result::unwrap).collect();
-    insta::assert_snapshot!("schema.sqlite", texts.join(";\n") + ";");
+fn a_new_sqlite_database_equals_one_that_went_through_each_migration() {
+    let folder = std::env::temp_dir().join(format!("wugong-schema-{}", std::process::id()));
+    std::fs::create_dir_all(&folder).unwrap();
+    let [migrated, loaded] = [&[1][..], &[]].map(|first| {
+        let url = folder.join(format!("{}.db", first.len())).display().to_string();
+        let db = store::Db::open(&store::DbOptions { url: url.clone(), threads: 1 }).unwrap();
+        migrate::apply_selected_migrations(&db, first, NOW).unwrap();
+        migrate::migrate(&db, NOW).unwrap();
+        rusqlite::Connection::open(url).unwrap()
+    });
+    let list_texts = |conn: &rusqlite::Connection, sql: &str| -> Vec<String> {
+        conn.prepare(sql).unwrap().query_map([], |row| row.get(0)).unwrap().map(Result::unwrap).collect()
+    };
+    // A table's indexes keep their order, which breaks the planner's ties. FTS5 creates its own tables.
+    let sql = "SELECT sql || ';' FROM sqlite_master WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite_%' AND name NOT LIKE 'search_word_%'
+        ORDER BY tbl_name, rowid";
+    let schema = migrate::format_sqlite_schema_header() + &list_texts(&migrated, sql).join("\n");
+    insta::with_settings!({ snapshot_path => "../..", prepend_module_to_snapshot => false }, {
+        insta::assert_snapshot!("schema.sqlite", schema);
+    });
+    assert_eq!(list_texts(&loaded, sql), list_texts(&migrated, sql));
+    for table in list_texts(&migrated, "SELECT name FROM sqlite_master WHERE type = 'table'") {
+        let columns =
+            list_texts(&migrated, &format!("SELECT printf('quote([%s])', name) FROM pragma_table_info('{table}')"));
+        let rows = format!("SELECT concat_ws(' ', {}) FROM {table} ORDER BY 1", columns.join(", "));
+        assert_eq!(list_texts(&loaded, &rows), list_texts(&migrated, &rows), "{table}");
+    }
+    std::fs::remove_dir_all(folder).unwrap();
 }
 
 #[test]
