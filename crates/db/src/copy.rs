@@ -200,32 +200,20 @@ impl DatabaseConnection {
                 }
             }
             Self::Postgres(client) => {
-                let names = client.query(
-                    "SELECT table_name::TEXT FROM information_schema.tables
-                     WHERE table_schema = current_schema() AND table_type = 'BASE TABLE' ORDER BY table_name::TEXT COLLATE \"C\"",
+                let found = client.query(
+                    "SELECT c.relname::TEXT, array_agg(a.attname::TEXT ORDER BY a.attnum), array_agg(format_type(a.atttypid, NULL) ORDER BY a.attnum),
+                         array_agg(a.attname::TEXT ORDER BY array_position(k.conkey, a.attnum)) FILTER (WHERE a.attnum = ANY(k.conkey))
+                     FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
+                         LEFT JOIN pg_constraint k ON k.conrelid = c.oid AND k.contype = 'p'
+                     WHERE c.relnamespace = (SELECT oid FROM pg_namespace WHERE nspname = current_schema()) AND c.relname = ANY(ARRAY(
+                         SELECT table_name::NAME FROM information_schema.tables WHERE table_schema = current_schema() AND table_type = 'BASE TABLE'))
+                     GROUP BY c.relname ORDER BY c.relname",
                     &[],
                 )?;
-                for name in names {
-                    let name: String = name.try_get(0)?;
-                    let columns = client.query(
-                        "SELECT column_name::TEXT, data_type::TEXT FROM information_schema.columns
-                         WHERE table_schema = current_schema() AND table_name = $1 ORDER BY ordinal_position",
-                        &[&name],
-                    )?;
-                    let columns = columns.iter().map(|row| Ok((row.try_get(0)?, row.try_get(1)?))).collect::<Result<
-                        _,
-                        postgres::Error,
-                    >>(
-                    )?;
-                    let key = client.query(
-                        "SELECT a.attname::TEXT FROM pg_index i
-                         CROSS JOIN LATERAL unnest(i.indkey::INT2[]) WITH ORDINALITY AS k (attnum, n)
-                         JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = k.attnum
-                         WHERE i.indisprimary AND i.indrelid = to_regclass(quote_ident($1)) ORDER BY k.n",
-                        &[&name],
-                    )?;
-                    let key = key.iter().map(|row| row.try_get(0)).collect::<Result<_, _>>()?;
-                    tables.push((name, columns, key));
+                for row in found {
+                    let (names, types): (Vec<String>, Vec<String>) = (row.try_get(1)?, row.try_get(2)?);
+                    let key: Option<Vec<String>> = row.try_get(3)?;
+                    tables.push((row.try_get(0)?, names.into_iter().zip(types).collect(), key.unwrap_or_default()));
                 }
             }
         }
