@@ -1,10 +1,7 @@
 //! Lower-case hexadecimal encoding, as used for digests, tokens and audit log hashes.
 
 pub fn encode_hex(bytes: &[u8]) -> String {
-    bytes.iter().fold(String::with_capacity(bytes.len().saturating_mul(2)), |mut out, byte| {
-        out.extend([byte >> 4, byte & 0xf].into_iter().filter_map(|digit| char::from_digit(digit.into(), 16)));
-        out
-    })
+    data_encoding::HEXLOWER.encode(bytes)
 }
 
 /// Decodes two digits per byte; `None` for invalid input.

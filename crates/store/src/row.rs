@@ -31,7 +31,6 @@ pub struct RowReader<'r> {
     row: Row<'r>,
     at: usize,
     table: &'static str,
-    first_id: Option<Uuid>,
     key: Option<CodeHashingKey>,
     /// The table of the entity that is being read, and the index of its id.
     entity: (&'static str, usize),
@@ -39,7 +38,7 @@ pub struct RowReader<'r> {
 
 impl<'r> RowReader<'r> {
     pub(crate) fn new(row: Row<'r>, table: &'static str, key: Option<CodeHashingKey>) -> Self {
-        Self { row, at: 0, table, first_id: None, key, entity: (table, 0) }
+        Self { row, at: 0, table, key, entity: (table, 0) }
     }
 
     /// Says that the next column is the id of a row of `table`, to which the following private columns belong.
@@ -61,9 +60,6 @@ impl<'r> RowReader<'r> {
     /// The next column.
     pub fn get<T: Column>(&mut self) -> Result<T> {
         let value = T::read(self, self.at).ok_or_else(|| self.corrupt_error());
-        if self.first_id.is_none() {
-            self.first_id = <Uuid as Column>::read(self, self.at);
-        }
         self.at += 1;
         value
     }
@@ -127,7 +123,8 @@ impl<'r> RowReader<'r> {
 
     fn corrupt_error_at(&self, at: usize) -> Error {
         let column = self.row.column_name(at);
-        Error::Corrupt { table: self.table, column, id: self.first_id.map_or_else(String::new, |id| id.to_string()) }
+        let first_id = (0..self.at).find_map(|at| Uuid::read(self, at));
+        Error::Corrupt { table: self.table, column, id: first_id.map_or_else(String::new, |id| id.to_string()) }
     }
 }
 

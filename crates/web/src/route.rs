@@ -197,14 +197,16 @@ pub fn assemble_router_with_timeout(app: App, routes: Vec<Route>, patience: Dura
     router
         .fallback(async || error_to_response(Error::NotFound))
         .method_not_allowed_fallback(async || error_to_response(Error::NotFound))
-        .layer(DefaultBodyLimit::max(FORM_BYTES_MAX))
-        .layer(axum::middleware::from_fn_with_state(patience, enforce_timeout))
-        .layer(CatchPanicLayer::custom(|_: Box<dyn std::any::Any + Send>| {
-            error_to_response(Error::Internal("a handler panicked".to_owned()))
-        }))
-        // Each layer is cloned with everything below it for every request, so keep the layers few.
-        .layer(axum::middleware::from_fn_with_state((app.clone(), table), request_middleware))
-        .layer(CompressionLayer::new().compress_when(compressed))
+        // Outermost first. Each call of `layer` boxes every route once more, and each request clones those boxes.
+        .layer((
+            CompressionLayer::new().compress_when(compressed),
+            axum::middleware::from_fn_with_state((app.clone(), table), request_middleware),
+            CatchPanicLayer::custom(|_: Box<dyn std::any::Any + Send>| {
+                error_to_response(Error::Internal("a handler panicked".to_owned()))
+            }),
+            axum::middleware::from_fn_with_state(patience, enforce_timeout),
+            DefaultBodyLimit::max(FORM_BYTES_MAX),
+        ))
         .with_state(app)
 }
 

@@ -337,6 +337,9 @@ fn find_rows_with_wrong_place_ids(
 /// A text whose salt is gone counts as a difference. Erasure logs a new entry and never needs an older salt, so
 /// deleting a salt by hand cannot hide an edit.
 pub(super) fn list_differing_audit_fields(recorded: &str, now: &str) -> Vec<String> {
+    if recorded == now {
+        return Vec::new();
+    }
     let read = |text: &str| serde_json::from_str::<Map<String, Json>>(text).unwrap_or_default();
     let (recorded, now) = (read(recorded), read(now));
     let mut fields: Vec<String> = recorded

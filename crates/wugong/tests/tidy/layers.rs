@@ -46,7 +46,7 @@ const LAYERS: &[Layer] = &[
     Layer {
         name: "primitives",
         below: &["table"],
-        crates: Some(&["jiff", "serde", "sha2", "unicode-normalization", "uuid"]),
+        crates: Some(&["data-encoding", "jiff", "serde", "sha2", "unicode-normalization", "uuid"]),
         never: &[("f64", "money is whole fen"), ("f32", "money is whole fen")],
     },
     Layer {
