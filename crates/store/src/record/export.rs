@@ -204,14 +204,17 @@ pub(super) fn format_entry_line(stored: &StoredEntry, before: Option<&SealHash>)
 /// Finds the number and seal of the last entry dated before the week of `today`. The public sees only this one, because
 /// a live number would date each private act, such as an unnamed complaint.
 pub fn find_public_chain_head(tx: &mut Tx<'_>, zone: &CountyTimeZone, today: Day) -> Result<Option<(i64, SealHash)>> {
-    let monday = zone.start_of_day(today.plus_days(1 - i32::from(today.weekday())));
+    let monday = today.plus_days(1 - i32::from(today.weekday()));
+    // Once the log has closed Sunday, the search need not pass over this week's entries.
     let row: Option<(i64, Vec<u8>)> = tx.fetch_optional(
         sql!(
-            "SELECT seq, hash FROM (SELECT seq, hash FROM entry WHERE county_id = $1 AND seq IS NOT NULL AND at < $2 ORDER BY seq DESC LIMIT 1) e
+            "SELECT seq, hash FROM (SELECT seq, hash FROM entry WHERE county_id = $1 AND seq IS NOT NULL AND at < $2
+                 AND seq <= COALESCE((SELECT last_seq FROM log_day WHERE county_id = $1 AND day >= $3 ORDER BY day LIMIT 1), $4)
+                 ORDER BY seq DESC LIMIT 1) e
              UNION ALL SELECT seq, hash FROM (SELECT seq, hash FROM attic_entry WHERE county_id = $1 ORDER BY seq DESC LIMIT 1) a
              ORDER BY seq DESC LIMIT 1"
         ),
-        args![monday],
+        args![zone.start_of_day(monday), monday.plus_days(-1), i64::MAX],
     )?;
     row.map(|row| parse_head(tx, row)).transpose()
 }
