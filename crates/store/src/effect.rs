@@ -97,13 +97,16 @@ impl LoadWaitContext<Matter> for MatterProgress {
     }
 }
 
-/// Recomputes a matter's pending task after its facilities or valid resolutions changed.
+/// Recomputes the pending tasks of a matter, its distribution and its projects after its facilities or valid resolutions changed.
 pub(crate) fn refresh_matter_pending_tasks(tx: &mut Tx<'_>, id: MatterId) -> Result<()> {
     let living = matter::get_following_merge(tx, id)?;
     if living.kind == MatterKind::Allocation
         && let Some(one) = crate::cash::distribution::find_by_matter(tx, living.id)?
     {
         wait::replace_pending_tasks(tx, &one)?;
+    }
+    for one in project::list_by_matter(tx, living.id)?.iter().filter(|one| one.is_planned_or_under_way()) {
+        wait::replace_pending_tasks(tx, one)?;
     }
     if living.kind == MatterKind::Works { Ok(()) } else { wait::replace_pending_tasks(tx, &living) }
 }

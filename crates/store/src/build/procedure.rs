@@ -52,11 +52,13 @@ pub fn load_project_procedure(
         Some(one) if one.edition > 1 => Some(project::load_budget(tx, one.id, 1)?.total_money()),
         first => first.map(|one| one.budget.total_money()),
     };
+    let cited = others.iter().find(|one| Some(one.id) == own).and_then(|one| one.resolution);
     others.retain(|one| Some(one.id) != own);
     let steps = own.map(|id| load_appraisals_and_tender(tx, id)).transpose()?.unwrap_or_default();
     Ok(ProjectProcedureContext {
         limit: limit::compute_cost_limit(&decisions, first),
         named: made.iter().any(|one| one.sum.is_some()),
+        is_overturned: cited.is_some_and(|id| standing.iter().all(|one| one.id != id)),
         others,
         ..steps
     })

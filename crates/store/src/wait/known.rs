@@ -5,7 +5,7 @@ use civic::build::acceptance::{Acceptance, Defect};
 use civic::build::claim::{Claim, Payment};
 use civic::build::contribution::Contribution;
 use civic::build::final_account::FinalAccount;
-use civic::build::project::{Project, ProjectState};
+use civic::build::project::{Project, ProjectState, ProjectWaitContext};
 use civic::decide::conversation::{Conversation, StatementBacklog};
 use civic::decide::motion::Motion;
 use civic::decide::objection::{Objection, ObjectionTarget};
@@ -174,9 +174,9 @@ impl LoadWaitContext<FinalAccount> for PendingTaskParent {
     }
 }
 
-impl LoadWaitContext<Project> for bool {
+impl LoadWaitContext<Project> for ProjectWaitContext {
     fn load(tx: &mut Tx<'_>, one: &Project) -> Result<Self> {
-        Ok(match one.state {
+        let taken_up = match one.state {
             ProjectState::Planned => crate::build::procedure::has_pending_steps(tx, one.id)?,
             ProjectState::Built => {
                 tx.fetch_number(
@@ -194,6 +194,11 @@ impl LoadWaitContext<Project> for bool {
                 args![one.id],
             )? > 0,
             _ => false,
+        };
+        let cited = one.resolution.filter(|_| one.is_planned_or_under_way());
+        Ok(Self {
+            taken_up,
+            is_overturned: cited.map_or(Ok(false), |id| crate::decide::resolution::is_overturned(tx, id))?,
         })
     }
 }

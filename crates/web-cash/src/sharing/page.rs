@@ -58,7 +58,8 @@ pub(super) fn list_facts(data: &DistributionData, w: &Locale) -> Vec<(String, St
         facts.push(("shares-title", w.t2("shares-changes", "n", n, "day", w.format_full_day(&day))));
     }
     facts.extend(one.shown.map(|(on, first)| {
-        ("sharing-shown", w.t2("sharing-shown-is", "on", w.format_full_day(&on), "first", w.format_full_day(&first)))
+        let key = if one.state == DistributionState::Shown { "sharing-shown-is" } else { "sharing-shown-was" };
+        ("sharing-shown", w.t2(key, "on", w.format_full_day(&on), "first", w.format_full_day(&first)))
     }));
     facts.extend(one.filed_on.map(|day| ("sharing-filed", w.format_full_day(&day))));
     facts.extend(one.reason.clone().map(|reason| ("sharing-reason", reason)));

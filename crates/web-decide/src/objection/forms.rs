@@ -3,7 +3,6 @@
 //! (docs/decisions/0020-who-may-object.md).
 
 use super::target::{ObjectionTargetData, ObjectionTargetId, load_authorised_target, load_objection_target};
-use app::decide::resolution::status::ResolutionStatus;
 use app::intake::need::is_account_named_in_text;
 use app::lifecycle::matter::progress::handle_overturned_resolution;
 use app::{Error, OrRefuse, Result};
@@ -350,7 +349,13 @@ fn build_answer_page(
         }),
         over,
         answered: one.state == ObjectionState::Answered,
-        outcomes: one.against.allowed_outcomes().iter().map(|o| (o.as_str().to_owned(), w.enum_label(*o))).collect(),
+        outcomes: one
+            .against
+            .allowed_outcomes()
+            .iter()
+            .filter(|o| answering.hung.allows_outcome(**o))
+            .map(|o| (o.as_str().to_owned(), w.enum_label(*o)))
+            .collect(),
         f,
         v: answering.hung.page_layout(ctx),
     })
@@ -420,10 +425,7 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
             {
                 return Err(Error::invalid("named-staff-handler", None));
             }
-            if let ObjectionTarget::Posting(posting) = waiting.against
-                && outcome != ObjectionOutcome::ToMeeting
-                && crate::posting::load_posting(uow.tx, posting)?.1.status == ResolutionStatus::Reopened
-            {
+            if !load_objection_target(uow.tx, waiting.against)?.allows_outcome(outcome) {
                 return Err(Error::invalid("objection-already-reopened", Some("outcome")));
             }
             let answered = law::answer_objection(&waiting, text.clone(), outcome, on, uow.today).refuse()?;

@@ -2,9 +2,10 @@
 //! pages need.
 
 use crate::posting::load_posting;
+use app::decide::resolution::status::ResolutionStatus;
 use app::{Error, Locale, Result};
 use civic::build::final_account::FinalAccount;
-use civic::decide::objection::{ObjectionTarget, ObjectionWindow};
+use civic::decide::objection::{ObjectionOutcome, ObjectionTarget, ObjectionWindow};
 use civic::id::{FinalAccountId, LevyId, PlaceId, PostingId, ProjectId, SurveyId};
 use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
@@ -49,7 +50,8 @@ impl ObjectionTargetId for SurveyId {
 /// The content of the item that is objected to.
 enum ObjectionTargetContent {
     Levy(Box<civic::cash::levy::Levy>),
-    Posting(String),
+    Posting(String, ResolutionStatus),
+    Selection(String),
     Account(Box<FinalAccount>),
 }
 
@@ -71,7 +73,7 @@ pub(super) fn load_objection_target(tx: &mut Tx<'_>, what: ObjectionTarget) -> R
         ObjectionTarget::Posting(id) => {
             let (posting, loaded) = load_posting(tx, id)?;
             let (hanging, visibility) = (ObjectionWindow::from(&posting), loaded.visibility());
-            let sheet = ObjectionTargetContent::Posting(posting.text);
+            let sheet = ObjectionTargetContent::Posting(posting.text, loaded.status);
             Ok(ObjectionTargetData { hanging, matter: Some(loaded.matter), line: loaded.line, visibility, sheet })
         }
         ObjectionTarget::Selection(id) => {
@@ -83,7 +85,7 @@ pub(super) fn load_objection_target(tx: &mut Tx<'_>, what: ObjectionTarget) -> R
                 matter: None,
                 line: place::ancestors(tx, round.place)?,
                 visibility: Visibility::Public,
-                sheet: ObjectionTargetContent::Posting(text),
+                sheet: ObjectionTargetContent::Selection(text),
             })
         }
         ObjectionTarget::Levy(id) => {
@@ -144,9 +146,20 @@ impl ObjectionTargetData {
                 .map_or_else(|| w.enum_label(SurveyTemplate::Selection), |one| one.title.clone().unwrap_or_default()),
         ])
     }
+    pub(super) fn is_overturned(&self) -> bool {
+        matches!(self.sheet, ObjectionTargetContent::Posting(_, status) if status.is_overturned())
+    }
+    /// Nobody can answer that a resolution stays, or was changed, once it goes back to the meeting.
+    pub(super) fn allows_outcome(&self, outcome: ObjectionOutcome) -> bool {
+        outcome == ObjectionOutcome::ToMeeting
+            || !matches!(self.sheet, ObjectionTargetContent::Posting(_, ResolutionStatus::Reopened))
+    }
     pub(super) fn summary(&self, w: &Locale) -> String {
         match &self.sheet {
-            ObjectionTargetContent::Posting(text) => text.clone(),
+            ObjectionTargetContent::Posting(text, status) if status.is_overturned() => {
+                w.t1("sheet-void-words", "text", text)
+            }
+            ObjectionTargetContent::Posting(text, _) | ObjectionTargetContent::Selection(text) => text.clone(),
             ObjectionTargetContent::Account(one) => summarise_final_account(one, w),
             ObjectionTargetContent::Levy(one) => {
                 w.join_list(&[&one.plan.title, &web::parts::levy::describe_rate(w, one.plan.rate)])
@@ -169,7 +182,9 @@ impl ObjectionTargetData {
     /// The project's id, if the item being objected to is a project's final account.
     pub(super) fn project_id(&self) -> Option<ProjectId> {
         match &self.sheet {
-            ObjectionTargetContent::Posting(_) | ObjectionTargetContent::Levy(_) => None,
+            ObjectionTargetContent::Posting(..)
+            | ObjectionTargetContent::Selection(_)
+            | ObjectionTargetContent::Levy(_) => None,
             ObjectionTargetContent::Account(one) => Some(one.project),
         }
     }

@@ -42,7 +42,11 @@ pub(super) async fn print_answers<T: ObjectionTargetId>(
     let page = AnswersPrintPage {
         back: hung.page_href(),
         organ: format_letterhead(&hung.line),
-        title: hung.matter.as_ref().map_or_else(|| hung.summary(&w), |one| one.title.clone().unwrap_or_default()),
+        title: hung
+            .matter
+            .as_ref()
+            .filter(|_| !hung.is_overturned())
+            .map_or_else(|| hung.summary(&w), |one| one.title.clone().unwrap_or_default()),
         number: hung.matter_number(),
         answers,
         v: PageLayout::new(&ctx).with_print_style("sheet rows"),

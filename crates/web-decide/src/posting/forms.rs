@@ -1,6 +1,7 @@
 //! Forms to post a resolution publicly, correct the posted notice, and record that its paper copy was taken down.
 
 use super::pages::{load_posting, parse_posting_id};
+use app::decide::resolution::status::ResolutionStatus;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -228,6 +229,9 @@ pub(super) async fn submit_correction(
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let (hung, loaded) = load_posting(uow.tx, id)?;
             let recounted = is_outdated_by_recount(uow.tx, &hung, &loaded)?;
+            if loaded.status == ResolutionStatus::Reopened && !recounted {
+                return Err(Error::invalid("resolution-note-reopened", None));
+            }
             let voted = &loaded.resolution.text;
             let stands = loaded.resolution.state != civic::decide::resolution::ResolutionState::Void;
             let earlier_note = hung.text.strip_prefix(voted.as_str()).unwrap_or_default();

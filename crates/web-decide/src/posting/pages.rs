@@ -56,7 +56,6 @@ struct PostingPage {
     matter_title: String,
     text: String,
     voted: Option<String>,
-    void: bool,
     status: ResolutionStatus,
     recorded: Option<String>,
     span: String,
@@ -119,7 +118,6 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         matter_title: loaded.matter.title.clone().unwrap_or_default(),
         text: posting.text.clone(),
         voted: quote_voted_words(&loaded.resolution.text, &corrections, &w),
-        void: status == ResolutionStatus::Void,
         status,
         recorded: (status == ResolutionStatus::Recorded).then(|| w.t("resolution-note-recorded")),
         span: w.t2(
@@ -150,7 +148,7 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         until: w.format_day(&posting.objections_until, &today),
         object_for: (is_disputable && ctx.is_allowed(Action::RecordObjection, &path))
             .then(|| format!("/postings/{id}/object-for")),
-        correct: posts.then(|| format!("/postings/{id}/correct")),
+        correct: (posts && is_disputable).then(|| format!("/postings/{id}/correct")),
         take_down: (posts && posting.state == PublicNoticeState::Up && posting.is_display_period_over(today))
             .then(|| format!("/postings/{id}/take-down")),
         number,

@@ -504,7 +504,7 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /polls/{id}/sheets /postings/{id}/object /postings/{id}/object-for /postings/{id}/take-down
     /m/{number}/project/import /projects/{id}/account/import /projects/{id}/budget/import /projects/{id}/change/import /projects/{id}/acceptance/import
     /projects/{id}/statement
-    /projects/{id}/begin /projects/{id}/built /projects/{id}/pledge /q/{code}/withdraw
+    /projects/{id}/begin /projects/{id}/built /projects/{id}/pledge /projects/{id}/resolution /q/{code}/withdraw
     /promises/{id}/remind /promises/{id}/verdict /s/{code}/promises/{id}
     /matrix/{kind}/{key} /responsibilities/{id}/end /responsibilities/{id}/hand-over
     /organisations/{id}/terms /terms/{id}/end /terms/{id}/hand-over /terms/{id}/link /terms/{id}/until

@@ -318,6 +318,7 @@ const TABLE: &[Row] = &[
     post("/projects/{id}/begin", Who::Here(&[StaffRole::Committee])),
     post("/projects/{id}/built", Who::Here(&[StaffRole::Committee])),
     post("/projects/{id}/stop", Who::Here(&[StaffRole::Committee])),
+    post("/projects/{id}/resolution", Who::Here(&[StaffRole::Committee])),
     get("/projects/{id}/change/import", Who::Here(&[StaffRole::Committee])),
     post("/projects/{id}/change/import", Who::Here(&[StaffRole::Committee])),
     get("/projects/{id}/acceptance/import", Who::Here(&[StaffRole::Committee, StaffRole::Township, StaffRole::County])),

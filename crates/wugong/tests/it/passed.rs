@@ -118,10 +118,13 @@ impl Town {
 
     /// A second meeting on the same day passes a second motion of the same matter.
     pub fn passed_too(&self, first: &Passed) -> Passed {
-        let held_on = first.meeting.held_on.unwrap();
+        self.passed_again(first, first.meeting.held_on.unwrap(), MOTION)
+    }
+
+    pub fn passed_again(&self, first: &Passed, held_on: Day, words: &str) -> Passed {
         let (meeting, frozen, motion, count) =
             self.voted(DecisionBody::GroupMeeting, self.hamlet, first.matter, None, held_on, 35);
-        let made = Passed { meeting, motion, count, ..first.clone() };
+        let made = Passed { meeting, motion: Motion { text: words.into(), ..motion }, count, ..first.clone() };
         let second = made.clone();
         self.deed(move |deed| second.put_vote(deed, &frozen));
         made

@@ -79,6 +79,8 @@ fn no_page_vouches_for_an_overturned_resolution() {
                 who.get(&path).ok().says("这一页留着").hides("照样有效").hides("有意见请在").hides("起算");
             }
             who.get("/postings").ok().says("作废");
+            who.get(&format!("{}/answers", one.posting)).ok().says("不算数了");
+            who.get(&format!("{}/object", one.posting)).ok().says("不算数了");
             let words =
                 town.read(|tx| tx.fetch_one::<(String,)>("SELECT text FROM resolution WHERE county_id = $1", &[])).0;
             let query: String = words.bytes().map(|byte| format!("%{byte:02X}")).collect();
@@ -93,14 +95,18 @@ fn a_later_answer_cannot_say_that_an_overturned_resolution_stays() {
     on_both(|town| {
         let (who, first, _) = two(town);
         object(&town.visitor(), &first.posting, "钱数也不对").is(303);
+        let correction = who.get(&format!("{}/correct", first.posting)).ok().form_ending("/correct");
         uphold(town, &who, &first);
+        correction.set("reason", "错字").set("substantial", "yes").send().is(422).says("这一页留着");
         let forms = who.get(&first.posting).ok().hides("有异议，").click("去答复").ok().forms();
         let form = forms
             .into_iter()
             .find(|form| form.action.starts_with("/objections/"))
             .unwrap()
             .set("answer", "开会时一起说。");
-        form.clone().set("outcome", "stays").send().is(422).says("已经不算数了");
+
+        assert!(!who.get(&form.action).html().contains("value=\"stays\""));
+        form.clone().forge("outcome", "stays").send().is(422).says("已经不算数了");
         form.set("outcome", "to_meeting").send().is(303);
     });
 }
@@ -117,6 +123,58 @@ fn the_standing_resolution_is_disclosed_and_no_project_rests_on_the_fallen_one()
         form.clone().forge("resolution", first.resolution.trim_start_matches("/r/")).send().is(422);
         form.set("resolution", second.resolution.trim_start_matches("/r/")).send().is(303);
     });
+}
+
+#[test]
+fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
+    for overturn in [uphold as fn(&Town, &Visitor, &Posted), recount] {
+        on_both(|town| {
+            let (who, passed, resolution, posting) = resolved_and_posted(town);
+            let first = Posted { passed, resolution, posting };
+            let project =
+                crate::project::publish(&who, &crate::project::draft(&who, &first.passed.number, "嘉财农〔2026〕8号"));
+            let same_day = resolve(&who, &town.passed_too(&first.passed));
+            let award = || who.get(&format!("{project}/award")).ok();
+            let count_tasks = || {
+                town.read(|tx| {
+                    tx.fetch_number("SELECT COUNT(*) FROM wait WHERE county_id = $1 AND noun = 'project'", &[])
+                })
+            };
+            let tasks = count_tasks();
+            award().hides("要有作数的决议");
+            overturn(town, &who, &first);
+            assert!(tasks > 0 && count_tasks() == 0);
+            assert_eq!(town.verify().problems, []);
+            who.get(&format!("{project}/pledge")).ok().says("不算数了");
+            let state = || who.get(&project).ok().click("项目走到哪一步").ok();
+            state().says("不算数了").hides("换成这份决议");
+            town.at("2026-04-25 21:00");
+            town.passed_again(&first.passed, town.today(), "西巷的路照修。");
+            let form = who.get(&format!("/m/{}/resolve", first.passed.number)).ok().form_ending("/resolve");
+            form.set("who_acts", "村委会").set("sum", "").send().is(303);
+            state().hides("换成这份决议");
+            let later = resolve(&who, &town.passed_again(&first.passed, town.today(), crate::passed::MOTION));
+            post(&who, &later, "2026-04-25");
+            award().says("要有作数的决议");
+            let raise = who
+                .get(&format!("{project}/change"))
+                .ok()
+                .form_ending("/change")
+                .set("reason", "涨价了")
+                .set("approved_by", "村委会");
+            raise.set("line-1-amount", "160000").send().is(422).says("不算数了");
+            let (form, second_tab) = (state().form_ending("/resolution"), state().form_ending("/resolution"));
+            form.send().is(422);
+            for wrong in [&same_day, &first.resolution] {
+                form.clone().forge("resolution", &wrong[3..]).send().is(422);
+            }
+            form.set("resolution", &later[3..]).send().is(303).follow().hides("不算数了");
+            award().hides("要有作数的决议");
+            assert_eq!(count_tasks(), tasks);
+            second_tab.set("resolution", &later[3..]).send().is(422).says("不用换");
+            assert_eq!(town.verify().problems, []);
+        });
+    }
 }
 
 #[test]

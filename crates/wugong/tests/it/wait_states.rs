@@ -123,7 +123,10 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
         ("proposal", 0) => ask(&Default::default(), |one: &mut civic::intake::idea::IdeaLinks| {
             one.proposal.iter_mut().for_each(|own| own.state = token(state));
         }),
-        ("project", 0) => ask(&false, |one: &mut Project| one.state = token(state)),
+        ("project", 0) => ask(
+            &civic::build::project::ProjectWaitContext { taken_up: false, is_overturned: false },
+            |one: &mut Project| one.state = token(state),
+        ),
         ("appraisal", 0) => ask(&parent, |one: &mut Appraisal| one.state = token(state)),
         ("tender", 0) => ask(&(parent, None), |one: &mut Tender| one.state = token(state)),
         ("doorstep", 0) => ask(&(), |one: &mut civic::build::doorstep::HouseholdWorksJob| one.state = token(state)),

@@ -274,3 +274,4 @@ sharing-next-ask-township = Next, the township and the village confer before mor
 sharing-money-moved = The money that was set apart has moved. The village must first pay drawn cash back into its account.
 sharing-stays-owed = Some money has left, so the plan cannot be withdrawn. The other members stay owed.
 sharing-matter-title = How to share the proceeds of { $year }
+sharing-shown-was = From { $on } to { $first }

@@ -274,3 +274,4 @@ sharing-next-ask-township = 下一步：再发以前，乡镇和村里商量怎�
 sharing-money-moved = 提出来的钱动过了。取了现金的，请村里先存回原来的账户，再撤销。
 sharing-stays-owed = 已经有钱发出去了，方案不能撤销。没领到的，账上仍然欠着。
 sharing-matter-title = { $year }年的集体收益怎么分
+sharing-shown-was = { $on }起，{ $first }期满

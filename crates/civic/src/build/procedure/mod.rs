@@ -29,6 +29,7 @@ pub const APPRAISALS_MAX: usize = 30;
 refusals! {
     /// Why a project's budget total is rejected, or its works may not begin.
     pub enum ProcedureRefusal {
+        Overturned => Conflict("project-overturned"),
         /// The matter's projects would cost more than was decided.
         Above { total: Fen, most: Fen } => Conflict("refusal-procedure-above").values(total, most),
         /// The budget would no longer cover the signed contract.
@@ -62,6 +63,8 @@ pub struct ProjectProcedureContext {
     pub limit: Option<CostLimit>,
     /// Whether any resolution of the matter, valid or not, states a sum.
     pub named: bool,
+    /// Whether the resolution that the project cites no longer holds.
+    pub is_overturned: bool,
     /// The other published projects of the matter.
     pub others: Vec<Project>,
     /// The project's appraisals, oldest first.
@@ -149,6 +152,9 @@ impl ProjectProcedureContext {
             return Ok(RequiredProcedureSteps::default());
         }
         self.check_within_limit(sum)?;
+        if self.is_overturned {
+            return Err(ProcedureRefusal::Overturned);
+        }
         let Some(ValueWithRuleRef { value, rule }) = rule else { return Ok(RequiredProcedureSteps::default()) };
         let steps = self.required_steps_for_sum(after, sum, value, today);
         let asks = steps.township && self.find_approval_covering_sum(sum, steps.county).is_none();
@@ -249,6 +255,9 @@ impl ProjectProcedureContext {
         // published.
         if self.named {
             self.check_within_limit(project.budget.total_money())?;
+        }
+        if self.is_overturned {
+            return Err(ProcedureRefusal::Overturned);
         }
         let approved = self.require_approval(project)?;
         let contract = self.tender.as_ref().map(|one| one.contract.ok_or(ProcedureRefusal::NoContract)).transpose()?;

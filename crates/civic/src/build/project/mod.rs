@@ -340,6 +340,11 @@ pub fn check_matter_is_construction(matter: &Matter) -> Result<(), ProjectRefusa
     if matter.kind == MatterKind::Works { Ok(()) } else { Err(ProjectRefusal::NotWorks) }
 }
 
+/// Only a later meeting decides anew. It must name a sum if the first did, or the project's own budget would become its limit.
+pub fn can_replace_resolution(overturned: &Resolution, new: &Resolution) -> bool {
+    new.resolved_on > overturned.resolved_on && (new.sum.is_some() || overturned.sum.is_none())
+}
+
 /// Requires a resolution that no recount voided, or a waiver of that condition.
 fn check_resolution_or_waiver(
     cause: Option<&Resolution>,
@@ -406,6 +411,14 @@ impl Project {
         faults.into_result(Some(Self { state: ProjectState::Planned, published_on: Some(today), ..self.clone() }))
     }
 
+    /// Cites `new` in the place of the resolution `overturned`.
+    pub fn replace_resolution(&self, overturned: &Resolution, new: &Resolution) -> Result<Self, ProjectRefusal> {
+        if self.resolution != Some(overturned.id) || !can_replace_resolution(overturned, new) {
+            return Err(ProjectRefusal::NoResolution);
+        }
+        Ok(Self { resolution: Some(new.id), ..self.clone() })
+    }
+
     /// Begins the works. The matter's build stage must be open; opening it already checked the resolution, public
     /// notice and funding.
     pub fn begin_works(&self, matter: &Matter, on: Day, today: Day) -> Result<Self, ProjectRefusal> {
@@ -465,11 +478,17 @@ pub fn are_all_projects_funded(projects: &[Project], paid: &[(ProjectId, Fen)]) 
         })
 }
 
-impl Waits for Project {
+pub struct ProjectWaitContext {
     /// Whether the project's next pending task belongs to another record: an appraisal or tender for a planned project,
     /// an acceptance for a built one, or the final account for an accepted one.
-    type Known = bool;
-    fn waits(&self, taken_up: &bool) -> Vec<PendingTask> {
+    pub taken_up: bool,
+    /// Whether its resolution no longer holds.
+    pub is_overturned: bool,
+}
+
+impl Waits for Project {
+    type Known = ProjectWaitContext;
+    fn waits(&self, ProjectWaitContext { taken_up, is_overturned }: &ProjectWaitContext) -> Vec<PendingTask> {
         let duty =
             |kind| PendingTask::new_staff_task(kind, self.place).with_matter(self.matter).with_title(&self.plan.title);
         let mut waits = match self.state {
@@ -479,7 +498,7 @@ impl Waits for Project {
             ProjectState::Planned => duty(PendingTaskKind::ProjectBegin)
                 .with_due_day(self.plan.from)
                 .with_pending_since_day(self.published_on)
-                .into_vec_if(!taken_up),
+                .into_vec_if(!taken_up && !is_overturned),
             ProjectState::Building => {
                 vec![
                     duty(PendingTaskKind::ProjectFinish)
@@ -501,7 +520,10 @@ impl Waits for Project {
             FundingSourceKind::InKind,
             FundingSourceKind::Donation,
         ];
-        if self.is_planned_or_under_way() && self.budget.sources.iter().any(|source| gifts.contains(&source.kind)) {
+        if self.is_planned_or_under_way()
+            && !is_overturned
+            && self.budget.sources.iter().any(|source| gifts.contains(&source.kind))
+        {
             waits.push(
                 PendingTask::new_participation_opportunity(
                     PendingTaskKind::Pledge,

@@ -171,14 +171,7 @@ pub(super) fn load_award_calculation_data(
     let last = last_passed_acceptance(&found);
     let mut there = Vec::new();
     let mut came = None;
-    // A published project cannot cite another resolution, so the meeting's next one takes the place of an overturned one.
-    let cause = match &loaded.cause {
-        Some(old) if loaded.is_cause_overturned => store::effect::list_valid_resolutions(tx, loaded.matter.id)?
-            .into_iter()
-            .rfind(|new| new.resolved_on > old.resolved_on),
-        cause => cause.clone(),
-    };
-    if let Some(cause) = cause {
+    if let Some(cause) = loaded.cause.as_ref().filter(|_| !loaded.is_cause_overturned) {
         there.push(AwardRequirement::Resolution);
         let count = tx.get(cause.count)?;
         came = Some((count.came.units, count.roll.units));

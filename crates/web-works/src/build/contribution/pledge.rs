@@ -37,6 +37,7 @@ struct PledgePage {
     name: Option<String>,
     /// Whether the project accepts contributions.
     takes: bool,
+    is_cause_overturned: bool,
     kinds: Vec<(String, String)>,
     choices: Option<ContributionFormOptions>,
 }
@@ -53,6 +54,7 @@ fn build_pledge_page(ctx: &RequestContext, loaded: &ProjectData, f: FormState) -
         print: format!("/projects/{id}/pledge/print"),
         name: resident.and_then(|resident| resident.name.clone()),
         takes: loaded.project.is_planned_or_under_way(),
+        is_cause_overturned: loaded.is_cause_overturned,
         kinds: ContributionKind::ALL
             .iter()
             .map(|kind| (format!("/projects/{id}/pledge?kind={}", kind.as_str()), w.enum_label(*kind)))

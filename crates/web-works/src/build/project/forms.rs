@@ -107,14 +107,7 @@ pub(super) async fn build_form_page(
         render_procedure_preview(ctx, (&about.matter, &about.line), draft, entered_budget_total(ctx, &f)).await?;
     let w = ctx.locale();
     let number = about.matter_number();
-    let mut causes: Vec<(String, String)> = about
-        .resolutions
-        .iter()
-        .map(|one| {
-            let day = w.format_day(&one.resolved_on, &ctx.today);
-            (one.id.to_string(), w.t2("project-cause", "day", day, "text", &one.text))
-        })
-        .collect();
+    let mut causes = list_resolution_options(ctx, &about.resolutions);
     if about.is_resolution_waived() {
         causes.push(("none".to_owned(), w.t("project-cause-waived")));
     }
@@ -139,6 +132,13 @@ pub(super) async fn build_form_page(
         f,
         v: PageLayout::for_place(ctx, &about.line),
     }))
+}
+
+pub(super) fn list_resolution_options(ctx: &RequestContext, resolutions: &[Resolution]) -> Vec<(String, String)> {
+    let w = ctx.locale();
+    let label =
+        |one: &Resolution| w.t2("project-cause", "day", w.format_day(&one.resolved_on, &ctx.today), "text", &one.text);
+    resolutions.iter().map(|one| (one.id.to_string(), label(one))).collect()
 }
 
 /// Parses all fields except the budget rows and the resolution.

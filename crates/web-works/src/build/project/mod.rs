@@ -48,5 +48,6 @@ pub fn routes() -> Vec<Route> {
         Route::post("/projects/{id}/begin", Action::PlanProject, transitions::begin_works),
         Route::post("/projects/{id}/built", Action::PlanProject, transitions::finish_works),
         Route::post("/projects/{id}/stop", Action::PlanProject, transitions::stop_project),
+        Route::post("/projects/{id}/resolution", Action::PlanProject, transitions::replace_resolution),
     ]
 }

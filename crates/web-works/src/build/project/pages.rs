@@ -423,8 +423,9 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
             .then(|| format!("/offers/want?project={id}")),
         pledge: one.is_planned_or_under_way().then(|| format!("/projects/{id}/pledge")),
         change: (plans && one.is_planned_or_under_way()).then(|| format!("/projects/{id}/change")),
-        moves: (plans && !matches!(one.state, ProjectState::Accepted | ProjectState::Stopped))
-            .then(|| format!("/projects/{id}/state")),
+        moves: (plans
+            && (loaded.is_cause_overturned || !matches!(one.state, ProjectState::Accepted | ProjectState::Stopped)))
+        .then(|| format!("/projects/{id}/state")),
         v: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()

@@ -1,16 +1,18 @@
-//! Handlers for a project's state changes: publish, begin, finish, abandon.
+//! Handlers for a project's state changes: publish, begin, finish, abandon, and cite a new resolution.
 
 use super::load::load_authorised_project;
 use crate::build::procedure::load_procurement_thresholds;
-use app::{OrRefuse, Result};
+use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::project::{Project, ProjectState};
+use civic::build::project::{Project, ProjectRefusal, ProjectState, can_replace_resolution};
+use civic::id::ResolutionId;
 use civic::lifecycle::matter::Matter;
 use civic::record::AuditVerb;
 use civic::stage::{Stage, StageState};
 use store::build::procedure;
+use store::effect::list_valid_resolutions;
 use web::parts::project::ProjectData;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -32,11 +34,22 @@ struct ProjectStatePage {
     stop: Option<String>,
     /// URL of the draft's form, shown when publishing was refused.
     edit: Option<String>,
+    /// While its resolution is overturned: those that can take its place, as options.
+    replacements: Option<Vec<(String, String)>>,
 }
 
 async fn build_state_page(ctx: &RequestContext, loaded: &ProjectData, f: FormState) -> Result<Page<ProjectStatePage>> {
     let (one, id, living) = (&loaded.project, loaded.project.id, loaded.matter.id);
-    let steps = ctx.read_transaction(move |tx| Ok(procedure::load_project_procedure(tx, living, Some(id))?)).await?;
+    let overturned = loaded.cause.clone().filter(|_| loaded.is_cause_overturned && one.is_public());
+    let (steps, replacements) = ctx
+        .read_transaction(move |tx| {
+            let steps = procedure::load_project_procedure(tx, living, Some(id))?;
+            let Some(old) = &overturned else { return Ok((steps, None)) };
+            let mut valid = list_valid_resolutions(tx, living)?;
+            valid.retain(|new| can_replace_resolution(old, new));
+            Ok((steps, Some(valid)))
+        })
+        .await?;
     let w = ctx.locale();
     let at = |part: &str| format!("/projects/{}/{part}", one.id);
     let open = loaded.matter.stages.get(Stage::Build) == StageState::Open;
@@ -54,6 +67,7 @@ async fn build_state_page(ctx: &RequestContext, loaded: &ProjectData, f: FormSta
         stop: matches!(one.state, ProjectState::Planned | ProjectState::Building | ProjectState::Built)
             .then(|| at("stop")),
         edit: (one.state == ProjectState::Draft).then(|| at("edit")),
+        replacements: replacements.map(|all| super::forms::list_resolution_options(ctx, &all)),
         f,
         v: PageLayout::for_place(ctx, &loaded.line),
     }))
@@ -93,9 +107,7 @@ pub(super) async fn publish_project(ctx: RequestContext, Path(id): Path<String>,
     let written = idempotent_write(&ctx, post, &f, move |uow| {
         let before = uow.get(id)?;
         civic::build::project::check_matter_is_construction(&uow.get(living)?).refuse()?;
-        let cause = store::effect::list_valid_resolutions(uow.tx, living)?
-            .into_iter()
-            .find(|one| Some(one.id) == before.resolution);
+        let cause = list_valid_resolutions(uow.tx, living)?.into_iter().find(|one| Some(one.id) == before.resolution);
         let after =
             before.publish(cause.as_ref(), &store::stage::list_waivers_by_matter(uow.tx, living)?, uow.today)?;
         let due = procedure::load_project_procedure(uow.tx, living, Some(id))?
@@ -136,4 +148,16 @@ pub(super) async fn stop_project(ctx: RequestContext, Path(id): Path<String>, f:
 async fn redisplay_state_form(ctx: &RequestContext, id: &str, f: FormState) -> Result<Response> {
     let (loaded, _) = load_authorised_project(ctx, id).await?;
     build_state_page(ctx, &loaded, f).await?.render_unprocessable()
+}
+
+pub(super) async fn replace_resolution(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+    let chosen = ResolutionId::parse(f.value("resolution"));
+    apply_transition(&ctx, &id, f, AuditVerb::Change, move |tx, before, own| {
+        let cited = before.resolution.map(|id| store::decide::resolution::get_for_citation(tx, id)).transpose()?;
+        let Some((overturned, true)) = cited else { return Err(Error::invalid("project-replace-needless", None)) };
+        let chosen = chosen.ok_or_else(|| Error::invalid("field-choose", Some("resolution")))?;
+        let new = list_valid_resolutions(tx, own.id)?.into_iter().find(|one| one.id == chosen);
+        new.ok_or(ProjectRefusal::NoResolution).and_then(|new| before.replace_resolution(&overturned, &new)).refuse()
+    })
+    .await
 }
