@@ -53,7 +53,7 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 47] = [
+const LATER: [(&str, &str); 48] = [
     ("/mine/wechat", "once WeChat is linked: pressed in its story"),
     ("/operator/services", "once the operator allows a service: sent in the stories of carriers"),
     ("/annual-reports/{id}", "on a draft: pressed in the stories of the report"),
@@ -61,6 +61,7 @@ const LATER: [(&str, &str); 47] = [
     ("/ideas/{id}/signatures", "once a petition is backed: pressed in its story"),
     ("/m/{number}/options/note", "for an adviser: pressed in the story of a lead"),
     ("/panels/{id}/advice/{point}", "once a panel has advised: pressed in its story"),
+    ("/projects/{id}/resolution", "once its resolution is overturned: pressed in its story"),
     ("/promises/{id}/hand-back", "for an organisation that was given a promise: pressed in its story"),
     ("/s/{code}/appeal", "once a proposal is declined: pressed in its story"),
     ("/s/{code}/unpublish", "once a raiser has allowed a photo: pressed in the story of its consent"),
