@@ -425,7 +425,7 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
             {
                 return Err(Error::invalid("named-staff-handler", None));
             }
-            if !load_objection_target(uow.tx, waiting.against)?.allows_outcome(outcome) {
+            if is_posting && !load_objection_target(uow.tx, waiting.against)?.allows_outcome(outcome) {
                 return Err(Error::invalid("objection-already-reopened", Some("outcome")));
             }
             let answered = law::answer_objection(&waiting, text.clone(), outcome, on, uow.today).refuse()?;
