@@ -156,6 +156,15 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             let later = resolve(&who, &town.passed_again(&first.passed, town.today(), crate::passed::MOTION));
             post(&who, &later, "2026-04-25");
             award().says("要有作数的决议");
+            let id = civic::id::ProjectId::parse(project.trim_start_matches("/projects/")).unwrap();
+            let (matter, today) = (first.passed.matter, town.today());
+            let check_begin = || {
+                town.read(move |tx| {
+                    Ok(store::build::procedure::load_project_procedure(tx, matter, Some(id))?
+                        .check_works_may_begin(&tx.get(id)?, today))
+                })
+            };
+            assert_eq!(check_begin(), Err(civic::build::procedure::ProcedureRefusal::Overturned));
             let raise = who
                 .get(&format!("{project}/change"))
                 .ok()
@@ -171,6 +180,7 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             form.set("resolution", &later[3..]).send().is(303).follow().hides("不算数了");
             award().hides("要有作数的决议");
             assert_eq!(count_tasks(), tasks);
+            assert_eq!(check_begin(), Ok(()));
             second_tab.set("resolution", &later[3..]).send().is(422).says("不用换");
             assert_eq!(town.verify().problems, []);
         });
