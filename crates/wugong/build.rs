@@ -1,4 +1,4 @@
-//! Makes the program smaller where the linker supports it: packed relocations save 3.7 MB, and folding identical code 0.9 MB.
+//! Makes the program smaller where the linker supports it: it packs relocations, which saves 3.7 MB, and folds identical code.
 //!
 //! `cargo install --git` ignores a `.cargo/config.toml`, so the flags stand here.
 
