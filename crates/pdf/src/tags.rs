@@ -17,6 +17,8 @@ impl StructureTags {
 
     pub fn attach_content(&mut self, tag: TagId, content: Identifier) {
         if let Some((_, group)) = self.0.get_mut(tag.0) {
+            // Most elements have one piece of content, and `push` would reserve four.
+            group.children.reserve_exact(usize::from(group.children.is_empty()));
             group.push(content);
         }
     }

@@ -9,9 +9,10 @@ use az::SaturatingAs;
 use harfrust::{GlyphBuffer, ShapeOptions, ShaperData, ShaperInstance, UnicodeBuffer};
 use skrifa::instance::{Location, Size};
 use skrifa::outline::{DrawSettings, OutlinePen};
-use skrifa::raw::FileRef;
 use skrifa::string::StringId;
 use skrifa::{FontRef, GlyphId, MetadataProvider, Tag};
+
+use super::metadata::{list_face_offsets, read_metadata_font};
 
 pub(super) const REGULAR_WEIGHT: u16 = 400;
 pub(super) const BOLD_WEIGHT: u16 = 700;
@@ -39,12 +40,12 @@ pub(super) struct FontFace {
 impl FontFace {
     /// Reads all faces of a file; empty if it is not a font. A variable font gives a regular and a bold face.
     pub fn read_faces_from_file(path: &Path) -> Vec<Self> {
-        let bytes = fs::read(path).unwrap_or_default();
-        let Ok(collection) = FileRef::new(&bytes) else { return Vec::new() };
+        let Ok(opened) = fs::File::open(path) else { return Vec::new() };
         let file = Arc::new(FontFile { path: path.to_owned(), bytes: OnceLock::new() });
         let mut faces = Vec::new();
-        for (index, font) in (0..).zip(collection.fonts()) {
-            let Ok(font) = font else { continue };
+        for (index, offset) in (0..).zip(list_face_offsets(&opened)) {
+            let bytes = read_metadata_font(&opened, offset).unwrap_or_default();
+            let Ok(font) = FontRef::new(&bytes) else { continue };
             let names = [StringId::TYPOGRAPHIC_FAMILY_NAME, StringId::FAMILY_NAME];
             let Some(family) = names.iter().find_map(|id| font.localized_strings(*id).english_or_first()) else {
                 continue;

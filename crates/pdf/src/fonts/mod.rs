@@ -1,6 +1,7 @@
 //! Finds the installed fonts that have Chinese characters, and those that fill their gaps.
 
 mod face;
+mod metadata;
 
 use std::fs;
 use std::path::{Path, PathBuf};

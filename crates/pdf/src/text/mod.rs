@@ -57,7 +57,7 @@ pub(crate) struct GlyphRun {
 
 #[derive(Clone)]
 pub(crate) struct TypesetLine {
-    pub runs: Vec<GlyphRun>,
+    pub runs: Box<[GlyphRun]>,
     pub style: TextStyle,
     /// The left offset that results from the alignment.
     pub indent: f32,
@@ -151,7 +151,7 @@ impl<'f> Typesetter<'f> {
         }
         let levels: Vec<Level> = clusters.iter().map(|cluster| cluster.level).collect();
         let visual: Vec<_> = BidiInfo::reorder_visual(&levels).into_iter().filter_map(|at| clusters.get(at)).collect();
-        let runs: Vec<GlyphRun> = (visual.chunk_by(|a, b| Arc::ptr_eq(a.font, b.font)))
+        let runs: Box<[GlyphRun]> = (visual.chunk_by(|a, b| Arc::ptr_eq(a.font, b.font)))
             .filter_map(|clusters| build_glyph_run(paragraph, clusters))
             .collect();
         let height = runs.iter().map(|run| run.font.cap_height).reduce(f32::max);
@@ -168,7 +168,11 @@ impl<'f> Typesetter<'f> {
 }
 
 fn build_glyph_run(paragraph: &str, clusters: &[&GlyphCluster<'_>]) -> Option<GlyphRun> {
-    let mut run = GlyphRun { font: clusters.first()?.font.clone(), text: String::new(), glyphs: Vec::new() };
+    let mut run = GlyphRun {
+        font: clusters.first()?.font.clone(),
+        text: String::new(),
+        glyphs: Vec::with_capacity(clusters.len()),
+    };
     for cluster in clusters {
         let start = run.text.len();
         run.text.push_str(paragraph.get(cluster.range.clone())?);
