@@ -113,7 +113,7 @@ pub(super) async fn list_postings(ctx: RequestContext, asked: FormState) -> Resu
                 line.place_name,
                 line.posting.posted_on,
                 line.posting.until,
-                line.is_overturned.then(|| w.t("resolution-state-void"))
+                line.is_overturned.then(|| w.t("resolution-overturned"))
             ]
         });
         return export_list(&w, file, "postings", head, rows).await;
@@ -169,7 +169,7 @@ fn build_row_view(line: &ListedPosting, w: &Locale, today: Day) -> PostingRowVie
             w.format_day(&posting.until, &today),
         ),
         left: if line.is_overturned {
-            Some(w.t("resolution-state-void"))
+            Some(w.t("resolution-overturned"))
         } else {
             (left >= 0).then(|| w.format_days_left(left))
         },

@@ -168,7 +168,7 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
                 text: highlight_snippet(&hit.text, &words),
                 meta: w.join_list(&[
                     &w.enum_label(hit.kind),
-                    &if overturned.contains(&hit.id) { w.t("resolution-state-void") } else { String::new() },
+                    &if overturned.contains(&hit.id) { w.t("resolution-overturned") } else { String::new() },
                     &hit.stage.map(|stage| w.enum_label(stage)).unwrap_or_default(),
                     hit.number.as_deref().unwrap_or_default(),
                     &hit.place_name,

@@ -457,7 +457,7 @@ fn a_recount_that_flips_makes_it_void_and_the_sheet_must_be_corrected() {
             .says("有几只手数了两遍")
             .says("没有通过，19户赞成");
         anybody.get(&posting).ok().says("作废").says("觉得重新点票不对").hides("og:title");
-        anybody.get("/postings").ok().says("作废");
+        anybody.get("/postings").ok().says("不算数了");
         for path in [resolution.clone(), format!("/m/{}", passed.number), "/p/429990101201-H01".to_owned()] {
             anybody.get(&path).ok().hides("有意见可以提").hides(&format!("{posting}/object"));
         }

@@ -78,13 +78,13 @@ fn no_page_vouches_for_an_overturned_resolution() {
             for path in pages {
                 who.get(&path).ok().says("这一页留着").hides("照样有效").hides("有意见请在").hides("起算");
             }
-            who.get("/postings").ok().says("作废");
+            who.get("/postings").ok().says("不算数了");
             who.get(&format!("{}/answers", one.posting)).ok().says("不算数了");
             who.get(&format!("{}/object", one.posting)).ok().says("不算数了");
             let words =
                 town.read(|tx| tx.fetch_one::<(String,)>("SELECT text FROM resolution WHERE county_id = $1", &[])).0;
             let query: String = words.bytes().map(|byte| format!("%{byte:02X}")).collect();
-            who.get(&format!("/search?q={query}")).ok().says("作废");
+            who.get(&format!("/search?q={query}")).ok().says("不算数了");
             assert_eq!(town.verify().problems, []);
         });
     }

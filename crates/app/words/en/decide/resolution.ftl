@@ -130,3 +130,4 @@ need-voice-format = This kind of recording cannot be read. MP3, M4A, AAC, AMR, W
 resolution-reopened = Back to the meeting
 resolution-note-reopened = An objection sent this back to the meeting. It no longer binds; the page stays so that everybody can see it.
 resolution-say-reopened = An objection overturned the meeting's resolution.
+resolution-overturned = No longer binding

@@ -124,3 +124,4 @@ need-voice-format = 这种格式的录音读不了。能读的是 MP3、M4A、AA
 resolution-reopened = 要重新议
 resolution-note-reopened = 有人提了异议，答复是再开会议。这一条不算数了，这一页留着，让大家看得到。
 resolution-say-reopened = 会上形成的决议，后来因为异议不算数了。
+resolution-overturned = 不算数了
