@@ -10,6 +10,7 @@ mod citus;
 pub mod copy;
 mod custody;
 mod error;
+mod exists_query;
 mod fence;
 mod group;
 mod hints;

@@ -39,7 +39,7 @@ pub(crate) struct QueryCache(Vec<(&'static str, Vec<Value>, Vec<CachedRow>)>);
 
 impl QueryCache {
     pub(crate) fn find_rows(&self, sql: &str, args: &[Value]) -> Option<&[CachedRow]> {
-        self.0.iter().find(|(text, values, _)| *text == sql && values == args).map(|(_, _, rows)| rows.as_slice())
+        self.0.iter().find(|(text, values, _)| values == args && *text == sql).map(|(_, _, rows)| rows.as_slice())
     }
 
     /// Ignores the limits, because the load that asked for these rows is about to read them.

@@ -1,11 +1,12 @@
 //! The driver side of a transaction: binds arguments, runs statements on either engine, and remembers the first error.
 
 use crate::change_tracking::{WrittenRanges, find_table_of_returned_keys};
+use crate::exists_query::build_exists_query;
 use crate::postgres::cluster::Outage;
 use crate::postgres::session::Session;
 use crate::query_cache::{CACHED_ROWS_MAX, CachedRow, Query, QueryCache};
 use crate::row::DriverRow;
-use crate::{Engine, Error, PendingWakeUpHints, Result, Row, Value};
+use crate::{Engine, Error, NativeColumn, PendingWakeUpHints, Result, Row, Value};
 use civic::id::CountyId;
 use uuid::Uuid;
 
@@ -30,10 +31,14 @@ pub trait Transaction {
     /// Executes several statements without arguments.
     fn execute_batch(&mut self, sql: &str) -> Result<()>;
     /// From now on, a query that is not cached gives no rows and is only noted.
-    /// Returns `false` and does nothing outside of a request's read on PostgreSQL, or if a dry run has begun.
+    /// Returns `false` and does nothing without a query cache, or if a dry run has begun.
     fn begin_dry_run(&mut self) -> bool;
-    /// Ends the dry run, and caches the results of the noted queries. Returns whether there were any.
+    /// Ends the dry run on PostgreSQL, and caches the results of the noted queries. Returns whether there were any.
     fn prefetch_noted_queries(&mut self) -> Result<bool>;
+    /// Ends the dry run, asks in one statement which noted queries have no rows, and caches that.
+    fn cache_empty_noted_queries(&mut self) -> Result<()>;
+    /// Gives a read an empty query cache. Otherwise only a request's read has one.
+    fn reset_query_cache(&mut self);
 }
 
 type RowHandler<'h> = &'h mut dyn FnMut(Row<'_>) -> Result<()>;
@@ -235,7 +240,7 @@ impl Transaction for Tx<'_> {
             return rows.iter().try_for_each(|row| take(row.as_row()));
         }
         if let Some(DryRun { noted, .. }) = &mut self.dry_run {
-            if !noted.iter().any(|(text, values)| *text == sql && values == args) {
+            if !noted.iter().any(|(text, values)| values == args && *text == sql) {
                 noted.push((sql, args.to_vec()));
             }
             return Ok(());
@@ -255,7 +260,7 @@ impl Transaction for Tx<'_> {
     }
 
     fn begin_dry_run(&mut self) -> bool {
-        let begins = self.engine() == Engine::Postgres && self.cache.is_some() && self.dry_run.is_none();
+        let begins = self.cache.is_some() && self.dry_run.is_none();
         if begins {
             self.dry_run = Some(DryRun { noted: Vec::new(), ran_before: self.ran.clone() });
         }
@@ -279,6 +284,27 @@ impl Transaction for Tx<'_> {
             cache.insert_prefetched(query, rows);
         }
         Ok(true)
+    }
+
+    fn cache_empty_noted_queries(&mut self) -> Result<()> {
+        let Some(DryRun { noted, ran_before }) = self.dry_run.take() else { return Ok(()) };
+        self.ran = ran_before;
+        let Some((sql, args)) = (noted.len() > 1).then(|| build_exists_query(&noted)).flatten() else { return Ok(()) };
+        let mut has_rows = Vec::new();
+        self.run_query(sql, &args, &mut |row| {
+            has_rows.extend((0..noted.len()).map(|at| bool::decode(&row, at)));
+            Ok(())
+        })?;
+        if let Some(cache) = &mut self.cache {
+            for (query, _) in noted.into_iter().zip(has_rows).filter(|(_, has_rows)| *has_rows == Some(false)) {
+                cache.insert_prefetched(query, Vec::new());
+            }
+        }
+        Ok(())
+    }
+
+    fn reset_query_cache(&mut self) {
+        self.cache = (!self.writes).then(QueryCache::default);
     }
 
     fn execute(&mut self, sql: &'static str, args: &[Value]) -> Result<u64> {

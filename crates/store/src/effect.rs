@@ -97,7 +97,7 @@ impl LoadWaitContext<Matter> for MatterProgress {
     }
 }
 
-/// Recomputes the pending tasks of a matter, its distribution and its projects after its facilities or valid resolutions changed.
+/// Recomputes the pending tasks of a matter, its distribution and its projects after its valid resolutions changed.
 pub(crate) fn refresh_matter_pending_tasks(tx: &mut Tx<'_>, id: MatterId) -> Result<()> {
     let living = matter::get_following_merge(tx, id)?;
     if living.kind == MatterKind::Allocation
@@ -108,5 +108,10 @@ pub(crate) fn refresh_matter_pending_tasks(tx: &mut Tx<'_>, id: MatterId) -> Res
     for one in project::list_by_matter(tx, living.id)?.iter().filter(|one| one.is_planned_or_under_way()) {
         wait::replace_pending_tasks(tx, one)?;
     }
-    if living.kind == MatterKind::Works { Ok(()) } else { wait::replace_pending_tasks(tx, &living) }
+    refresh_own_tasks_of_matter(tx, &living)
+}
+
+/// Those of a works matter depend on neither its facilities nor its resolutions.
+pub(crate) fn refresh_own_tasks_of_matter(tx: &mut Tx<'_>, matter: &Matter) -> Result<()> {
+    if matter.kind == MatterKind::Works { Ok(()) } else { wait::replace_pending_tasks(tx, matter) }
 }

@@ -145,7 +145,7 @@ impl<'c> Tx<'c> {
         // A longer chain of dependent queries gains nothing, and each run decodes all rows again.
         const DRY_RUNS_MAX: usize = 8;
         for _ in 0..DRY_RUNS_MAX {
-            if !self.driver.begin_dry_run() {
+            if self.engine() == Engine::Sqlite || !self.driver.begin_dry_run() {
                 break;
             }
             let loaded = load(self);
@@ -155,6 +155,42 @@ impl<'c> Tx<'c> {
             self.memos = Memos::default();
         }
         load(self)
+    }
+
+    /// Runs `load` for each item of a long batch, and pipelines the queries of neighbouring items. The rules of `pipeline_reads` apply.
+    pub(crate) fn map_pipelined<I, T>(
+        &mut self,
+        items: &[I],
+        load: impl Fn(&mut Self, &I) -> Result<T>,
+    ) -> Result<Vec<T>> {
+        // The query cache is searched linearly.
+        const ITEMS_PER_PIPELINE: usize = 50;
+        let mut loaded = Vec::new();
+        for chunk in items.chunks(ITEMS_PER_PIPELINE) {
+            if self.engine() == Engine::Postgres {
+                self.driver.reset_query_cache();
+            }
+            // One item's error must not end a dry run, or the others' queries would stay unknown.
+            loaded.extend(
+                self.pipeline_reads(|tx| Ok::<Vec<_>, Error>(chunk.iter().map(|item| load(tx, item)).collect()))?,
+            );
+        }
+        loaded.into_iter().collect()
+    }
+
+    /// Asks in one statement which queries of `load` have no rows, so that the request need not run those (decision 0541).
+    ///
+    /// `load` runs dry once, as in `pipeline_reads`. Give it only lists that are usually empty, because the others run twice.
+    pub fn cache_empty_results<T, E>(
+        &mut self,
+        load: impl FnOnce(&mut Self) -> std::result::Result<T, E>,
+    ) -> Result<()> {
+        if !self.driver.begin_dry_run() {
+            return Ok(());
+        }
+        drop(load(self));
+        self.memos = Memos::default();
+        self.driver.cache_empty_noted_queries()
     }
 
     /// The first row, if there is one.

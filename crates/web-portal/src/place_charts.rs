@@ -61,12 +61,12 @@ impl PlaceCharts {
         let read = ctx.read_transaction(move |tx| {
             let mut map = None;
             // A township's villages would be too small for a finger.
-            if level == PlaceLevel::County {
-                let layers = store::map::list_active_layers(tx)?;
+            let layers = if level == PlaceLevel::County { store::map::list_active_layers(tx)? } else { Vec::new() };
+            if !layers.is_empty() {
                 let window = web::map::viewport::find_viewport_for_place(tx, &line, &layers, MAP_SIZE_PIXELS)?;
                 map = window.map(|window| BaseMap::load(tx, &layers, window)).transpose()?;
             }
-            Ok((map, overview::load_totals_by_place(tx, id, false, &from)?.remove(&id)))
+            Ok((map, overview::load_place_totals(tx, id, &from)?))
         });
         let ((map, totals), w) = (read.await?, ctx.locale());
         let draw = |child: &Place| {
@@ -75,7 +75,7 @@ impl PlaceCharts {
         let metrics = [OverviewMetric::Raised, OverviewMetric::Reports, OverviewMetric::Mended];
         Ok(Self {
             regions: children.iter().filter_map(draw).collect(),
-            trends: metrics.iter().filter_map(|metric| build_trend(totals.as_ref()?, *metric, ctx.today, &w)).collect(),
+            trends: metrics.iter().filter_map(|metric| build_trend(&totals, *metric, ctx.today, &w)).collect(),
         })
     }
 }

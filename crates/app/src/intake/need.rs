@@ -30,14 +30,24 @@ pub fn respell_names(text: &str, names: &[String]) -> String {
     };
     // Two syllables sound like too many everyday words.
     let long: Vec<_> = names.iter().filter(|name| name.chars().count() == 3).map(|name| (name, sounds(name))).collect();
+    // Reading one character costs a fraction of reading three.
+    let may_begin_name = |first: &char| {
+        let begins_name = |sound: &String| long.iter().flat_map(|(_, ways)| ways).any(|way| way.starts_with(sound));
+        store::people::sound::pinyin_readings_of_char(*first).iter().any(begins_name)
+    };
     let chars: Vec<char> = text.chars().collect();
-    chars.windows(3).map(String::from_iter).filter(|word| !names.contains(word)).fold(text.to_owned(), |all, word| {
-        let heard = sounds(&word);
-        match long.iter().find(|(_, ways)| ways.iter().any(|way| heard.contains(way))) {
-            Some((name, _)) => all.replace(&word, name),
-            None => all,
-        }
-    })
+    chars
+        .windows(3)
+        .filter(|word| word.first().is_some_and(may_begin_name))
+        .map(String::from_iter)
+        .filter(|word| !names.contains(word))
+        .fold(text.to_owned(), |all, word| {
+            let heard = sounds(&word);
+            match long.iter().find(|(_, ways)| ways.iter().any(|way| heard.contains(way))) {
+                Some((name, _)) => all.replace(&word, name),
+                None => all,
+            }
+        })
 }
 
 /// Whether `text` calls the holder of `account` by name.

@@ -169,11 +169,15 @@ pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Accept
 
 /// The same, for a caller that needs only their verdicts and costs.
 pub fn list_without_papers(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Acceptance>> {
-    let read: Vec<Acceptance> = tx.fetch_all(
+    list_verdicts(tx, project).and_then(|read| load_lines(tx, project, read))
+}
+
+/// The same without their lines, and so without costs.
+pub fn list_verdicts(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Acceptance>> {
+    tx.fetch_all(
         sql!(Acceptance, "SELECT {} FROM acceptance WHERE county_id = $1 AND project_id = $2 ORDER BY id LIMIT 30"),
         args![project],
-    )?;
-    load_lines(tx, project, read)
+    )
 }
 
 /// Lists the acceptances of a matter and of the matters merged into it, without lines and papers, for the timeline.

@@ -197,3 +197,19 @@ pub fn sum_yearly_awards(tx: &mut Tx<'_>, scheme: &RuleRef, village: PlaceId, ye
         args![village, scheme.pack.as_str(), scheme.id.as_str(), from, until],
     )
 }
+
+/// What schemes ask of a project: whether it has a diary, and how many of the roll came to the vote `count`.
+pub fn load_diary_and_turnout(
+    tx: &mut Tx<'_>,
+    project: ProjectId,
+    count: Option<civic::id::CountId>,
+) -> Result<(bool, Option<(i64, i64)>)> {
+    let (has_diary, came, roll): (bool, Option<i64>, Option<i64>) = tx.fetch_one(
+        sql!(
+            "SELECT EXISTS (SELECT 1 FROM works w WHERE w.county_id = $1 AND w.project_id = $2), c.came_units, c.roll_units
+             FROM project p LEFT JOIN motion_count c ON c.county_id = $1 AND c.id = $3 WHERE p.county_id = $1 AND p.id = $2"
+        ),
+args![project, count],
+)?;
+    Ok((has_diary, came.zip(roll)))
+}

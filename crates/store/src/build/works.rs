@@ -128,11 +128,3 @@ pub fn count_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<(Project
         args![matter],
     )
 }
-
-pub fn has_notes(tx: &mut Tx<'_>, project: ProjectId) -> Result<bool> {
-    let found: Option<(WorksId,)> = tx.fetch_optional(
-        sql!("SELECT id FROM works WHERE county_id = $1 AND project_id = $2 LIMIT 1"),
-        args![project],
-    )?;
-    Ok(found.is_some())
-}

@@ -10,36 +10,31 @@ use std::collections::BTreeMap;
 
 /// Loads a cash book's current balances and reserved money.
 pub fn load_current_balances(tx: &mut Tx<'_>, book: CashbookId) -> Result<Balances> {
-    let mut balances = load_through_month(tx, book, "9999-12")?;
-    let held: Vec<(PurseId, Fen)> = tx.fetch_all(
-        sql!(
-            "SELECT purse_id, CAST(SUM(amount_fen) AS BIGINT) FROM hold
-             WHERE county_id = $1 AND cashbook_id = $2 AND state = 'open' GROUP BY purse_id LIMIT 5000"
-        ),
-        args![book],
-    )?;
-    for (purse, sum) in held {
-        balances.add_reserved_change(purse, sum);
-    }
-    Ok(balances)
+    load_through_month(tx, book, None)
 }
 
 /// Loads a cash book's balances at the end of a month, ignoring reserved money.
 pub fn load_at_month_end(tx: &mut Tx<'_>, book: CashbookId, month: Month) -> Result<Balances> {
-    load_through_month(tx, book, &month.to_string())
+    load_through_month(tx, book, Some(&month.to_string()))
 }
 
-fn load_through_month(tx: &mut Tx<'_>, book: CashbookId, month: &str) -> Result<Balances> {
-    let rows: Vec<(PurseId, TillId, Month, Fen)> = tx.fetch_all(
+/// Without a month, it loads all months and the reserved amounts.
+fn load_through_month(tx: &mut Tx<'_>, book: CashbookId, month: Option<&str>) -> Result<Balances> {
+    let rows: Vec<(PurseId, Option<TillId>, Option<Month>, Fen)> = tx.fetch_all(
         sql!(
             "SELECT purse_id, till_id, MAX(month), CAST(SUM(change_fen) AS BIGINT) FROM cash_cell
-             WHERE county_id = $1 AND cashbook_id = $2 AND month <= $3 GROUP BY purse_id, till_id LIMIT 100000"
+             WHERE county_id = $1 AND cashbook_id = $2 AND month <= $3 GROUP BY purse_id, till_id
+             UNION ALL SELECT purse_id, NULL, NULL, CAST(SUM(amount_fen) AS BIGINT) FROM hold
+             WHERE county_id = $1 AND cashbook_id = $2 AND state = 'open' AND $4 GROUP BY purse_id LIMIT 105000"
         ),
-        args![book, month],
+        args![book, month.unwrap_or("9999-12"), month.is_none()],
     )?;
     let mut balances = Balances::default();
     for (purse, till, month, sum) in rows {
-        balances.add_balance_change(AccountFundPair { till, purse }, month, sum);
+        match till.zip(month) {
+            Some((till, month)) => balances.add_balance_change(AccountFundPair { till, purse }, month, sum),
+            None => balances.add_reserved_change(purse, sum),
+        }
     }
     Ok(balances)
 }

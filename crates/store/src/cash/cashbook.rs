@@ -168,18 +168,19 @@ pub fn find_by_project_preferring_body(
     project: &Project,
     body: LegalBody,
 ) -> Result<Option<Cashbook>> {
-    let mut books = list_by_village(tx, project.place)?;
-    if books.is_empty() {
-        return Ok(None);
-    }
-    let (funded, paid): (Option<CashbookId>, Option<CashbookId>) = tx.fetch_one(
+    type BookWithId<T> = RowWithExtraColumn<T, Option<CashbookId>>;
+    let rows: Vec<BookWithId<BookWithId<Cashbook>>> = tx.fetch_all(
         sql!(
-            "SELECT (SELECT cashbook_id FROM purse WHERE county_id = $1 AND subject = $2 ORDER BY id LIMIT 1),
-                 (SELECT cashbook_id FROM movement WHERE county_id = $1 AND project_id = $2 ORDER BY number LIMIT 1)
-             FROM place WHERE county_id = $1 AND id = $3"
+            Cashbook,
+            "SELECT {b}, (SELECT u.cashbook_id FROM purse u WHERE u.county_id = $1 AND u.subject = $2 ORDER BY u.id LIMIT 1),
+                 (SELECT m.cashbook_id FROM movement m WHERE m.county_id = $1 AND m.project_id = $2 ORDER BY m.number LIMIT 1)
+             FROM cashbook b WHERE b.county_id = $1
+                 AND b.village_id = (SELECT COALESCE(p.village_id, p.id) FROM place p WHERE p.county_id = $1 AND p.id = $3) ORDER BY b.body DESC LIMIT 2"
         ),
-        args![project.id, project.place],
-    )?;
+args![project.id, project.place],
+)?;
+    let Some(&RowWithExtraColumn(RowWithExtraColumn(_, funded), paid)) = rows.first() else { return Ok(None) };
+    let mut books: Vec<Cashbook> = rows.into_iter().map(|row| row.0.0).collect();
     if let Some(id) = funded {
         return books.into_iter().find(|book| book.id == id).map_or_else(|| tx.get(id), Ok).map(Some);
     }

@@ -59,7 +59,10 @@ impl Entity for Facility {
     }
 
     fn refresh_dependents(&self, tx: &mut Tx<'_>) -> Result<()> {
-        self.matter.map_or(Ok(()), |id| crate::effect::refresh_matter_pending_tasks(tx, id))?;
+        if let Some(id) = self.matter {
+            let living = crate::lifecycle::matter::get_following_merge(tx, id)?;
+            crate::effect::refresh_own_tasks_of_matter(tx, &living)?;
+        }
         super::work_order::refresh_pending_tasks(tx, self.id)?;
         wait::refresh_child_pending_tasks::<civic::manage::inspection_plan::InspectionPlan>(
             tx,

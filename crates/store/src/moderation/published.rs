@@ -1,6 +1,6 @@
 //! Finds published texts by their words, and removes sentences from them and from every copy.
 
-use super::tables::{PUBLIC_TEXT_TABLES, PublicTextTable};
+use super::tables::{PUBLIC_TEXT_TABLES, PublicTextTable, READ_ALL_TABLES_SQL};
 use super::{clearance, known};
 use crate::record::author::{self, StaffWrite};
 use crate::record::entry::erase_salts;
@@ -12,7 +12,7 @@ use civic::people::standing::StaffRole;
 use civic::record::{DossierTextVisibility, EntityKind, salted_actor_hash};
 use civic::revision::mask_flagged_text_for_history;
 use civic::token::StrEnum;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
 /// Separates the columns of a row. User text never contains this control character.
@@ -33,12 +33,19 @@ pub struct PublicTextColumnValue {
 
 /// The texts of a place and its hamlets, including drafts, for one entity type or for all.
 pub fn list_texts(tx: &mut Tx<'_>, place: PlaceId, noun: Option<EntityKind>) -> Result<Vec<PublicTextColumnValue>> {
-    let tables = || PUBLIC_TEXT_TABLES.iter().filter(|table| noun.is_none_or(|noun| noun == table.noun));
-    let found: Vec<Vec<(Uuid, String)>> = tx.pipeline_reads(|tx| {
-        tables().map(|table| tx.fetch_all(table.read, args![place, COLUMN_SEPARATOR])).collect::<Result<_>>()
-    })?;
+    let (mut found, own_args) = (BTreeMap::<i64, Vec<(Uuid, String)>>::new(), args![place, COLUMN_SEPARATOR]);
+    if noun.is_none() {
+        for (id, joined, at) in tx.fetch_all(&READ_ALL_TABLES_SQL, own_args)? {
+            found.entry(at).or_default().push((id, joined));
+        }
+    }
     let mut texts = Vec::new();
-    for (table, mut rows) in tables().zip(found) {
+    for (table, at) in PUBLIC_TEXT_TABLES.iter().zip(0..) {
+        let mut rows = if noun == Some(table.noun) {
+            tx.fetch_all(table.read, own_args)?
+        } else {
+            found.remove(&at).unwrap_or_default()
+        };
         rows.sort();
         for (id, joined) in rows {
             for (&(column, write), text) in table.columns.iter().zip(joined.split(COLUMN_SEPARATOR)) {

@@ -3,6 +3,7 @@
 use crate::{Entity, Result, Tx, UnitOfWork, entity};
 use civic::record::{AuditVerb, Auditable, DossierTextVisibility, EntityKind};
 use civic::{build, decide, evaluate, manage, people, programme, retirement, rules, share, stage};
+use std::sync::LazyLock;
 use uuid::Uuid;
 
 /// The public texts of one table.
@@ -156,6 +157,13 @@ pub(super) static PUBLIC_TEXT_TABLES: &[PublicTextTable] = tables! {
         "title" "problem" "process" "money" "result" "failed" "contact" "reason";
     share::honour::Honour, "honour" "id" versioned [] if "consent IS NOT NULL": "name" "words";
 };
+
+/// Every table's `read` in one statement. Each row ends with its table's position in `PUBLIC_TEXT_TABLES`.
+pub(super) static READ_ALL_TABLES_SQL: LazyLock<String> = LazyLock::new(|| {
+    let format_read =
+        |(at, table): (usize, &PublicTextTable)| format!("SELECT r.*, CAST({at} AS BIGINT) FROM ({}) r", table.read);
+    PUBLIC_TEXT_TABLES.iter().enumerate().map(format_read).collect::<Vec<_>>().join(" UNION ALL ")
+});
 
 /// The generated SQL, for the test that prepares every statement.
 #[doc(hidden)]

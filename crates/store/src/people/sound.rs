@@ -42,7 +42,7 @@ const ALTERNATE_PINYIN_READINGS: [(char, &str); 28] = [
 ];
 
 /// Returns a character's readings, the usual one first. A letter or digit maps to itself.
-fn pinyin_readings_of_char(c: char) -> Vec<String> {
+pub fn pinyin_readings_of_char(c: char) -> Vec<String> {
     if c.is_ascii_alphanumeric() {
         return vec![c.to_ascii_lowercase().to_string()];
     }

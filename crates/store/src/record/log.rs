@@ -28,6 +28,17 @@ pub fn list_days(tx: &mut Tx<'_>) -> Result<Vec<LogDay>> {
     tx.fetch_all(sql!("SELECT day, last_seq, leaf FROM log_day WHERE county_id = $1 ORDER BY day LIMIT 100000"), &[])
 }
 
+/// The days whose leaf tells of a restore, and the last day.
+pub fn list_restores_and_last_day(tx: &mut Tx<'_>) -> Result<Vec<LogDay>> {
+    tx.fetch_all(
+        sql!(
+            "SELECT day, last_seq, leaf FROM log_day WHERE county_id = $1
+             AND (leaf LIKE '%restored %' OR day = (SELECT MAX(day) FROM log_day WHERE county_id = $1)) ORDER BY day LIMIT 100000"
+        ),
+&[],
+)
+}
+
 pub fn insert_day(tx: &mut Tx<'_>, one: &LogDay) -> Result<()> {
     tx.execute_one(
         sql!("INSERT INTO log_day (county_id, day, last_seq, leaf) VALUES ($1, $2, $3, $4)"),

@@ -258,6 +258,38 @@ pub fn count_unsealed(tx: &mut Tx<'_>) -> Result<i64> {
     tx.fetch_number(sql!("SELECT COUNT(*) FROM entry WHERE county_id = $1 AND seq IS NULL"), &[])
 }
 
+fn find_row_problem(
+    tx: &mut Tx<'_>,
+    noun: EntityKind,
+    recompute: RecomputeAuditFieldsFn,
+    last: &RawEntryRow,
+) -> Result<Option<VerifyProblem>> {
+    let stored = match &last.stored {
+        Ok(stored) => stored,
+        // The hash chain check already reported unreadable chained entries.
+        Err(Error::Corrupt { table, column, .. }) => {
+            return Ok(last.seq.is_none().then(|| VerifyProblem::Unreadable {
+                table,
+                column: column.clone(),
+                id: last.id,
+            }));
+        }
+        Err(error) => return Err(error.clone()),
+    };
+    let (id, salts) = (last.noun_id, stored.load_remaining_salts(tx)?);
+    let salt = |field: &str| salts.iter().find(|(f, _)| f == field).map(|(_, salt)| *salt);
+    match recompute(tx, id, &salt) {
+        Ok(None) => Ok(Some(VerifyProblem::Gone { noun, id })),
+        Ok(Some(facts)) => {
+            let mut fields = list_differing_audit_fields(&stored.entry.facts, &facts.canonical_json());
+            fields.retain(|field| field != civic::record::ACTING_ORGANISATION_FIELD);
+            Ok((!fields.is_empty()).then_some(VerifyProblem::Altered { noun, id, entry: last.id, fields }))
+        }
+        Err(Error::Corrupt { table, column, .. }) => Ok(Some(VerifyProblem::Unreadable { table, column, id })),
+        Err(error) => Err(error),
+    }
+}
+
 /// Compares each row of one entity type with its last entry.
 fn verify_rows(db: &Db, county: CountyId, check: &EntityVerifier, report: &mut VerifyReport) -> Result<()> {
     let (noun, again, unrecorded) = (check.noun, check.again, check.unrecorded);
@@ -265,43 +297,15 @@ fn verify_rows(db: &Db, county: CountyId, check: &EntityVerifier, report: &mut V
     loop {
         let (problems, same, last) = db.read_blocking(county, move |tx| {
             let last = load_latest_entry_per_row_page(tx, noun, after)?;
-            let mut problems = Vec::new();
-            let mut same = 0;
-            for found in &last {
-                // The hash chain check already reported unreadable chained entries, so report only unchained ones
-                // here.
-                let stored = match &found.stored {
-                    Ok(stored) => stored,
-                    Err(Error::Corrupt { table, column, .. }) => {
-                        if found.seq.is_none() {
-                            problems.push(VerifyProblem::Unreadable { table, column: column.clone(), id: found.id });
-                        }
-                        continue;
-                    }
-                    Err(error) => return Err(error.clone()),
-                };
-                let salts = stored.load_remaining_salts(tx)?;
-                let salt = |field: &str| salts.iter().find(|(f, _)| f == field).map(|(_, salt)| *salt);
-                match again(tx, found.noun_id, &salt) {
-                    Ok(None) => problems.push(VerifyProblem::Gone { noun, id: found.noun_id }),
-                    Ok(Some(facts)) => {
-                        let mut fields = list_differing_audit_fields(&stored.entry.facts, &facts.canonical_json());
-                        fields.retain(|field| field != civic::record::ACTING_ORGANISATION_FIELD);
-                        if fields.is_empty() {
-                            same += 1;
-                        } else {
-                            problems.push(VerifyProblem::Altered { noun, id: found.noun_id, entry: found.id, fields });
-                        }
-                    }
-                    Err(Error::Corrupt { table, column, .. }) => {
-                        problems.push(VerifyProblem::Unreadable { table, column, id: found.noun_id });
-                    }
-                    Err(error) => return Err(error),
-                }
-            }
+            let problems = tx.map_pipelined(&last, |tx, found| find_row_problem(tx, noun, again, found))?;
+            let same: i64 = last
+                .iter()
+                .zip(&problems)
+                .map(|(found, problem)| i64::from(found.stored.is_ok() && problem.is_none()))
+                .sum();
             Ok::<_, Error>((problems, same, last.last().map(|found| found.noun_id)))
         })?;
-        report.problems.extend(problems);
+        report.problems.extend(problems.into_iter().flatten());
         report.rows += same;
         match last {
             Some(id) => after = id,

@@ -132,11 +132,10 @@ impl IndexCheckPass {
     }
 
     fn check_or_repair_batch(self, tx: &mut Tx<'_>, after: Uuid, mend: bool) -> Result<BatchComparisonResult> {
-        let (ids, mut wrong) = (self.list_ids(tx, after)?, Vec::new());
-        for id in &ids {
-            wrong.extend(self.check_or_repair_row(tx, *id, mend)?.then_some(*id));
-        }
-        Ok((ids.last().copied(), wrong))
+        let ids = self.list_ids(tx, after)?;
+        // A repair is a write, in which nothing runs dry.
+        let wrong = tx.map_pipelined(&ids, |tx, id| Ok(self.check_or_repair_row(tx, *id, mend)?.then_some(*id)))?;
+        Ok((ids.last().copied(), wrong.into_iter().flatten().collect()))
     }
 }
 

@@ -91,13 +91,12 @@ fn scan_for_differences(
         let mut next = Some(Uuid::nil());
         while let Some(after) = next {
             let (last, wrong) = db.read_blocking(county, move |tx| {
-                let (mut last, mut wrong) = (None, Vec::new());
-                for (noun, id) in list_id_batch(tx, source, after)? {
-                    if last.replace(id) != Some(id) && has_wrong_pending_task_rows(tx, noun, id)? {
-                        wrong.push((noun, id));
-                    }
-                }
-                Ok::<_, Error>((last, wrong))
+                let mut batch = list_id_batch(tx, source, after)?;
+                batch.dedup_by_key(|(_, id)| *id);
+                let wrong = tx.map_pipelined(&batch, |tx, &(noun, id)| {
+                    Ok(has_wrong_pending_task_rows(tx, noun, id)?.then_some((noun, id)))
+                })?;
+                Ok::<_, Error>((batch.last().map(|(_, id)| *id), Vec::from_iter(wrong.into_iter().flatten())))
             })?;
             next = last;
             if !wrong.is_empty() {

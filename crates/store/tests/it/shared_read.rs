@@ -104,6 +104,22 @@ fn independent_queries_share_a_round_trip_and_only_true_rows_count() {
 }
 
 #[test]
+fn one_statement_finds_the_empty_lists_and_changes_no_result() {
+    fn load(tx: &mut store::Tx<'_>) -> store::Result<Vec<Vec<(i64,)>>> {
+        let sql = "SELECT CAST($3 AS BIGINT) FROM form_key WHERE county_id = $1 AND $2 LIMIT 9";
+        (0..30_i64).map(|n| tx.fetch_all(sql, &[(n % 10 == 7).into(), n.into()])).collect()
+    }
+    for ground in grounds() {
+        let (db, county) = (&ground.db, ground.county);
+        add_key(db, county, 1);
+        let (expected, before) = (db.read_blocking(county, load).unwrap(), db.statement_count());
+        let read = async { db.read(county, |tx| tx.cache_empty_results(load).and_then(|()| load(tx))).await };
+        assert_eq!(tokio::runtime::Runtime::new().unwrap().block_on(share_read_transaction(read)).unwrap(), expected);
+        assert_eq!((expected.concat(), db.statement_count() - before), (vec![(7,), (17,), (27,)], 4));
+    }
+}
+
+#[test]
 fn no_statement_starts_parallel_workers() {
     for ground in grounds().into_iter().filter(|ground| ground.postgres.is_some()) {
         let sql = "SELECT CAST(current_setting('max_parallel_workers_per_gather') AS BIGINT)";

@@ -78,6 +78,17 @@ fn load_shift_and_booking_views(
     Ok(turns.chain(web_works::manage::booking::list_own_bookings(tx, ctx, who)?).collect())
 }
 
+/// Most residents have none of these.
+pub(super) fn cache_empty_lists(tx: &mut Tx<'_>, ctx: &RequestContext, who: ResidentId) -> store::Result<()> {
+    tx.cache_empty_results(|tx| {
+        store::manage::inspection::list_by_resident(tx, who)?;
+        store::decide::poll_paper::list_polls_open_to_objection(tx, who, ctx.today)?;
+        load_shift_and_booking_views(tx, ctx, who)?;
+        visit_note::load_notes_about_current_user(tx, ctx)?;
+        load_objection_views(tx, ctx)
+    })
+}
+
 #[derive(Default)]
 pub(super) struct PersonalPageLists {
     pub(super) agenda: Agenda,

@@ -100,6 +100,9 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
             for standing in &own.standings {
                 posts.push((standing.clone(), tx.get(standing.place)?.name));
             }
+            if let Some(resident) = own.resident.as_ref().filter(|one| one.own) {
+                lists::cache_empty_lists(tx, &reader, resident.id)?;
+            }
             let things = tx.pipeline_reads(|tx| lists::load_personal_page_lists(tx, &reader, &own))?;
             let (told, asking) = match &own.resident {
                 Some(resident) => {

@@ -39,7 +39,7 @@ async fn download_checkpoint(ctx: RequestContext) -> Result<Response> {
     Ok(download_response(
         "checkpoint.txt",
         PLAIN_TEXT,
-        ctx.read_transaction(PublicLog::load).await?.state.checkpoint.into(),
+        ctx.read_transaction(PublicLog::load_summary).await?.state.checkpoint.into(),
     ))
 }
 
@@ -75,7 +75,7 @@ pub(super) struct LogView {
 
 pub(super) async fn load_log_view(ctx: &RequestContext) -> Result<LogView> {
     let (log, restores) =
-        ctx.read_transaction(|tx| Ok((PublicLog::load(tx)?, store::record::restore::list(tx)?))).await?;
+        ctx.read_transaction(|tx| Ok((PublicLog::load_summary(tx)?, store::record::restore::list(tx)?))).await?;
     let (w, mut witnesses, mut warnings) = (ctx.locale(), Vec::new(), Vec::new());
     let day = |day: Day| w.format_full_day(&day);
     for witness in ctx.app.setup().log.load_witnesses().unwrap_or_default() {

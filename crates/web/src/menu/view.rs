@@ -58,13 +58,18 @@ impl Menu {
     pub(crate) async fn load_money_entries(&mut self, book: Option<CashbookId>) -> Result<()> {
         let (Some(code), today) = (PlaceCode::parse(strip_hamlet(&self.place)), self.ctx.today) else { return Ok(()) };
         let read = self.ctx.read_transaction(move |tx| {
+            if let Some(id) = book {
+                // The book's own page has read this row already.
+                let village = tx.get(id)?.village;
+                return Ok((book, !levy::list_public_within_place(tx, village, None, 1)?.is_empty()));
+            }
             let place = match store::people::place::get_by_code(tx, code, today) {
                 Err(store::Error::Missing) => return Ok((book, false)),
                 found => found?,
             };
-            let needs_book = book.is_none() && place.kind.level() == PlaceLevel::Village;
+            let needs_book = place.kind.level() == PlaceLevel::Village;
             let books = if needs_book { cashbook::list_within_place(tx, place.id, None, 10)? } else { Vec::new() };
-            let book = book.or(books.iter().min_by_key(|row| row.0.body).map(|row| row.0.id));
+            let book = books.iter().min_by_key(|row| row.0.body).map(|row| row.0.id);
             Ok((book, !levy::list_public_within_place(tx, place.id, None, 1)?.is_empty()))
         });
         (self.book, self.has_levy) = read.await?;

@@ -76,3 +76,22 @@ pub async fn load_procedure_data(ctx: &RequestContext, id: ProjectId) -> Result<
     })
     .await
 }
+
+/// What a project's page tells of its procedure. It leaves out the cost limit, which takes five statements.
+pub async fn load_steps_and_splitting(
+    ctx: &RequestContext,
+    id: ProjectId,
+) -> Result<(ProjectProcedureContext, Option<SuspectedProjectSplitting>)> {
+    let (rules, today) = (ctx.app.rules(ctx.county.id).await?, ctx.today);
+    ctx.read_pipelined(move |tx| {
+        let (loaded, mut steps) = (load_project_data(tx, id)?, procedure::load_appraisals_and_tender(tx, id)?);
+        let Some(rule) = rules.rules_in_force_at(&loaded.place_path(), today).works_thresholds() else {
+            return Ok((steps, None));
+        };
+        steps.others = project::list_by_matter(tx, loaded.matter.id)?;
+        steps.others.retain(|one| one.is_public() && one.id != id);
+        let split = detect_project_splitting(tx, &loaded, &steps, &rule.value, today)?;
+        Ok((steps, split))
+    })
+    .await
+}

@@ -70,3 +70,20 @@ pub fn load_project_data(tx: &mut Tx<'_>, id: ProjectId) -> Result<ProjectData> 
     let line = place::ancestors(tx, project.place)?;
     Ok(ProjectData { project, matter: living, cause, is_cause_overturned: is_overturned == Some(true), line })
 }
+
+/// Spares a project's page the statements for the kinds of record that it lacks.
+pub fn cache_empty_project_lists(tx: &mut Tx<'_>, id: ProjectId) -> store::Result<()> {
+    use store::build::{acceptance, change_order, claim, procedure, resource};
+    tx.cache_empty_results(|tx| {
+        acceptance::list_without_papers(tx, id)?;
+        change_order::list_by_project(tx, id)?;
+        claim::list_by_project(tx, id)?;
+        claim::list_project_payments(tx, id)?;
+        procedure::load_appraisals_and_tender(tx, id)?;
+        resource::list_by_project(tx, id)?;
+
+        store::cash::levy::sum_by_project(tx, id)?;
+        store::people::responsibility::list_with_organisations(tx, id.uuid())?;
+        store::revision::has_history(tx, civic::revision::RevisablePageKind::Project, id.uuid())
+    })
+}

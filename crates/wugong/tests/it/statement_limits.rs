@@ -6,21 +6,8 @@ use crate::town::Town;
 /// The goal for every page. Home, matter and desk should take 12.
 const STATEMENTS_MAX: u64 = 20;
 
-/// Those three and the pages that miss the goal, each with its count in the matrix's scene. Only lower these numbers.
-const OWN_LIMITS: &[(&str, u64)] = &[
-    ("/", 19),
-    ("/cashbooks/{id}", 22),
-    ("/m/{number}", 12),
-    ("/mine", 26),
-    ("/mine/data", 49),
-    ("/mine/export", 49),
-    ("/p/{code}", 12),
-    ("/projects/{id}", 31),
-    ("/projects/{id}/account", 23),
-    ("/projects/{id}/bridge", 21),
-    ("/removals/{id}", 90),
-    ("/work", 11),
-];
+/// Those three, with their counts in the matrix's scene. The county's home misses the goal. Only lower these numbers.
+const OWN_LIMITS: &[(&str, u64)] = &[("/", 16), ("/m/{number}", 12), ("/p/{code}", 12), ("/work", 11)];
 
 /// These pages count a guess of a code or stream a file between two reads.
 const READ_TWICE: [&str; 6] =

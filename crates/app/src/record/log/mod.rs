@@ -117,6 +117,17 @@ pub struct PublicLog {
 
 impl PublicLog {
     pub fn load(tx: &mut Tx<'_>) -> Result<Self> {
+        let days = rows::list_days(tx)?;
+        Self::load_with_days(tx, days)
+    }
+
+    /// Has the state, the losses and the last day. Proofs and new checkpoints need `load`.
+    pub fn load_summary(tx: &mut Tx<'_>) -> Result<Self> {
+        let days = rows::list_restores_and_last_day(tx)?;
+        Self::load_with_days(tx, days)
+    }
+
+    fn load_with_days(tx: &mut Tx<'_>, days: Vec<LogDay>) -> Result<Self> {
         let (county, stored_state) = (tx.county(), rows::get_state(tx)?);
         let state = if stored_state.is_empty() {
             // Neither part changes when the county moves. It is short, because every receipt's QR code holds it.
@@ -127,7 +138,7 @@ impl PublicLog {
             serde_json::from_str(&stored_state)
                 .map_err(|error| Error::Internal(format!("the state of the log: {error}")))?
         };
-        Ok(Self { county, state, days: rows::list_days(tx)?, stored_state })
+        Ok(Self { county, state, days, stored_state })
     }
 
     /// Stores the state and the days from the position `from` on. From 0, they replace all days. Of two processes, one fails.

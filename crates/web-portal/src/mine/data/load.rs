@@ -32,7 +32,11 @@ pub(super) async fn load_own_data(ctx: &RequestContext) -> Result<OwnPersonalDat
     let (id, who) = current_account_and_resident(ctx)?;
     let (w, own) = (ctx.locale(), ctx.clone());
     ctx.read_transaction(move |tx| {
-        let rows = load_own_visible_rows(tx, &own, &distinct_data_kinds())?;
+        let kinds = distinct_data_kinds();
+        // A dry run would end at the resident's row.
+        who.map(|who| tx.get(who)).transpose()?;
+        tx.cache_empty_results(|tx| PersonalDataRows::load(tx, &kinds, id, who))?;
+        let rows = load_own_visible_rows(tx, &own, &kinds)?;
         let mut memberships = Vec::new();
         for one in &rows.memberships {
             let line = place::ancestors(tx, one.place)?;

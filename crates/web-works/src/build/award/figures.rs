@@ -17,7 +17,7 @@ use civic::rules::award::{AwardCalculationBase, AwardRequirement, AwardScheme};
 use civic::rules::{RuleContent, Rules, ValueWithRuleRef};
 use civic::time::Day;
 use store::Tx;
-use store::build::{acceptance, claim, final_account, works};
+use store::build::{acceptance, claim, final_account};
 use store::cash::{cashbook, sums};
 use store::people::household;
 use web::parts::project::ProjectData;
@@ -167,22 +167,24 @@ pub(super) fn load_award_calculation_data(
             labour.fold(Workdays::default(), Workdays::plus),
         )
     };
-    let found = acceptance::list_without_papers(tx, one.id)?;
+    // A final account gives the cost in place of the acceptance's lines.
+    let found = if posted.is_some() {
+        acceptance::list_verdicts(tx, one.id)
+    } else {
+        acceptance::list_without_papers(tx, one.id)
+    }?;
     let last = last_passed_acceptance(&found);
     let mut there = Vec::new();
-    let mut came = None;
-    if let Some(cause) = loaded.cause.as_ref().filter(|_| !loaded.is_cause_overturned) {
-        there.push(AwardRequirement::Resolution);
-        let count = tx.get(cause.count)?;
-        came = Some((count.came.units, count.roll.units));
-    }
+    let cause = loaded.cause.as_ref().filter(|_| !loaded.is_cause_overturned);
+    let (has_diary, came) = claim::load_diary_and_turnout(tx, one.id, cause.map(|cause| cause.count))?;
+    there.extend(cause.map(|_| AwardRequirement::Resolution));
     if one.state == ProjectState::Accepted {
         there.push(AwardRequirement::Acceptance);
     }
     if one.plan.upkeep.is_some() {
         there.push(AwardRequirement::Upkeep);
     }
-    if works::has_notes(tx, one.id)? {
+    if has_diary {
         there.push(AwardRequirement::Diary);
     }
     let claims = claim::list_by_project(tx, one.id)?;

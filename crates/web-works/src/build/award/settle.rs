@@ -117,6 +117,10 @@ pub async fn describe_amount_to_raise(ctx: &RequestContext, loaded: &ProjectData
 
 /// For the page of final accounts: each award that this account changes, as a sentence and the claim's URL.
 pub async fn describe_award_changes(ctx: &RequestContext, account: &FinalAccount) -> Result<Vec<(String, String)>> {
+    let project = account.project;
+    if ctx.read_transaction(move |tx| Ok(claim::list_by_project(tx, project)?)).await?.is_empty() {
+        return Ok(Vec::new());
+    }
     let (rules, one) = (ctx.app.rules(ctx.county.id).await?, account.clone());
     let read = ctx.read_transaction(move |tx| {
         let loaded = load_project_data(tx, one.project)?;

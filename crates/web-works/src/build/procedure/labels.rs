@@ -6,7 +6,7 @@ use civic::build::procedure::ProjectProcedureContext;
 use civic::build::procedure::limit::CostLimitSource;
 use civic::build::procedure::tender::TenderState;
 use civic::money::Fen;
-use web::parts::procedure::ApprovalProcedureData;
+use web::parts::procedure::SuspectedProjectSplitting;
 
 /// The cost limit of a matter, its basis, and how much of it other projects use.
 pub(super) fn describe_cost_limit(procedure: &ProjectProcedureContext, w: &Locale) -> Vec<String> {
@@ -37,9 +37,6 @@ pub(crate) fn describe_step_states(procedure: &ProjectProcedureContext, w: &Loca
 }
 
 /// Formats the warning that the project may be one part of a split larger job.
-pub(crate) fn format_project_splitting_warning(known: &ApprovalProcedureData, w: &Locale) -> Option<String> {
-    known
-        .split
-        .as_ref()
-        .map(|split| w.t2("procedure-split", "n", split.parts.len(), "money", w.format_money(&split.total)))
+pub(crate) fn format_project_splitting_warning(split: &SuspectedProjectSplitting, w: &Locale) -> String {
+    w.t2("procedure-split", "n", split.parts.len(), "money", w.format_money(&split.total))
 }

@@ -238,7 +238,7 @@ pub(super) fn build_procedure_page(
             .iter()
             .map(|other| build_project_item(other, other.budget.total_money(), &w))
             .collect(),
-        split: format_project_splitting_warning(known, &w),
+        split: known.split.as_ref().map(|split| format_project_splitting_warning(split, &w)),
         parts: parts.map(|part| build_project_item(&part.project, part.money.unwrap_or_default(), &w)).collect(),
         ladder: known.rule.as_ref().map(|rule| describe_cost_thresholds(&w, &rule.value)).unwrap_or_default(),
         rule: known.rule.as_ref().map(|rule| rule_href(&rule.rule)),

@@ -335,6 +335,7 @@ fn build_export_rows(budget: &Budget, w: &Locale) -> Vec<[SheetCell; 4]> {
 
 pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let id = parse_project_id(&id)?;
+    ctx.read_transaction(move |tx| Ok(web::parts::project::cache_empty_project_lists(tx, id)?)).await?;
     let (orders, paid, revised, loaded) = ctx
         .read_pipelined(move |tx| {
             let paid = confirmed_total(&claim::list_project_payments(tx, id)?);
@@ -373,7 +374,7 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
     let project = one.clone();
     let money =
         ctx.read_transaction(move |tx| Ok(app::cash::cashbook::project::load_project_finances(tx, &project)?)).await?;
-    let known = web::parts::procedure::load_procedure_data(&ctx, id).await?;
+    let (steps, split) = web::parts::procedure::load_steps_and_splitting(&ctx, id).await?;
     let page = ProjectPage {
         matrix,
         history: revision::build_history_link(&ctx, RevisablePageKind::Project, id, &path, revised),
@@ -394,9 +395,9 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
             }
             words
         },
-        steps: procedure::describe_step_states(&known.procedure, &w)
+        steps: procedure::describe_step_states(&steps, &w)
             .into_iter()
-            .chain(procedure::format_project_splitting_warning(&known, &w))
+            .chain(split.map(|split| procedure::format_project_splitting_warning(&split, &w)))
             .collect(),
         upkeep: one.plan.upkeep.clone().unwrap_or_default(),
         safety: one.plan.safety.clone().unwrap_or_default(),
