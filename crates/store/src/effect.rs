@@ -105,7 +105,7 @@ pub(crate) fn refresh_matter_pending_tasks(tx: &mut Tx<'_>, id: MatterId) -> Res
     {
         wait::replace_pending_tasks(tx, &one)?;
     }
-    for one in project::list_by_matter(tx, living.id)?.iter().filter(|one| one.is_planned_or_under_way()) {
+    for one in project::list_by_matter(tx, living.id)?.iter().filter(|one| one.is_public()) {
         wait::replace_pending_tasks(tx, one)?;
     }
     refresh_own_tasks_of_matter(tx, &living)

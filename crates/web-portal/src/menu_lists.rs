@@ -1,5 +1,6 @@
 //! Lists that only the menu opens: the notice board, and a place's consultations and levies across matters.
 
+use app::cash::levy::format_levy_state;
 use app::list_limits::truncate_to_page;
 use app::{Error, Result};
 use askama::Template;
@@ -95,10 +96,12 @@ async fn list_levies(ctx: RequestContext, query: FormState) -> Result<Response> 
     .await?;
     let v = PageLayout::for_place(&ctx, &line).with_money_entries(None).await?;
     let more = truncate_to_page(&mut found, ROWS_PER_PAGE);
+    let ids: Vec<_> = found.iter().map(|row| row.0.id).collect();
+    let overturned = ctx.read_transaction(move |tx| Ok(store::cash::levy::list_overturned_ids(tx, &ids)?)).await?;
     let rows = found.iter().map(|store::RowWithExtraColumn(levy, place_name)| ListItemLinkView {
         href: format!("/levies/{}", levy.id),
         name: levy.plan.title.clone(),
-        text: w.join_list(&[&w.enum_label(levy.state), place_name]),
+        text: w.join_list(&[&format_levy_state(levy, overturned.contains(&levy.id), &w), place_name]),
     });
     Page(LinkListPage {
         rows: rows.collect(),

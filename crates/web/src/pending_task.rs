@@ -27,7 +27,9 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         K::ClaimDecide | K::ClaimReview | K::ClaimApprove | K::PaymentConfirm => format!("/claims/{of}"),
         K::ProjectReview | K::ProjectApprove | K::TenderChoose | K::TenderSign => format!("/projects/{of}/procedure"),
         K::DoorstepDo | K::DoorstepLook => format!("/doorstep/{of}"),
-        K::ProjectBegin | K::ProjectFinish | K::ProjectAccept | K::Pledge => format!("/projects/{of}"),
+        K::ProjectDecideAgain | K::ProjectBegin | K::ProjectFinish | K::ProjectAccept | K::Pledge => {
+            format!("/projects/{of}")
+        }
         K::AcceptanceConfirm | K::DefectMend | K::DefectRecheck => format!("/projects/{of}/acceptance"),
         K::BillWitness | K::BillCheck | K::BillApprove | K::BillMend | K::BillPay | K::BillHand | K::BillTake => {
             format!("/bills/{of}")
@@ -120,7 +122,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::LevyApprove => format!("/levies/{of}/approve"),
         K::LevyCheck => format!("/levies/{of}/checks"),
         K::ProjectPublish => format!("/projects/{of}"),
-        K::ProjectBegin | K::ProjectFinish => format!("/projects/{of}/state"),
+        K::ProjectDecideAgain | K::ProjectBegin | K::ProjectFinish => format!("/projects/{of}/state"),
         K::ProjectAccept => format!("/projects/{of}/acceptance/new"),
         K::AccountCheck => format!("/projects/{of}/account"),
         K::AccountWrite | K::AccountAnew => format!("/projects/{of}/account/new"),
@@ -296,6 +298,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         K::PollLot | K::PanelDraw | K::SurveyDraw => "wait-go-draw",
         K::LevyStart => "wait-go-collect",
         K::ProjectBegin => "wait-go-begin",
+        K::ProjectDecideAgain => "wait-go-cite",
         K::MatterBuild => "wait-go-build",
         K::MatterManage => "wait-go-manage",
         K::MatterEvaluate => "wait-go-evaluate",

@@ -153,3 +153,4 @@ duty-cash_late = ask why the book is not closed or checked
 duty-proposal_late = { $who } must ask why the village is late with a proposal or a petition{ $by }
 duty-panel_sit = The panel is drawn. If you signed up, see whether you are on it{ $by }
 duty-option_advise = The advising office can say whether the options are feasible{ $by }
+duty-project_decide_again = The resolution was overturned, so { $who } must bring the project to a new meeting{ $by }

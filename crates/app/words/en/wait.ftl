@@ -114,3 +114,5 @@ work-kind-cash_late = A village is late with closing or checking its book
 work-kind-proposal_late = A village is late with a proposal or a petition
 work-kind-panel_sit = A drawn panel is to meet and note its advice
 work-kind-option_advise = Say whether the options are feasible
+work-kind-project_decide_again = Its resolution was overturned: meet again
+wait-go-cite = Cite the new resolution

@@ -153,3 +153,4 @@ duty-cash_late = 过问没按期封账、核对的账本
 duty-proposal_late = { $who }应{ $by }过问村里过期没办的提议、联名
 duty-panel_sit = 小组抽出来了，报了名的请{ $by }看看抽中没有
 duty-option_advise = 请指导单位{ $by }说说方案行不行
+duty-project_decide_again = 原来的决议不算数了，{ $who }应{ $by }再开会定这个项目

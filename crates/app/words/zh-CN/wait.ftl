@@ -114,3 +114,5 @@ work-kind-cash_late = 村里的账过期没封、没核对
 work-kind-proposal_late = 村民的提议、联名过期没办
 work-kind-panel_sit = 小组抽出来了，等合议、记意见
 work-kind-option_advise = 说说方案行不行
+work-kind-project_decide_again = 决议不算数了，要再开会定
+wait-go-cite = 换决议

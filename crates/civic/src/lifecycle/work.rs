@@ -143,6 +143,8 @@ str_enum! {
         DoorstepLook = "doorstep_look",
         /// Construction of a published project must begin.
         ProjectBegin = "project_begin",
+/// A meeting must pass a project again, because its resolution was overturned.
+ProjectDecideAgain = "project_decide_again",
         /// A project under construction must be finished.
         ProjectFinish = "project_finish",
         /// Construction is finished, and an acceptance inspection must be held.
@@ -355,7 +357,9 @@ impl PendingTaskKind {
             Self::LevyReview => Action::ReviewLevy,
             Self::LevyApprove => Action::ApproveLevy,
             Self::LevyCheck => Action::CheckLevy,
-            Self::ProjectPublish | Self::ProjectBegin | Self::ProjectFinish => Action::PlanProject,
+            Self::ProjectPublish | Self::ProjectBegin | Self::ProjectDecideAgain | Self::ProjectFinish => {
+                Action::PlanProject
+            }
             Self::ProjectReview => Action::ReviewProject,
             Self::ProjectApprove => Action::ApproveProject,
             Self::TenderChoose | Self::TenderSign => Action::PlanProject,

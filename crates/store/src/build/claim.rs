@@ -198,18 +198,15 @@ pub fn sum_yearly_awards(tx: &mut Tx<'_>, scheme: &RuleRef, village: PlaceId, ye
     )
 }
 
-/// What schemes ask of a project: whether it has a diary, and how many of the roll came to the vote `count`.
-pub fn load_diary_and_turnout(
-    tx: &mut Tx<'_>,
-    project: ProjectId,
-    count: Option<civic::id::CountId>,
-) -> Result<(bool, Option<(i64, i64)>)> {
+/// What schemes ask of a project: whether it has a diary, and how many of the roll came to the vote on its resolution.
+pub fn load_diary_and_turnout(tx: &mut Tx<'_>, project: ProjectId) -> Result<(bool, Option<(i64, i64)>)> {
     let (has_diary, came, roll): (bool, Option<i64>, Option<i64>) = tx.fetch_one(
         sql!(
             "SELECT EXISTS (SELECT 1 FROM works w WHERE w.county_id = $1 AND w.project_id = $2), c.came_units, c.roll_units
-             FROM project p LEFT JOIN motion_count c ON c.county_id = $1 AND c.id = $3 WHERE p.county_id = $1 AND p.id = $2"
+             FROM project p LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
+             LEFT JOIN motion_count c ON c.county_id = r.county_id AND c.id = r.count_id WHERE p.county_id = $1 AND p.id = $2"
         ),
-args![project, count],
+args![project],
 )?;
     Ok((has_diary, came.zip(roll)))
 }

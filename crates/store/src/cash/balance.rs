@@ -19,21 +19,22 @@ pub fn load_at_month_end(tx: &mut Tx<'_>, book: CashbookId, month: Month) -> Res
 }
 
 /// Without a month, it loads all months and the reserved amounts.
-fn load_through_month(tx: &mut Tx<'_>, book: CashbookId, month: Option<&str>) -> Result<Balances> {
+fn load_through_month(tx: &mut Tx<'_>, book: CashbookId, until: Option<&str>) -> Result<Balances> {
     let rows: Vec<(PurseId, Option<TillId>, Option<Month>, Fen)> = tx.fetch_all(
         sql!(
             "SELECT purse_id, till_id, MAX(month), CAST(SUM(change_fen) AS BIGINT) FROM cash_cell
              WHERE county_id = $1 AND cashbook_id = $2 AND month <= $3 GROUP BY purse_id, till_id
              UNION ALL SELECT purse_id, NULL, NULL, CAST(SUM(amount_fen) AS BIGINT) FROM hold
-             WHERE county_id = $1 AND cashbook_id = $2 AND state = 'open' AND $4 GROUP BY purse_id LIMIT 105000"
+             WHERE county_id = $1 AND cashbook_id = $2 AND state = 'open' GROUP BY purse_id LIMIT 105000"
         ),
-        args![book, month.unwrap_or("9999-12"), month.is_none()],
+        args![book, until.unwrap_or("9999-12")],
     )?;
     let mut balances = Balances::default();
     for (purse, till, month, sum) in rows {
         match till.zip(month) {
             Some((till, month)) => balances.add_balance_change(AccountFundPair { till, purse }, month, sum),
-            None => balances.add_reserved_change(purse, sum),
+            None if until.is_none() => balances.add_reserved_change(purse, sum),
+            None => {}
         }
     }
     Ok(balances)

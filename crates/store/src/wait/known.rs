@@ -195,7 +195,8 @@ impl LoadWaitContext<Project> for ProjectWaitContext {
             )? > 0,
             _ => false,
         };
-        let cited = one.resolution.filter(|_| one.is_planned_or_under_way());
+        let is_settled = one.state == ProjectState::Stopped || (one.state == ProjectState::Accepted && taken_up);
+        let cited = one.resolution.filter(|_| one.is_public() && !is_settled);
         Ok(Self {
             taken_up,
             is_overturned: cited.map_or(Ok(false), |id| crate::decide::resolution::is_overturned(tx, id))?,

@@ -64,7 +64,13 @@ impl HouseholdLevyData {
         self.due.total_owed(one.plan.rate).saturating_minus(law::sum_receipts(&self.receipts))
     }
 
-    pub(super) fn status_view(&self, w: &Locale, one: &law::Levy, today: Day) -> HouseholdLevyStatusView {
+    pub(super) fn status_view(
+        &self,
+        w: &Locale,
+        loaded: &LevyWithMatterAndPlace,
+        today: Day,
+    ) -> HouseholdLevyStatusView {
+        let one = &loaded.levy;
         let (rate, open) = (one.plan.rate, self.outstanding_amount(one));
         let count =
             |part: fn(MoneyAndDays) -> bool| self.due.heads.iter().filter(|head| part(head.amount_owed(rate))).count();
@@ -81,7 +87,7 @@ impl HouseholdLevyData {
         if one.project.is_some() {
             facts.push((w.t("levy-own-paid"), format_money_and_days(w, law::sum_receipts(&self.receipts))));
         }
-        if one.state == LevyState::Collecting {
+        if one.state == LevyState::Collecting && !loaded.is_overturned {
             facts.push((w.t("levy-own-open"), format_money_and_days(w, open)));
         }
         facts.extend(self.back.map(|money| (w.t("levy-own-back"), w.format_money(&money))));
@@ -159,7 +165,7 @@ async fn build_household_page(
     f: FormState,
 ) -> Result<Page<HouseholdPage>> {
     let (w, today, one, own) = (ctx.locale(), ctx.today, &loaded.levy, loaded.clone());
-    let collects = one.state == LevyState::Collecting;
+    let collects = one.state == LevyState::Collecting && !loaded.is_overturned;
     let (papers, names, mut tills, meetings) = ctx
         .read_transaction(move |tx| {
             let papers = HouseholdLevyData::load(tx, &own.levy, household)?;
@@ -209,7 +215,7 @@ async fn build_household_page(
     Ok(Page(HouseholdPage {
         name: names.into_iter().find(|(id, _)| *id == household).map(|(_, name)| name).unwrap_or_default(),
         saved: f.has_value("saved", "1"),
-        standing: papers.status_view(&w, one, today),
+        standing: papers.status_view(&w, loaded, today),
         people: papers.due.heads.iter().zip(&papers.people).filter(|_| one.is_in_progress()).map(person).collect(),
         tills: tills
             .iter()

@@ -104,10 +104,6 @@ pub(super) fn describe_history(w: &Locale, levy: &Levy) -> Vec<(String, String)>
     if let Some(on) = &levy.ended_on {
         steps.push((String::new(), w.join_list(&[&day(on), &w.enum_label(levy.state)])));
     }
-    if let Some(rest) = &levy.rest {
-        let said = w.t2("levy-step-rest", "money", w.format_money(&rest.amount), "use", w.enum_label(rest.use_of));
-        steps.push((format!("/r/{}", rest.resolution), said));
-    }
     steps
 }
 

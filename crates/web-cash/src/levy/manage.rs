@@ -60,8 +60,13 @@ async fn build_manage_page(
                     .filter(|it| it.resolved_on > until);
                 resolved = later.map(|it| (it.id, it.resolved_on, it.text)).collect();
             } else if let (LevyState::Closed, Some(project), Some(from)) = (one.state, one.project, one.started_on) {
+                let works = tx.get(project)?;
                 (resolved, rest) = (
-                    levy::list_recent_resolutions(tx, own.village_id(), from)?,
+                    levy::list_recent_resolutions(
+                        tx,
+                        own.village_id(),
+                        works.built_on.or(works.ended_on).unwrap_or(from),
+                    )?,
                     levy::get_levy_fund_balance(tx, project)?,
                 );
             }
@@ -104,7 +109,8 @@ async fn build_manage_page(
     let village = civic::people::place::find_village(&loaded.line).filter(|_| !has_book);
     Ok(Page(ManageLevyPage {
         contents: load_summary_view(ctx, loaded).await?,
-        forms: MultiFormState::new(ctx, f).preselect_only_option(field, &choices),
+        forms: MultiFormState::new(ctx, f)
+            .preselect_only_option(field, if one.state == LevyState::Closed { &[] } else { &choices }),
         state: one.state.as_str(),
         number: loaded.number(),
         labour: one.plan.rate.days.to_quarter_days() > 0,
@@ -129,6 +135,9 @@ pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mu
     let use_of = if f.has_value("step", "rest") { f.parse_enum::<SurplusUse>("use", &ctx.locale()) } else { None };
     if !["post", "amend", "adopt", "start", "close", "end", "rest"].contains(&f.value("step")) {
         f.add_error("step", ctx.locale().t("field-choose"));
+    }
+    if f.has_value("step", "rest") && f.value("resolution").is_empty() {
+        f.add_error("resolution", ctx.locale().t("levy-rest-choose"));
     }
     if !f.is_valid() {
         return build_manage_page(&ctx, &loaded, f).await?.render_unprocessable();

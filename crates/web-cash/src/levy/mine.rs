@@ -4,7 +4,7 @@ use super::household::{HouseholdLevyData, HouseholdLevyStatusView, create_relief
 use super::labels::describe_signature;
 use super::pages::{LevySummaryView, load_summary_view};
 use super::{LevyPageHeader, MultiFormState};
-use app::cash::levy::{LevyWithMatterAndPlace, load_levy_with_matter_and_place};
+use app::cash::levy::{LevyWithMatterAndPlace, format_levy_state, load_levy_with_matter_and_place};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -42,22 +42,24 @@ struct OwnLeviesPage {
     outside: bool,
 }
 
-fn render_list_page(
+async fn render_list_page(
     ctx: &RequestContext,
     levies: Vec<RowWithExtraColumn<Levy, HouseholdId>>,
     outside: bool,
 ) -> Result<Response> {
     let w = ctx.locale();
+    let ids: Vec<_> = levies.iter().map(|row| row.0.id).collect();
+    let overturned = ctx.read_transaction(move |tx| Ok(store::cash::levy::list_overturned_ids(tx, &ids)?)).await?;
     let line = |RowWithExtraColumn(one, _): RowWithExtraColumn<Levy, HouseholdId>| ListItemLinkView {
         href: format!("/mine/levies/{}", one.id),
-        text: w.enum_label(one.state),
+        text: format_levy_state(&one, overturned.contains(&one.id), &w),
         name: one.plan.title,
     };
     Page(OwnLeviesPage { v: PageLayout::new(ctx), lines: levies.into_iter().map(line).collect(), outside }).render_ok()
 }
 
 pub(super) async fn list_own_levies(ctx: RequestContext) -> Result<Response> {
-    render_list_page(&ctx, load_own_levies(&ctx).await?.1, false)
+    render_list_page(&ctx, load_own_levies(&ctx).await?.1, false).await
 }
 
 #[derive(Template)]
@@ -100,7 +102,7 @@ async fn build_own_page(
     let is_frozen = contents.has_passed && papers.due.signature.is_some() && f.is_valid();
     Ok(Page(OwnLevyPage {
         contents,
-        standing: papers.status_view(&w, &loaded.levy, ctx.today),
+        standing: papers.status_view(&w, &loaded, ctx.today),
         exemption: papers
             .due
             .heads
@@ -143,7 +145,7 @@ fn find_own_levy_ids(
 pub(super) async fn show_own_levy(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let (who, levies) = load_own_levies(&ctx).await?;
     LevyId::parse(&id).ok_or(Error::NotFound)?;
-    let Some(ids) = find_own_levy_ids(&levies, &id, who) else { return render_list_page(&ctx, levies, true) };
+    let Some(ids) = find_own_levy_ids(&levies, &id, who) else { return render_list_page(&ctx, levies, true).await };
     build_own_page(&ctx, ids, FormState::default().with_value("saved", asked.value("saved"))).await?.render_ok()
 }
 

@@ -13,7 +13,7 @@ mod plan;
 mod signature_check;
 
 use crate::multi_form::MultiFormState;
-use app::cash::levy::{LevyWithMatterAndPlace, load_levy_with_matter_and_place};
+use app::cash::levy::{LevyWithMatterAndPlace, format_levy_state, load_levy_with_matter_and_place};
 use app::{Error, Result};
 use civic::id::LevyId;
 use civic::people::standing::{Action, StaffRole, Visibility};
@@ -80,6 +80,7 @@ async fn load_authorised_levy(ctx: &RequestContext, id: &str) -> Result<(LevyWit
 
 /// The header data shared by all pages of a levy.
 pub struct LevyPageHeader {
+    is_overturned: bool,
     /// URL of the levy's public page.
     href: String,
     title: String,
@@ -89,9 +90,10 @@ pub struct LevyPageHeader {
 }
 
 fn build_levy_header(loaded: &LevyWithMatterAndPlace, ctx: &RequestContext) -> (PageLayout, LevyPageHeader) {
-    let (title, state) = (loaded.levy.plan.title.clone(), ctx.locale().enum_label(loaded.levy.state));
+    let (title, w, is_overturned) = (loaded.levy.plan.title.clone(), ctx.locale(), loaded.is_overturned);
+    let state = format_levy_state(&loaded.levy, is_overturned, &w);
     (
         PageLayout::for_place(ctx, &loaded.line),
-        LevyPageHeader { href: loaded.href(), title, state, here: ctx.path.clone() },
+        LevyPageHeader { href: loaded.href(), title, state, is_overturned, here: ctx.path.clone() },
     )
 }

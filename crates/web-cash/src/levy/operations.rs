@@ -109,6 +109,9 @@ pub(super) fn pay_out_surplus(
     let loaded = load_levy_with_matter_and_place(uow.tx, id)?;
     let (book, project) = get_book_and_project(uow.tx, &loaded.levy)?;
     let resolution = uow.tx.find(resolution)?.ok_or(LevyRefusal::Resolution).refuse()?;
+    if store::decide::resolution::is_overturned(uow.tx, resolution.id)? {
+        return Err(app::Error::invalid("posting-caution-overturned", Some("resolution")));
+    }
     // All levies of a project share one fund, so the deciding meeting must represent the households of every one of
     // them.
     let mut path = loaded.place_and_ancestor_ids();

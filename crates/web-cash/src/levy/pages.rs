@@ -3,8 +3,8 @@
 
 use super::labels::{describe_history, format_money_and_days, list_plan_detail_rows};
 use super::{LevyPageHeader, load_authorised_levy};
-use app::cash::levy::LevyWithMatterAndPlace;
 use app::cash::levy::labels::describe_levy_terms;
+use app::cash::levy::{LevyWithMatterAndPlace, format_levy_state};
 use app::record::rules::labels::rule_href;
 use app::{Error, Result};
 use askama::Template;
@@ -88,10 +88,15 @@ pub(super) async fn list_levies(ctx: RequestContext, Path(number): Path<String>)
         ctx.is_allowed(Action::KeepLevy, &matter_place_path(&case)),
         load_terms_view(&ctx, &matter_place_path(&case)).await?,
     );
+    let ids: Vec<_> = levies.iter().map(|one| one.id).collect();
+    let overturned = ctx.read_transaction(move |tx| Ok(store::cash::levy::list_overturned_ids(tx, &ids)?)).await?;
     let line = |one: &Levy| ListItemLinkView {
         href: format!("/levies/{}", one.id),
         name: one.plan.title.clone(),
-        text: w.join_list(&[&w.enum_label(one.state), &format_money_and_days(&w, one.sums.owed)]),
+        text: w.join_list(&[
+            &format_levy_state(one, overturned.contains(&one.id), &w),
+            &format_money_and_days(&w, one.sums.owed),
+        ]),
     };
     let possible = case.can_raise_levy() && case.matter.kind == MatterKind::Works && terms.blocked.is_none();
     Page(LevyListPage {
@@ -146,6 +151,7 @@ pub(super) async fn load_summary_view(
     let (posted, due) = (one.posted.map(|(_, until)| until), one.reviewed.map(|(_, due)| due));
     let has_passed = has_passed_vote(ctx, one).await?;
     let now = match one.state {
+        _ if loaded.is_overturned => w.t("levy-now-overturned"),
         LevyState::Draft => w.t("levy-now-draft"),
         LevyState::Posted if posted >= Some(ctx.today) => w.t1("levy-now-posted", "day", until(posted)),
         LevyState::Posted if has_passed => w.t("levy-now-voted"),
@@ -159,6 +165,21 @@ pub(super) async fn load_summary_view(
         LevyState::Ended => w.t("levy-now-ended"),
     };
     let key = if one.state == LevyState::Ended { "levy-ended-because" } else { "levy-amended-because" };
+    let mut steps = describe_history(&w, one);
+    if let Some(rest) = one.rest {
+        // The program cannot tell whether the resolution says so, but the reader can.
+        let text = ctx.read_transaction(move |tx| Ok(tx.get(rest.resolution)?.text)).await?;
+        let said = w.t3(
+            "levy-step-rest",
+            "money",
+            w.format_money(&rest.amount),
+            "use",
+            w.enum_label(rest.use_of),
+            "text",
+            text,
+        );
+        steps.push((format!("/r/{}", rest.resolution), said));
+    }
     Ok(LevySummaryView {
         rate: describe_rate(&w, one.plan.rate),
         now,
@@ -166,7 +187,7 @@ pub(super) async fn load_summary_view(
         reason: one.reason.as_ref().map(|reason| w.t1(key, "reason", reason)),
         sums,
         facts: list_plan_detail_rows(&w, one, loaded.line.first().map_or("", |place| &place.name)),
-        steps: describe_history(&w, one),
+        steps,
     })
 }
 

@@ -1,6 +1,7 @@
 //! Builds the share card of any public page from its URL. It reads only public data, never the user's session.
 
 use super::{ShareCardData, invitation};
+use app::cash::levy::format_levy_state;
 use app::{Error, Locale, Result};
 use civic::id::{AcceptanceId, FinalAccountId, MeetingId, PlaceId, PromiseId};
 use civic::lifecycle::code::PublicNumber;
@@ -174,9 +175,10 @@ pub(super) fn load_card(tx: &mut Tx<'_>, address: &str, w: &Locale, today: Day) 
             load_entity_summary(tx, SearchListingKind::Posting, one.id.uuid(), part, w)?
         }
         ["levies", key, ..] => {
-            let one = tx.get(civic::id::LevyId::from(id(key)?))?;
+            let loaded = app::cash::levy::load_levy_with_matter_and_place(tx, id(key)?.into())?;
+            let (state, one) = (format_levy_state(&loaded.levy, loaded.is_overturned, w), loaded.levy);
             one.public().ok_or(Error::NotFound)?;
-            (one.plan.title, w.join_list(&[&w.t("levy-title"), &w.enum_label(one.state)]), one.place)
+            (one.plan.title, w.join_list(&[&w.t("levy-title"), &state]), one.place)
         }
         ["distributions", key] => {
             let one = tx.get(civic::id::DistributionId::from(id(key)?))?;

@@ -15,6 +15,7 @@ use civic::cash::levy::{
     ReliefState,
 };
 use civic::cash::purse::FundPurpose;
+use civic::decide::resolution::{Resolution, ResolutionState};
 use civic::id::{HouseholdId, LevyId};
 use civic::people::household::Household;
 use civic::people::membership::MembershipKind;
@@ -317,6 +318,23 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let drafts = cash_files::sheet(&cash_files::file(&township, book, "drafts"), 0).0;
         cash_files::holds(&drafts, &["|175|", "筹资减免或调整"]);
 
+        let own: LevyId = id_of(&levy);
+        let adopted = town.read(move |tx| tx.get(own)).adopted.unwrap().0;
+        let load = || town.read(move |tx| tx.get(adopted));
+        let set_state = |state| {
+            let changed = Resolution { state, ..load() };
+            town.deed(move |deed| deed.update(&changed, AuditVerb::Change).map(drop));
+        };
+        let state = load().state;
+        set_state(ResolutionState::Void);
+        for page in [anybody.get(&levy), anybody.get(&format!("{levy}/sheet")), second.get(&mine), who.get(&home(5))] {
+            page.ok().says("不能再收").hides("正在收").hides("正式收据，再记").hides("还差");
+        }
+        for list in ["/levies", "/mine/levies"] {
+            second.get(list).ok().says("不算数了").hides("正在收");
+        }
+        set_state(state);
+
         // Case A3: the rest holds the final account up until a meeting has decided.
         let gaps = || town.read(move |tx| levy::list_closing_blockers(tx, works));
         assert_eq!(gaps(), [ProjectClosingRefusal::LevyOpen]);
@@ -326,6 +344,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let later = crate::resolution::resolve(&who, &town.passed(DecisionBody::GroupMeeting, "2026-04-30", 35));
         let rest =
             || keep(&who, &levy, "rest").set("use", "back").set("resolution", later.trim_start_matches("/r/")).send();
+        keep(&who, &levy, "rest").set("use", "back").send().is(422).says("哪条决议定了");
         rest().is(422).says("工程还没完");
         town.deed(move |deed| {
             let built = Project { state: ProjectState::Built, built_on: Some(deed.today), ..deed.get(works)? };
@@ -345,7 +364,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         assert_eq!(claim.known.others.map(|others| others.money), Some(yuan("55")));
 
         // While a levy of the whole village shares the purse, the hamlet's meeting cannot dispose of the rest.
-        let (own, wider, place): (LevyId, LevyId, _) = (id_of(&levy), town.id(), town.village);
+        let (wider, place): (LevyId, _) = (town.id(), town.village);
         town.deed(move |deed| {
             let second = Levy {
                 id: wider,
@@ -362,7 +381,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             let ended = Levy { state: LevyState::Ended, project: None, started_on: None, ..deed.get(wider)? };
             deed.update(&ended, AuditVerb::End).map(drop)
         });
-        rest().is(303).follow().says("剩下的11元");
+        rest().is(303).follow().says("剩下的11元").says("依据的决议：");
         assert_eq!((gaps(), book.free(town, earmark)), (Vec::new(), yuan("0")));
         first.get(&mine).ok().says("退回来的 9元").hides("还差");
         assert_eq!(town.read(move |tx| levy::sum_by_project(tx, works)).paid, yuan("44"), "a rest earns no award");

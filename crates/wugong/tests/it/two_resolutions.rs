@@ -143,7 +143,12 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             let tasks = count_tasks();
             award().hides("要有作数的决议");
             overturn(town, &who, &first);
-            assert!(tasks > 0 && count_tasks() == 0);
+            assert!(tasks > 1 && count_tasks() == 1);
+            who.get("/work").ok().says("要再开会定");
+            for path in [format!("/m/{}", first.passed.number), format!("{project}/book"), format!("{project}/bridge")]
+            {
+                who.get(&path).ok().says("项目依据的决议不算数了");
+            }
             assert_eq!(town.verify().problems, []);
             who.get(&format!("{project}/pledge")).ok().says("不算数了");
             let state = || who.get(&project).ok().click("项目走到哪一步").ok();
@@ -153,6 +158,11 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             let form = who.get(&format!("/m/{}/resolve", first.passed.number)).ok().form_ending("/resolve");
             form.set("who_acts", "村委会").set("sum", "").send().is(303);
             state().hides("换成这份决议");
+            town.passed_again(&first.passed, town.today(), "西巷的路照修，最多花1000元。");
+            let form = who.get(&format!("/m/{}/resolve", first.passed.number)).ok().form_ending("/resolve");
+            let low = form.set("who_acts", "村委会").set("sum", "1000").send().is(303);
+            post(&who, &low.location()[..39], "2026-04-25");
+            state().form_ending("/resolution").set("resolution", &low.location()[3..39]).send().is(422).says("1,000元");
             let later = resolve(&who, &town.passed_again(&first.passed, town.today(), crate::passed::MOTION));
             post(&who, &later, "2026-04-25");
             award().says("要有作数的决议");
@@ -180,6 +190,7 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             form.set("resolution", &later[3..]).send().is(303).follow().hides("不算数了");
             award().hides("要有作数的决议");
             assert_eq!(count_tasks(), tasks);
+            who.get(&format!("/m/{}", first.passed.number)).ok().hides("再开会定");
             assert_eq!(check_begin(), Ok(()));
             second_tab.set("resolution", &later[3..]).send().is(422).says("不用换");
             assert_eq!(town.verify().problems, []);

@@ -123,12 +123,7 @@ pub fn save_levy_state_change(
 /// Loads a levy, and refuses if its resolution was overturned. A recount or an objection can do that at any time.
 fn load_with_valid_resolution(tx: &mut Tx<'_>, id: LevyId) -> Result<LevyWithMatterAndPlace> {
     let loaded = load_levy_with_matter_and_place(tx, id)?;
-    match loaded.levy.adopted {
-        Some((resolution, _)) if store::decide::resolution::is_overturned(tx, resolution)? => {
-            Err(Error::refused(&LevyRefusal::Resolution))
-        }
-        _ => Ok(loaded),
-    }
+    if loaded.is_overturned { Err(Error::invalid("levy-now-overturned", None)) } else { Ok(loaded) }
 }
 
 /// Creates a draft levy for the households of `at`, which is the matter's hamlet or its village.

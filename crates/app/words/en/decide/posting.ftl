@@ -123,4 +123,4 @@ sheet-void-words = These words no longer hold: “{ $text }”
 posting-caution-unposted = The resolution is not posted yet, so nobody could object to it.
 posting-caution-open = The resolution is open to objections until { $day }, and may be overturned. Paid money is hard to get back.
 posting-caution-waiting = An objection to the resolution awaits its answer. Paid money is hard to get back.
-posting-caution-overturned = The resolution was overturned, and must go back to the meeting.
+posting-caution-overturned = The resolution was overturned.

@@ -118,3 +118,4 @@ matter-outcome-decided = The meeting decided: { $text }
 matter-outcome-answered = The answer: { $text }
 matter-works-promised = {" "}At the meeting it was promised for { $day }.
 matter-next-distributing = The dividend is paid from its own page. Then record the building stage, and ask everybody to evaluate.
+matter-now-overturned = The project's resolution no longer holds. A meeting must decide again.

@@ -108,4 +108,4 @@ sheet-void-words = 下面这段话不算数了：“{ $text }”
 posting-caution-unposted = 依据的决议还没有张贴，大家还没有机会提异议。
 posting-caution-open = 依据的决议到{ $day }还可以提异议，有可能重议。钱付出去就难收回。
 posting-caution-waiting = 有人对依据的决议提了异议，还没有答复。钱付出去就难收回。
-posting-caution-overturned = 依据的决议已经不算数了，要重新开会议。
+posting-caution-overturned = 依据的决议已经不算数了。

@@ -118,3 +118,4 @@ matter-outcome-decided = 会上定的：{ $text }
 matter-outcome-answered = 答复：{ $text }
 matter-works-promised = 会上答应的是{ $day }。
 matter-next-distributing = 分红在“收益分配”里办。发完了，点“转入共建”记上这一步，再请大家评。
+matter-now-overturned = 项目依据的决议不算数了，要再开会定。

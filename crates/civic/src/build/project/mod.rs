@@ -482,7 +482,7 @@ pub struct ProjectWaitContext {
     /// Whether the project's next pending task belongs to another record: an appraisal or tender for a planned project,
     /// an acceptance for a built one, or the final account for an accepted one.
     pub taken_up: bool,
-    /// Whether its resolution no longer holds.
+    /// Whether its resolution no longer holds, between its publication and its final account.
     pub is_overturned: bool,
 }
 
@@ -514,6 +514,7 @@ impl Waits for Project {
             }
             ProjectState::Stopped => Vec::new(),
         };
+        waits.extend(is_overturned.then(|| duty(PendingTaskKind::ProjectDecideAgain)));
         let gifts = [
             FundingSourceKind::ResidentCash,
             FundingSourceKind::ResidentLabour,

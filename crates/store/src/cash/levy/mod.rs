@@ -234,3 +234,17 @@ pub fn list_public_within_place(
     )?;
     Ok(shorten_names(rows, |row| &mut row.1))
 }
+
+/// The levies in progress on an overturned resolution, from the oldest to the newest of `among`.
+pub fn list_overturned_ids(tx: &mut Tx<'_>, among: &[LevyId]) -> Result<Vec<LevyId>> {
+    let Some((&first, &last)) = among.iter().min().zip(among.iter().max()) else { return Ok(Vec::new()) };
+    let rows: Vec<(LevyId,)> = tx.fetch_all(
+        sql!(
+            "SELECT l.id FROM levy l CROSS JOIN resolution r WHERE l.county_id = $1 AND l.id >= $2 AND l.id <= $3 AND l.state NOT IN ('closed', 'ended')
+             AND r.county_id = $1 AND r.id = l.resolution_id AND (r.state = 'void' OR EXISTS (SELECT 1 FROM posting p CROSS JOIN objection o
+                 WHERE p.county_id = $1 AND p.resolution_id = r.id AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')) LIMIT 10000"
+        ),
+args![first, last],
+)?;
+    Ok(rows.into_iter().map(|(id,)| id).collect())
+}

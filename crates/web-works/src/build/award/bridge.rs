@@ -104,6 +104,7 @@ impl BridgeLoanStatus {
 #[derive(Template)]
 #[template(path = "build/award/bridge.html")]
 struct BridgeLoanPage {
+    is_cause_overturned: bool,
     v: PageLayout,
     f: FormState,
     about: String,
@@ -155,6 +156,7 @@ fn build_bridge_loan_page(ctx: &RequestContext, asked: &BridgeLoanFormContext, f
     };
 
     Page(BridgeLoanPage {
+        is_cause_overturned: loaded.is_cause_overturned,
         about: loaded.matter_caption(&w),
         title: loaded.project.plan.title.clone(),
         project: format!("/projects/{}", loaded.project.id),

@@ -176,7 +176,7 @@ pub(super) fn load_award_calculation_data(
     let last = last_passed_acceptance(&found);
     let mut there = Vec::new();
     let cause = loaded.cause.as_ref().filter(|_| !loaded.is_cause_overturned);
-    let (has_diary, came) = claim::load_diary_and_turnout(tx, one.id, cause.map(|cause| cause.count))?;
+    let (has_diary, turnout) = claim::load_diary_and_turnout(tx, one.id)?;
     there.extend(cause.map(|_| AwardRequirement::Resolution));
     if one.state == ProjectState::Accepted {
         there.push(AwardRequirement::Acceptance);
@@ -215,7 +215,7 @@ pub(super) fn load_award_calculation_data(
             money: sum_amounts(sources.iter().filter_map(|row| row.amount)),
             awards: Fen::default(),
         }),
-        came,
+        came: cause.and(turnout),
         content: last.and_then(|one| one.public_satisfaction_counts()),
         there,
         ..AwardInputs::default()

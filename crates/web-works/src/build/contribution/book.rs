@@ -63,6 +63,7 @@ struct LedgerView {
 #[derive(Template)]
 #[template(path = "build/contribution/book.html")]
 struct ContributionBookPage {
+    is_cause_overturned: bool,
     v: PageLayout,
     number: String,
     title: String,
@@ -420,6 +421,7 @@ pub(super) async fn show_contribution_book(
         (w.t(stamp), n, unit, w.t(&format!("book-three-{key}")))
     });
     let page = ContributionBookPage {
+        is_cause_overturned: loaded.is_cause_overturned,
         number: loaded.matter_number(),
         title: w.t1("book-title", "title", &loaded.project.plan.title),
         project: format!("/projects/{id}"),

@@ -157,7 +157,17 @@ pub(super) async fn replace_resolution(ctx: RequestContext, Path(id): Path<Strin
         let Some((overturned, true)) = cited else { return Err(Error::invalid("project-replace-needless", None)) };
         let chosen = chosen.ok_or_else(|| Error::invalid("field-choose", Some("resolution")))?;
         let new = list_valid_resolutions(tx, own.id)?.into_iter().find(|one| one.id == chosen);
-        new.ok_or(ProjectRefusal::NoResolution).and_then(|new| before.replace_resolution(&overturned, &new)).refuse()
+        let after = new
+            .ok_or(ProjectRefusal::NoResolution)
+            .and_then(|new| before.replace_resolution(&overturned, &new))
+            .refuse()?;
+        // Only a running project can still lower its budget.
+        if before.is_planned_or_under_way() {
+            procedure::load_project_procedure(tx, own.id, Some(before.id))?
+                .check_within_limit(before.budget.total_money())
+                .refuse()?;
+        }
+        Ok(after)
     })
     .await
 }
