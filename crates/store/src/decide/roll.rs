@@ -179,7 +179,7 @@ pub fn list_named_voter_rows(tx: &mut Tx<'_>, roll: RollId, mode: VoteCountingMo
                 // place.
                 "SELECT w.unit_id, w.weight, r.name,
                      (SELECT p.name FROM membership m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
-                      WHERE m.county_id = w.county_id AND m.resident_id = w.unit_id AND m.from_day <= o.day
+                      WHERE m.county_id = $1 AND m.resident_id = w.unit_id AND m.from_day <= o.day
                           AND (m.until_day IS NULL OR m.until_day >= o.day) ORDER BY LENGTH(p.code) DESC, m.id LIMIT 1)
                  FROM roll_row w JOIN roll o ON o.county_id = w.county_id AND o.id = w.roll_id
                      LEFT JOIN resident r ON r.county_id = w.county_id AND r.id = w.unit_id

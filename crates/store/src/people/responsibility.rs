@@ -172,16 +172,17 @@ pub fn holds_role(
 
 impl LoadWaitContext<Responsibility> for Option<Day> {
     fn load(tx: &mut Tx<'_>, one: &Responsibility) -> Result<Self> {
-        if one.role != ResponsibilityRole::Advise {
+        // Citus cannot plan this statement with a NULL, and only an organisation gets the task.
+        let Some(adviser) = one.organisation.filter(|_| one.role == ResponsibilityRole::Advise) else {
             return Ok(None);
-        }
+        };
         let (newest,) = tx.fetch_one(
             sql!("SELECT MAX(o.created_on) FROM topic_option o CROSS JOIN topic t
                  WHERE o.county_id = $1 AND o.matter_id = $2 AND o.withdrawn_on IS NULL AND t.county_id = $1 AND t.id = o.topic_id AND t.state = 'open'
                  AND NOT EXISTS (SELECT 1 FROM motion x WHERE x.county_id = $1 AND x.matter_id = $2 AND x.outcome = 'passed'
                      AND NOT EXISTS (SELECT 1 FROM resolution r WHERE r.county_id = $1 AND r.motion_id = x.id))
                  AND NOT EXISTS (SELECT 1 FROM option_note n WHERE n.county_id = $1 AND n.matter_id = $2 AND n.option_id = o.id AND n.organisation_id = $3)"),
-            args![one.subject.id, one.organisation],
+            args![one.subject.id, adviser],
         )?;
         Ok(newest)
     }

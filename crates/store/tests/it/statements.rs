@@ -475,6 +475,9 @@ fn breaches_in_statements_are_found() {
     find("fetch_all", "SELECT n FROM a WHERE county_id = $1 AND n = $2", &["no LIMIT"]);
     find("fetch_one", "SELECT n FROM a WHERE county_id = $1 AND n = $2 ORDER BY n", &["no LIMIT"]);
     find("fetch_all", "SELECT n FROM a WHERE county_id = $1 AND n = $2 ORDER BY n LIMIT 5 OFFSET 10", &["OFFSET"]);
+    let correlated =
+        "SELECT (SELECT MAX(b.n) FROM a b WHERE b.county_id = a.county_id) FROM a WHERE a.county_id = $1 LIMIT 5";
+    find("fetch_all", correlated, &["every shard"]);
     find("fetch_all", "SELECT n, COUNT(*) FROM a WHERE county_id = $1 GROUP BY n", &["no LIMIT"]);
     find("fetch_all", "SELECT n FROM a WHERE n = $1 LIMIT 5", &["county_id = $1", "tied"]);
     find("fetch_all", "SELECT n FROM a, b WHERE a.county_id = $1 AND a.id = b.id LIMIT 5", &["tied"]);
@@ -615,6 +618,9 @@ impl Schema {
         if joins_on_parameter(&upper) && !NEVER_NULL.iter().any(|part| text.contains(part)) {
             found.push("an outer join on a parameter: with NULL, Citus loses the county of that table".to_owned());
         }
+        if has_scalar_subquery_without_county(&upper) {
+            found.push("a subquery for one value without county_id = $1: Citus asks every shard".to_owned());
+        }
         if answers_every_column(&upper) {
             found.push("it answers every column: a new one would break it in a running program".to_owned());
         }
@@ -708,4 +714,23 @@ fn tokens(sql: &str) -> Vec<String> {
         rest = rest[taken..].trim_start();
     }
     found
+}
+
+fn has_scalar_subquery_without_county(upper: &[String]) -> bool {
+    let is_scalar = |at: &usize| {
+        upper[*at..=at + 1] == ["(", "SELECT"]
+            && !["EXISTS", "IN", "FROM", "JOIN", "AS"].contains(&upper[at - 1].as_str())
+    };
+    (1..upper.len().saturating_sub(1)).filter(is_scalar).any(|at| {
+        let mut depth = 0;
+        let inside: Vec<_> = upper[at..]
+            .iter()
+            .map(String::as_str)
+            .take_while(|token| {
+                depth += i32::from(*token == "(") - i32::from(*token == ")");
+                depth > 0
+            })
+            .collect();
+        inside.contains(&"COUNTY_ID") && !inside.contains(&"$1")
+    })
 }

@@ -266,17 +266,13 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
     let (reader, own, line) = (ctx.clone(), loaded.matter.clone(), loaded.line.clone());
     let we_too =
         ctx.read_transaction(move |tx| web_intake::we_too::render_support_button(tx, &reader, &own, &line)).await?;
-    let lead = if has_project_on_overturned_resolution(&loaded) {
-        w.t("matter-now-overturned")
-    } else {
-        web_intake::matter_status::describe_matter_state(
-            &loaded.matter,
-            &loaded.built,
-            &loaded.after.promises,
-            &w,
-            ctx.today,
-        )
-    };
+    let lead = web_intake::matter_status::describe_matter_state(
+        &loaded.matter,
+        &loaded.built,
+        &loaded.after.promises,
+        &w,
+        ctx.today,
+    );
     let built_at = loaded.managed.facilities.iter().rev().find_map(|one| one.sheet.at);
     let map = web::map::figure::render_small_map(&ctx, loaded.matter.point.or(built_at)).await?;
     let matrix = web::parts::responsibility::view::render_matrix_section(
@@ -328,12 +324,6 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         v: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()
-}
-
-fn has_project_on_overturned_resolution(MatterPageData { after, built, .. }: &MatterPageData) -> bool {
-    let valid = civic::effect::filter_valid_resolutions(&after.resolutions, &after.postings, &after.objections);
-    let projects = built.projects.iter().filter(|one| one.is_public() && one.stopped_because.is_none());
-    projects.filter_map(|one| one.resolution).any(|id| valid.iter().all(|one| one.id != id))
 }
 
 /// The suffix of the translation key for the "what comes next" text. It follows the furthest open stage, or else the
