@@ -25,6 +25,9 @@ pub fn describe_matter_state(
     {
         return text;
     }
+    if built.has_overturned_project {
+        return w.t("matter-now-overturned");
+    }
     let undone = matter.plan == DecisionStageState::Disclosed
         && matches!(matter.stages.current_stage(), None | Some(Stage::Build));
     if undone && matter.kind != MatterKind::Works && are_promises_abandoned(promises) {

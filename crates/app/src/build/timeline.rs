@@ -23,6 +23,8 @@ use store::build::{acceptance, change_order, claim, final_account, project, work
 pub struct BuildStageRecords {
     /// The matter's projects, including drafts.
     pub projects: Vec<Project>,
+    /// Whether one of `list_cited_resolutions` no longer holds. `load_build_stage_records` leaves it to its caller.
+    pub has_overturned_project: bool,
     /// Small jobs (门口小事) that are done without a project.
     pub jobs: Vec<civic::build::doorstep::HouseholdWorksJob>,
     pub orders: Vec<ChangeOrder>,
@@ -67,7 +69,16 @@ pub fn load_build_stage_records(tx: &mut Tx<'_>, matter: MatterId) -> store::Res
         payments: claim::list_matter_payments(tx, matter)?,
         accounts: final_account::list_by_matter(tx, matter)?,
         distribution: None,
+        has_overturned_project: false,
     })
+}
+
+/// The resolutions of the projects that are published and not stopped.
+pub fn list_cited_resolutions(projects: &[Project]) -> impl Iterator<Item = civic::id::ResolutionId> {
+    projects
+        .iter()
+        .filter(|one| one.is_public() && one.state != civic::build::project::ProjectState::Stopped)
+        .filter_map(|one| one.resolution)
 }
 
 /// Builds the timeline events. Draft projects are omitted.

@@ -134,8 +134,8 @@ fn list_data_kind_rows(
         PersonalDataKind::Offer => query_summaries_with_state::<Trade>(
             tx,
             sql!(
-                "SELECT r.id, r.posted_on, p.name, CAST(r.units AS TEXT), r.trade FROM resource r JOIN place p ON p.county_id = $1 AND p.id = r.place_id
-                 WHERE r.county_id = $1 AND r.resident_id = $2 ORDER BY 2 DESC, 1 LIMIT $3"
+                "SELECT id, posted_on, CAST(NULL AS TEXT), CAST(NULL AS TEXT), trade FROM resource
+                 WHERE county_id = $1 AND resident_id = $2 ORDER BY 2 DESC, 1 LIMIT $3"
             ),
             own,
         ),

@@ -91,7 +91,7 @@ impl HouseholdLevyData {
             facts.push((w.t("levy-own-open"), format_money_and_days(w, open)));
         }
         facts.extend(self.back.map(|money| (w.t("levy-own-back"), w.format_money(&money))));
-        let asks = one.is_in_progress() && one.state != LevyState::Draft;
+        let asks = one.is_in_progress() && one.state != LevyState::Draft && !loaded.is_overturned;
         let mut kinds = w.enum_select_options(LevyReliefKind::ALL);
         kinds.retain(|(kind, _)| {
             asks && if kind == "money" { open.money.as_i64() > 0 } else { open.days.to_quarter_days() > 0 }

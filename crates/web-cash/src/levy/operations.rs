@@ -94,6 +94,10 @@ pub(super) fn save_relief_decision(
 
 pub(super) fn close_collection(uow: &mut UnitOfWork<'_, '_>, id: LevyId) -> Result<()> {
     let loaded = load_levy_with_matter_and_place(uow.tx, id)?;
+    // Nothing is owed any more, so no meeting needs to decide on relief.
+    if loaded.is_overturned {
+        withdraw_pending_reliefs(uow, id)?;
+    }
     let waiting = receipt::count_unconfirmed(uow.tx, id)? + count_to_i64(relief::list_pending(uow.tx, id)?.len());
     let closed = loaded.levy.close_collection(waiting, uow.today).refuse()?;
     save_levy_state_change(uow, &loaded, &closed, AuditVerb::Close)

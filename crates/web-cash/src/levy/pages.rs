@@ -166,6 +166,11 @@ pub(super) async fn load_summary_view(
     };
     let key = if one.state == LevyState::Ended { "levy-ended-because" } else { "levy-amended-because" };
     let mut steps = describe_history(&w, one);
+    if let Some((id, _)) = one.adopted
+        && ctx.read_transaction(move |tx| Ok(store::decide::resolution::is_overturned(tx, id)?)).await?
+    {
+        steps.push((format!("/r/{id}"), w.t("posting-caution-overturned")));
+    }
     if let Some(rest) = one.rest {
         // The program cannot tell whether the resolution says so, but the reader can.
         let text = ctx.read_transaction(move |tx| Ok(tx.get(rest.resolution)?.text)).await?;

@@ -24,7 +24,11 @@ pub fn load_build_stage_summary(tx: &mut Tx<'_>, about: &Matter) -> store::Resul
     }
     let (payments, milestones) =
         (claim::list_matter_payments(tx, matter)?, store::build::milestone::list_by_matter(tx, matter)?);
-    Ok(BuildStageRecords { projects, payments, milestones, ..BuildStageRecords::default() })
+    let mut has_overturned_project = false;
+    for id in app::build::timeline::list_cited_resolutions(&projects) {
+        has_overturned_project |= store::decide::resolution::is_overturned(tx, id)?;
+    }
+    Ok(BuildStageRecords { projects, has_overturned_project, payments, milestones, ..BuildStageRecords::default() })
 }
 
 /// A project with its matter, resolution and place.

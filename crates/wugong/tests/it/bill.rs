@@ -326,7 +326,9 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
 
         let large = sent(&write("", "5万").set("payee", "青渡建材店"));
         committee.get(&large).ok().says("有效决议").hides("我批准");
-        step(&committee, &large, "resolution").send().is(303);
+        let cite = step(&committee, &large, "resolution");
+        cite.send().is(422).says("请选一个");
+        cite.clone().set("resolution", &cite.first("resolution")).send().is(303);
         step(&committee, &large, "approve").send().is(303);
 
         // Wages for the approver's son.

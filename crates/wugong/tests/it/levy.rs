@@ -341,6 +341,9 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         book.pay(town, earmark, "44");
         keep(&who, &levy, "close").send().is(303);
         assert_eq!(gaps(), [ProjectClosingRefusal::LevyRest { money: yuan("11") }]);
+        set_state(ResolutionState::Void);
+        anybody.get(&levy).ok().says("不算数了");
+        set_state(state);
         let later = crate::resolution::resolve(&who, &town.passed(DecisionBody::GroupMeeting, "2026-04-30", 35));
         let rest =
             || keep(&who, &levy, "rest").set("use", "back").set("resolution", later.trim_start_matches("/r/")).send();

@@ -145,8 +145,12 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             overturn(town, &who, &first);
             assert!(tasks > 1 && count_tasks() == 1);
             who.get("/work").ok().says("要再开会定");
-            for path in [format!("/m/{}", first.passed.number), format!("{project}/book"), format!("{project}/bridge")]
-            {
+            for path in [
+                format!("/m/{}", first.passed.number),
+                format!("/m/{}/card", first.passed.number),
+                format!("{project}/book"),
+                format!("{project}/bridge"),
+            ] {
                 who.get(&path).ok().says("项目依据的决议不算数了");
             }
             assert_eq!(town.verify().problems, []);
@@ -162,7 +166,12 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             let form = who.get(&format!("/m/{}/resolve", first.passed.number)).ok().form_ending("/resolve");
             let low = form.set("who_acts", "村委会").set("sum", "1000").send().is(303);
             post(&who, &low.location()[..39], "2026-04-25");
-            state().form_ending("/resolution").set("resolution", &low.location()[3..39]).send().is(422).says("1,000元");
+            state()
+                .form_ending("/resolution")
+                .set("resolution", &low.location()[3..39])
+                .send()
+                .is(422)
+                .says("比预算少");
             let later = resolve(&who, &town.passed_again(&first.passed, town.today(), crate::passed::MOTION));
             post(&who, &later, "2026-04-25");
             award().says("要有作数的决议");

@@ -166,6 +166,9 @@ fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter) -> Result<Matter
     let after = resolved::load_timeline(tx, matter.id, has)?;
     let waivers = filter_public_entities(load_if(has.waivers, || store::stage::list_waivers_by_matter(tx, matter.id))?);
     let mut built = load_if(has.projects, || crate::build::timeline::load_build_stage_records(tx, matter.id))?;
+    let valid = civic::effect::filter_valid_resolutions(&after.resolutions, &after.postings, &after.objections);
+    built.has_overturned_project =
+        crate::build::timeline::list_cited_resolutions(&built.projects).any(|id| valid.iter().all(|one| one.id != id));
     built.distribution = crate::cash::sharing::find_distribution(tx, matter)?;
     let managed = load_if(has.facilities, || managed::load_facility_upkeep_records(tx, matter.id))?;
     let judged = load_if(has.evaluations, || judged::load_evaluation(tx, matter.id))?;

@@ -161,3 +161,5 @@ project-replace = Cite this resolution
 project-replace-needless = The project cites no overturned resolution.
 project-overturned = This project's resolution no longer holds. A later meeting must pass it again, and the committee must cite that under “Where the project stands”.
 project-replace-hint = Choose the one that passes this project. The choice is final, and everybody sees it on the project's page.
+project-replace-above = This resolution is not posted yet, or its sum is below the budget. Post it first. For a lower sum, change the budget or meet again.
+project-meet-again = Call the meeting from the matter's page

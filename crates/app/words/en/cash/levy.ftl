@@ -382,3 +382,4 @@ levy-step-agreed-enough = Enough households agreed (the number could reveal how 
 levy-now-voted = The meeting has voted, and the committee has yet to submit the plan. Nothing is owed now.
 levy-now-overturned = The resolution that adopted this levy no longer holds. Nobody needs to pay, and nobody may collect.
 levy-rest-choose = Choose the resolution that decided on this money. Without one, hold a meeting after the works.
+levy-overturned-next = End this levy below before you write a new plan. Money received stays in the book. After the works end, a meeting decides whether its rest goes back.

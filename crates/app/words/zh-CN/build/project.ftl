@@ -161,3 +161,5 @@ project-replace = 换成这份决议
 project-replace-needless = 这个项目依据的决议没有被推翻，不用换。
 project-overturned = 这个项目依据的决议不算数了。要等以后的会再通过，村委会在「项目走到哪一步」换上新决议。
 project-replace-hint = 选通过这个项目的那一份。换了就不能改，项目页上人人看得到。
+project-replace-above = 这份决议还没贴出来，或者它的钱数比预算少。先贴出来；钱数少的，改预算或再开会定。
+project-meet-again = 到这件事的页面去再开会

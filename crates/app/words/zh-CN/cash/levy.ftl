@@ -382,3 +382,4 @@ levy-step-agreed-enough = 签字同意的户数够了（不写确数，免得算
 levy-now-voted = 会上已经表决，等村委会往上报。现在不用交。
 levy-now-overturned = 通过这次筹资筹劳的决议不算数了。不用再交，也不能再收。
 levy-rest-choose = 哪条决议定了这笔钱怎么用？请选上。没有，就在完工以后开会定。
+levy-overturned-next = 先在下面结束这一次，才能写新方案。收到的钱还在账上；完工或不建以后有剩的，开会定退不退。

@@ -187,6 +187,9 @@ pub(super) async fn create_bridge_loan(ctx: RequestContext, Path(id): Path<Strin
     let (of, rules, amount) = (asked.loaded.project.id, asked.rules.clone(), f.value("amount").to_owned());
     let written = idempotent_write(&ctx, asked.post, &f, move |uow| {
         let loaded = load_project_data(uow.tx, of)?;
+        if loaded.is_cause_overturned {
+            return Err(Error::invalid("project-overturned", Some("resolution")));
+        }
         let book = cashbook::find_by_project(uow.tx, &loaded.project)?.ok_or(CashRefusal::NoBook).refuse()?;
         purse::get_or_create_fund(uow, book.id, FundPurpose::Own)?;
         purse::get_or_create_fund(uow, book.id, FundPurpose::Award(of))?;

@@ -422,7 +422,8 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         wants: crate::build::resource::list_project_wants(&ctx, one).await?,
         want: (one.is_planned_or_under_way() && ctx.is_allowed(Action::PlanProject, &path))
             .then(|| format!("/offers/want?project={id}")),
-        pledge: one.is_planned_or_under_way().then(|| format!("/projects/{id}/pledge")),
+        pledge: (one.is_planned_or_under_way() && !loaded.is_cause_overturned)
+            .then(|| format!("/projects/{id}/pledge")),
         change: (plans && one.is_planned_or_under_way()).then(|| format!("/projects/{id}/change")),
         moves: (plans
             && (loaded.is_cause_overturned || !matches!(one.state, ProjectState::Accepted | ProjectState::Stopped)))

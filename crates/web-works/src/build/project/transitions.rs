@@ -24,6 +24,7 @@ struct ProjectStatePage {
     about: String,
     title: String,
     back: String,
+    number: String,
     state: String,
     begin: Option<String>,
     /// The approval step that is still missing before the works may begin, if any.
@@ -57,6 +58,7 @@ async fn build_state_page(ctx: &RequestContext, loaded: &ProjectData, f: FormSta
     let held = steps.check_works_may_begin(one, ctx.today).err().filter(|_| planned);
     Ok(Page(ProjectStatePage {
         about: loaded.matter_caption(&w),
+        number: loaded.matter_number(),
         title: one.plan.title.clone(),
         back: format!("/projects/{}", one.id),
         state: w.enum_label(one.state),
@@ -161,12 +163,10 @@ pub(super) async fn replace_resolution(ctx: RequestContext, Path(id): Path<Strin
             .ok_or(ProjectRefusal::NoResolution)
             .and_then(|new| before.replace_resolution(&overturned, &new))
             .refuse()?;
-        // Only a running project can still lower its budget.
-        if before.is_planned_or_under_way() {
-            procedure::load_project_procedure(tx, own.id, Some(before.id))?
-                .check_within_limit(before.budget.total_money())
-                .refuse()?;
-        }
+        let steps = procedure::load_project_procedure(tx, own.id, Some(before.id))?;
+        steps
+            .check_within_limit(before.budget.total_money())
+            .map_err(|_| Error::invalid("project-replace-above", Some("resolution")))?;
         Ok(after)
     })
     .await
