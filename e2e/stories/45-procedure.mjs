@@ -41,7 +41,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await county.goto("/rules");
     await link(county, "overlay-thresholds").click();
     await field(county, "overlay-source").fill("青农办〔2026〕9号");
-    for (const key of ["township", "tender"]) await field(county, `thresholds-${key}`).fill("1万");
+    for (const key of ["township", "tender"]) await field(county, `thresholds-${key}`).fill("0.5万");
     await field(county, "thresholds-offers").fill("2");
     await seen(county, "thresholds");
     await button(county, "overlay-preview").click();
@@ -51,16 +51,22 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   let procedure;
   await step("a pasted change shows its procedure, and opens it", async () => {
     await committee.goto(`/projects?at=${at}&state=planned`);
-    await committee.locator("main ul.items a", { hasText: "充电棚" }).click();
-    await link(committee, "project-order-title").click();
-    await link(committee, "ledger-import-changes").click();
-    await committee.locator("[name=table]").fill("名称\t增减金额\n材料\t+600\n");
-    await button(committee, "ledger-import-look").click();
-    await says(committee, t("outlook-tender", { n: 2 }));
-    await seen(committee, "outlook");
-    await field(committee, "project-order-reason").fill("电缆涨了价");
-    await field(committee, "project-order-who").fill("理事会");
-    await button(committee, "project-order-go").click();
+    // The demo has this project on every day. The others vary with the date.
+    await committee.locator("main ul.items a", { hasText: "门口塘清淤" }).click();
+    // Its budget is at the resolution's limit, and only a rise opens a procedure.
+    for (const change of ["-600", "+600"]) {
+      await link(committee, "project-order-title").click();
+      await link(committee, "ledger-import-changes").click();
+      await committee.locator("[name=table]").fill(`名称\t增减金额\n挖机、石料和水泥\t${change}\n`);
+      await button(committee, "ledger-import-look").click();
+      if (change === "+600") {
+        await says(committee, t("outlook-tender", { n: 2 }));
+        await seen(committee, "outlook");
+      }
+      await field(committee, "project-order-reason").fill("石料的价变了");
+      await field(committee, "project-order-who").fill("理事会");
+      await button(committee, "project-order-go").click();
+    }
     await link(committee, "procedure-title").click();
     procedure = new URL(committee.url()).pathname;
     const township = await as("township");
@@ -70,7 +76,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await says(township, t("appraisal-state-approved"));
   });
   await step("offers stay sealed until the choice, and the contract follows", async () => {
-    for (const [bidder, price] of [["青渡县宏达建筑队", "16,900"], ["周家施工队", "1.6万"]]) {
+    for (const [bidder, price] of [["青渡县宏达建筑队", "6,400"], ["周家施工队", "0.6万"]]) {
       await field(committee, "tender-bidder").fill(bidder);
       await field(committee, "tender-price").fill(price);
       await field(committee, "tender-days").fill("12");
@@ -80,11 +86,11 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await anybody.goto(procedure);
     assert.equal(await anybody.getByText("周家施工队").count(), 0);
     await committee.locator("#choice label.pick", { hasText: "宏达" }).click();
-    await field(committee, "tender-why").fill("有电工证，做过邻村的棚");
+    await field(committee, "tender-why").fill("有挖机，清过邻村的塘");
     await field(committee, "tender-chosen-by").fill("村两委");
     await seen(committee, "offers");
     await button(committee, "tender-choose").click();
-    await field(committee, "contract-retention-yuan").fill("500");
+    await field(committee, "contract-retention-yuan").fill("190");
     await field(committee, "contract-months").fill("12");
     await button(committee, "contract-sign").click();
     await says(committee, t("contract-signed"));

@@ -323,8 +323,8 @@ pub fn load_totals_by_place(
 /// Loads one place's totals from the month `from` on.
 pub fn load_place_totals(tx: &mut Tx<'_>, place: PlaceId, from: &str) -> Result<MonthlyTotals> {
     let rows: Vec<OverviewRow> = tx.fetch_all(
-sql!("SELECT place_id, month, what, n FROM overview WHERE county_id = $1 AND place_id = $2 AND month >= $3 LIMIT 100000"),
-args![place, from],
-)?;
+        sql!("SELECT place_id, month, what, n FROM overview WHERE county_id = $1 AND place_id = $2 AND month >= $3 LIMIT 100000"),
+        args![place, from],
+    )?;
     Ok(MonthlyTotals(rows.into_iter().map(|OverviewRow(_, month, what, n)| ((month, what), n)).collect()))
 }

@@ -30,6 +30,7 @@ pub fn list_machine_readable_links(path: &str, home: &str) -> Vec<(&'static str,
     let steps: Vec<&str> = path.trim_matches('/').split('/').collect();
     let code = home.strip_prefix("/p/").unwrap_or_default();
     match steps.as_slice() {
+        [_, "new"] => Vec::new(),
         [""] | ["p", _] if !code.is_empty() => vec![
             (ATOM_MEDIA_TYPE, format!("{home}/feed.atom")),
             (ATOM_MEDIA_TYPE, format!("{home}/public.atom")),

@@ -206,7 +206,7 @@ pub fn load_diary_and_turnout(tx: &mut Tx<'_>, project: ProjectId) -> Result<(bo
              FROM project p LEFT JOIN resolution r ON r.county_id = p.county_id AND r.id = p.resolution_id
              LEFT JOIN motion_count c ON c.county_id = r.county_id AND c.id = r.count_id WHERE p.county_id = $1 AND p.id = $2"
         ),
-args![project],
-)?;
+        args![project],
+    )?;
     Ok((has_diary, came.zip(roll)))
 }

@@ -177,8 +177,8 @@ pub fn find_by_project_preferring_body(
              FROM cashbook b WHERE b.county_id = $1
                  AND b.village_id = (SELECT COALESCE(p.village_id, p.id) FROM place p WHERE p.county_id = $1 AND p.id = $3) ORDER BY b.body DESC LIMIT 2"
         ),
-args![project.id, project.place],
-)?;
+        args![project.id, project.place],
+    )?;
     let Some(&RowWithExtraColumn(RowWithExtraColumn(_, funded), paid)) = rows.first() else { return Ok(None) };
     let mut books: Vec<Cashbook> = rows.into_iter().map(|row| row.0.0).collect();
     if let Some(id) = funded {

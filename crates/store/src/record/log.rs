@@ -35,8 +35,8 @@ pub fn list_restores_and_last_day(tx: &mut Tx<'_>) -> Result<Vec<LogDay>> {
             "SELECT day, last_seq, leaf FROM log_day WHERE county_id = $1
              AND (leaf LIKE '%restored %' OR day = (SELECT MAX(day) FROM log_day WHERE county_id = $1)) ORDER BY day LIMIT 100000"
         ),
-&[],
-)
+        &[],
+    )
 }
 
 pub fn insert_day(tx: &mut Tx<'_>, one: &LogDay) -> Result<()> {

@@ -85,7 +85,6 @@ pub fn cache_empty_project_lists(tx: &mut Tx<'_>, id: ProjectId) -> store::Resul
         claim::list_project_payments(tx, id)?;
         procedure::load_appraisals_and_tender(tx, id)?;
         resource::list_by_project(tx, id)?;
-
         store::cash::levy::sum_by_project(tx, id)?;
         store::people::responsibility::list_with_organisations(tx, id.uuid())?;
         store::revision::has_history(tx, civic::revision::RevisablePageKind::Project, id.uuid())

@@ -244,7 +244,7 @@ pub fn list_overturned_ids(tx: &mut Tx<'_>, among: &[LevyId]) -> Result<Vec<Levy
              AND r.county_id = $1 AND r.id = l.resolution_id AND (r.state = 'void' OR EXISTS (SELECT 1 FROM posting p CROSS JOIN objection o
                  WHERE p.county_id = $1 AND p.resolution_id = r.id AND o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')) LIMIT 10000"
         ),
-args![first, last],
-)?;
+        args![first, last],
+    )?;
     Ok(rows.into_iter().map(|(id,)| id).collect())
 }
