@@ -33,7 +33,9 @@ pub fn respell_names(text: &str, names: &[String]) -> String {
     // Reading one character costs a fraction of reading three.
     let may_begin_name = |first: &char| {
         let begins_name = |sound: &String| long.iter().flat_map(|(_, ways)| ways).any(|way| way.starts_with(sound));
-        store::people::sound::pinyin_readings_of_char(*first).iter().any(begins_name)
+        let readings = store::people::sound::pinyin_readings_of_char(*first);
+        // The search key skips a character without a reading, so the next two may still match.
+        readings.is_empty() || readings.iter().any(begins_name)
     };
     let chars: Vec<char> = text.chars().collect();
     chars
