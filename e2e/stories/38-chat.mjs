@@ -14,13 +14,13 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   const p = await as("committee");
   const village = (await p.locator("a.brand").getAttribute("href")).split("/").pop().split("-")[0];
   const hrefs = (on, selector) => on.locator(selector).evaluateAll((all) => all.map((one) => one.getAttribute("href")));
-  /** Opens the first of these pages that takes a list, and goes to its form. */
-  const toForm = async (pages) => {
+  /** Opens the first of these pages that takes a list and whose form `fits`. */
+  const toForm = async (pages, fits = async () => true) => {
     for (const page of pages) {
       await p.goto(page);
       if (!(await link(p, "chat-list-paste").count())) continue;
       await link(p, "chat-list-paste").click();
-      return page;
+      if (await fits()) return page;
     }
     throw new Error(`none takes a list: ${pages}`);
   };
@@ -36,15 +36,12 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   await step("who comes: a nickname is asked about, and the number stands on the meeting's page", async () => {
     await p.goto(`/meetings?at=${village}`);
     // The next meeting may be that of a hamlet in which none of these people live.
-    for (meeting of await hrefs(p, 'main a[href^="/talks/"]:not([href*="new"]), main a[href^="/meetings/"]:not([href*="new"])')) {
-      await p.goto(meeting);
-      if (!(await link(p, "chat-list-paste").count())) continue;
-      await link(p, "chat-list-paste").click();
+    meeting = await toForm(await hrefs(p, 'main a[href^="/talks/"]:not([href*="new"]), main a[href^="/meetings/"]:not([href*="new"])'), async () => {
       await p.locator("summary", { hasText: t("chat-list-begin") }).click();
       await seen(p, "paste");
       await paste([...names.slice(1).map((one) => `${one} 2人`), "🌸岁月静好 13800138000", `${names[0].slice(1)} 可能来`]);
-      if ((await field(p, "chat-list-name").count()) < names.length) break;
-    }
+      return (await field(p, "chat-list-name").count()) < names.length;
+    });
     await seen(p, "review");
     await field(p, "chat-list-name").first().fill("没这个人");
     await button(p, "chat-list-again").click();

@@ -83,7 +83,6 @@ async fn build_manage_page(
         })
         .await?;
     let one = &loaded.levy;
-    let field = if one.state == LevyState::Approved { "project" } else { "resolution" };
     let choices: Vec<(String, String)> = if one.state == LevyState::Approved {
         projects
             .into_iter()
@@ -109,8 +108,7 @@ async fn build_manage_page(
     let village = civic::people::place::find_village(&loaded.line).filter(|_| !has_book);
     Ok(Page(ManageLevyPage {
         contents: load_summary_view(ctx, loaded).await?,
-        forms: MultiFormState::new(ctx, f)
-            .preselect_only_option(field, if one.state == LevyState::Closed { &[] } else { &choices }),
+        forms: MultiFormState::new(ctx, f),
         state: one.state.as_str(),
         number: loaded.number(),
         labour: one.plan.rate.days.to_quarter_days() > 0,
