@@ -126,11 +126,26 @@ pub fn load_or_create_secret(path: &Path) -> Result<[u8; 32]> {
         .map_err(|_| anyhow!("{} is no secret: it must hold 32 bytes", path.display()))
 }
 
+pub fn read_secret(path: &Path) -> Option<[u8; 32]> {
+    std::fs::read(path).ok()?.try_into().ok()
+}
+
 /// Lets the database use its private columns, if the secret exists. The schema must be current.
 pub fn unlock_database(db: &Db, secret_file: &Path) {
-    if let Some(secret) = std::fs::read(secret_file).ok().and_then(|bytes| bytes.try_into().ok()) {
+    if let Some(secret) = read_secret(secret_file) {
         db.set_secret(secret);
     }
+}
+
+/// Fails if a county is encrypted under another secret. It ignores every other fault, such as a schema from before encryption.
+pub fn check_secret_fits(settings: &Settings, secret: Option<[u8; 32]>) -> Result<()> {
+    let Ok(db) = connect_to_database(settings) else { return Ok(()) };
+    if let Some(secret) = secret {
+        db.set_secret(secret);
+    }
+    let counties = db.run_on_shared_tables_blocking(false, store::people::county::list_ids).unwrap_or_default();
+    let mut faults = counties.into_iter().filter_map(|id| db.read_blocking(id, store::encrypted::check_secret).err());
+    faults.find(store::encrypted::is_missing_secret).map_or(Ok(()), |error| Err(error.into()))
 }
 
 /// Encrypts the private columns that an older release stored. Fails if they are encrypted under another secret.

@@ -188,13 +188,20 @@ fn migration_error(message: String) -> Error {
 /// is applied once. With Citus, it also distributes the tables.
 ///
 /// While a server is running, this fails without changes unless every pending migration is purely additive.
-pub fn migrate(db: &Db, now: Timestamp) -> Result<usize> {
-    migrate_with_extra_migrations(db, &[], now)
+///
+/// The steps after the SQL read private columns, so a database with counties needs its `secret`. `db` keeps it.
+pub fn migrate(db: &Db, secret: Option<[u8; 32]>, now: Timestamp) -> Result<usize> {
+    migrate_with_extra_migrations(db, secret, &[], now)
 }
 
 /// Like `migrate`, with the extra migrations `later`. Tests use it to simulate the next release.
 #[doc(hidden)]
-pub fn migrate_with_extra_migrations(db: &Db, later: &[Migration], now: Timestamp) -> Result<usize> {
+pub fn migrate_with_extra_migrations(
+    db: &Db,
+    secret: Option<[u8; 32]>,
+    later: &[Migration],
+    now: Timestamp,
+) -> Result<usize> {
     let db = &db.to_operator_handle();
     let mut migrator = connect_migrator(db)?;
     let new = filter_unapplied(db, [migrations_for(db.engine()).as_slice(), later].concat())?;
@@ -210,6 +217,10 @@ pub fn migrate_with_extra_migrations(db: &Db, later: &[Migration], now: Timestam
         tracing::info!("the tables are distributed by county");
     }
     retry_on_conflict(|| crate::record::upgrade::upgrade_all_counties(db, now))?;
+    // Not earlier: a key needs the current schema, and the upgrade of the record writes among rows that are still in clear.
+    if let Some(secret) = secret {
+        db.set_secret(secret);
+    }
     for county in crate::wait::list_counties_to_rebuild(db)? {
         retry_on_conflict(|| crate::wait::rebuild_pending_tasks(db, county))?;
     }

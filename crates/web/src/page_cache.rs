@@ -253,7 +253,7 @@ mod tests {
         let db = store::Db::open(&store::DbOptions { url, threads: 1 }).unwrap();
         let before = db.data_version(uuid::Uuid::nil().into()).await.unwrap();
         std::thread::scope(|scope| {
-            scope.spawn(|| store::migrate::migrate(&db, civic::time::Timestamp::from_millis(0)).unwrap());
+            scope.spawn(|| store::migrate::migrate(&db, None, civic::time::Timestamp::from_millis(0)).unwrap());
         });
         [before, db.data_version(uuid::Uuid::nil().into()).await.unwrap()]
     }

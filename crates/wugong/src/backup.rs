@@ -171,7 +171,9 @@ pub(crate) fn write_parts(
     now: Timestamp,
     excerpt: Option<&SingleCountyBackupData>,
 ) -> Result<BackupSummary> {
-    check_secret_fits(settings).context("this backup could not be restored, so none is made")?;
+    // A backup without the right secret would look whole, and a prune would then delete the last one that is.
+    installation::check_secret_fits(settings, installation::read_secret(&settings.secret_file))
+        .context("this backup could not be restored, so none is made")?;
     let full = || format!("{} cannot be written", part.display());
     let progress = ProgressLine::start_counter("Copying rows", None);
     let mut out =
@@ -238,16 +240,6 @@ pub(crate) fn write_parts(
     let bytes =
         run_with_progress_spinner("Writing the backup to disk", || writer.finish(manifest)).with_context(full)?;
     Ok(BackupSummary { path: PathBuf::new(), bytes, rows: origin.rows, files: digests.len(), missing, counties })
-}
-
-/// A backup without the right secret would look whole, and a prune would then delete the last one that is.
-fn check_secret_fits(settings: &Settings) -> Result<()> {
-    // The copy reports every other fault. An older schema has nothing encrypted.
-    let Ok(db) = installation::connect_to_database(settings) else { return Ok(()) };
-    installation::unlock_database(&db, &settings.secret_file);
-    let counties = installation::list_counties(&db).unwrap_or_default();
-    let mut faults = counties.iter().filter_map(|one| db.read_blocking(one.id, store::encrypted::check_secret).err());
-    faults.find(store::encrypted::is_missing_secret).map_or(Ok(()), |error| Err(error.into()))
 }
 
 /// The paths of the installation's custom rule packs.

@@ -352,41 +352,7 @@ fn run(cli: Cli) -> Result<(), CommandFailure> {
             say(&if json { doctor::format_json(&findings) } else { doctor::format_table(&findings) })?;
             doctor::fail_on_errors(&findings)
         }
-        Command::Migrate => {
-            // Scripts prepare a new database with `migrate`. Without a name it is more likely a shell in the wrong folder.
-            let named = settings.has_explicit_database();
-            let db = if named {
-                installation::open_database(&settings)?
-            } else {
-                installation::open_existing_database(&settings)?
-            };
-            let applied =
-                run_with_progress_spinner("Applying migrations", || store::migrate::migrate(&db, installation::now()))?;
-            if applied > 0 && !installation::list_counties(&db)?.is_empty() {
-                let (path, is_there) = (settings.secret_file.display(), settings.secret_file.exists());
-                let note = if is_there {
-                    "keep it, because no server starts without it"
-                } else {
-                    "it is missing: put it back, or the first server makes a new one"
-                };
-                let _ = writeln!(std::io::stderr(), "Private columns depend on the secret {path}; {note}.");
-            }
-            if settings.secret_file.exists() {
-                installation::unlock_database(&db, &settings.secret_file);
-                run_with_progress_spinner("Encrypting private columns", || installation::encrypt_older_rows(&db))?;
-            }
-            run_with_progress_spinner("Updating the database's statistics", || store::refresh_planner_statistics(&db));
-            say(&match applied {
-                0 => "The database was up to date already.\n".to_owned(),
-                n => format!("The database was brought up to date ({n} steps).\n"),
-            })?;
-            if !named {
-                installation::list_counties_or_fail_if_none(&db)?;
-            } else if installation::list_counties(&db)?.is_empty() {
-                let _ = writeln!(std::io::stderr(), "Note: {}", installation::NO_COUNTY_MESSAGE);
-            }
-            Ok(())
-        }
+        Command::Migrate => crate::migrate::migrate_database(&settings),
         Command::County(CountyCommand::Create(create)) => {
             say(&run_with_progress_spinner("Importing the places", || {
                 crate::county::create_county(&settings, &create)

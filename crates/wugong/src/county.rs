@@ -81,7 +81,7 @@ pub fn create_county(settings: &Settings, create: &Create) -> Result<String, Com
         if waiting.len() < store::migrate::migration_count() {
             return Err(CommandFailure::pending_migrations(&waiting));
         }
-        store::migrate::migrate(&db, installation::now())?;
+        store::migrate::migrate(&db, None, installation::now())?;
     }
     if let Some(known) = there.iter().find(|county| county.division_code == code) {
         return refuse("county-create-exists", &known.name);

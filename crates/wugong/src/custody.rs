@@ -440,6 +440,7 @@ fn resume_county(settings: &Settings, db: &Db, county: &County, take_back: bool)
     if take_back {
         changes::log_hosting_state(settings, db, county.id)?;
     }
+    staging::delete_staging_folder(settings, county.id)?;
     say(&format!("{} is open.\n", county.name))
 }
 
@@ -447,10 +448,7 @@ fn resume_county(settings: &Settings, db: &Db, county: &County, take_back: bool)
 /// the only archive.
 fn delete_restore_leftovers(settings: &Settings, county: &County, proof: &Path) -> anyhow::Result<()> {
     let undeleted = |path: &Path| format!("{} cannot be deleted", path.display());
-    let staged = staging::staging_folder(settings, county.id);
-    if staged.exists() {
-        std::fs::remove_dir_all(&staged).with_context(|| undeleted(&staged))?;
-    }
+    staging::delete_staging_folder(settings, county.id)?;
     let folder = settings.data.join(REPLACED_DATA_ARCHIVE_FOLDER);
     if !folder.exists() {
         return Ok(());

@@ -20,6 +20,7 @@ mod keys;
 pub mod log;
 pub mod messages;
 pub mod metrics;
+mod migrate;
 pub mod nights;
 pub mod open311;
 mod owner;

@@ -211,10 +211,9 @@ fn restore_contents(
         let head = db.read_blocking(county, store::record::export::find_chain_head);
         whole &= head.is_ok_and(|head| audit_log_head_matches_manifest(&reader.manifest, &county.to_string(), head));
     }
-    run_with_progress_spinner("Applying migrations", || store::migrate::migrate(&db, installation::now()))
-        .context("bringing the database up to date")?;
-
-    unlock_with_archive(&db, &settings.secret_file, reader)?;
+    run_with_progress_spinner("Applying migrations", || {
+        migrate_with_archive_secret(&db, &settings.secret_file, reader)
+    })?;
     let mut said = format!("{rows} rows and {} files are back.\n", files.len() - damaged.len())
         + &describe_damaged_files(&damaged);
     if !reader.manifest.missing.is_empty() {
@@ -306,14 +305,11 @@ pub(crate) fn describe_damaged_files(names: &[String]) -> String {
 pub(crate) const RESTORE_IS_PUBLIC: &str =
     "The restore stands in the public record. If days were closed after the backup, run `wugong log resume`.\n";
 
-/// Gives the restored database the archive's secret, or else ours, and encrypts what an older release stored in clear.
-pub(crate) fn unlock_with_archive(db: &Db, secret_file: &Path, reader: &mut BackupReader) -> Result<()> {
-    installation::unlock_database(db, secret_file);
-    if let Some(secret) =
-        reader.read_part(&format!("beside/{}", backup::SECRET_PART_NAME)).ok().and_then(|bytes| bytes.try_into().ok())
-    {
-        db.set_secret(secret);
-    }
+/// Brings restored rows up to date with the archive's secret, or else ours, and encrypts what an older release stored in clear.
+pub(crate) fn migrate_with_archive_secret(db: &Db, secret_file: &Path, reader: &mut BackupReader) -> Result<()> {
+    let archived = reader.read_part(&format!("beside/{}", backup::SECRET_PART_NAME)).ok();
+    let secret = archived.and_then(|bytes| bytes.try_into().ok()).or_else(|| installation::read_secret(secret_file));
+    store::migrate::migrate(db, secret, installation::now()).context("bringing the database up to date")?;
     installation::encrypt_older_rows(db)
 }
 

@@ -36,7 +36,8 @@ pub fn open_database_with_current_schema(
         if !migrate {
             return Err(CommandFailure::pending_migrations(&waiting));
         }
-        store::migrate::migrate(&db, installation::now()).context("the database cannot be brought up to date")?;
+        store::migrate::migrate(&db, installation::read_secret(&settings.secret_file), installation::now())
+            .context("the database cannot be brought up to date")?;
         store::refresh_planner_statistics(&db);
     }
     installation::unlock_database(&db, &settings.secret_file);

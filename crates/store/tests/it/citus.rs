@@ -73,11 +73,11 @@ fn migrate_distributes_once_and_a_later_table_follows_before_a_key_leads_to_it()
     let spread = "SELECT logicalrelid::text FROM stand_in.pg_dist_partition WHERE partmethod = 'h'";
 
     let server = migrate::acquire_server_presence_lock(&ground.db).unwrap();
-    let refused = migrate::migrate(&ground.db, NOW).unwrap_err().to_string();
+    let refused = migrate::migrate(&ground.db, None, NOW).unwrap_err().to_string();
     assert!(refused.contains("distributing the tables cannot run beside a server"), "{refused}");
     drop(server);
     for steps in [1, 0] {
-        assert_eq!(migrate::migrate(&ground.db, NOW), Ok(steps));
+        assert_eq!(migrate::migrate(&ground.db, None, NOW), Ok(steps));
     }
     assert_eq!(texts(&mut client, KEYS), keys);
     assert_eq!(texts(&mut client, spread), texts(&mut client, OF_COUNTIES));
@@ -90,6 +90,7 @@ fn migrate_distributes_once_and_a_later_table_follows_before_a_key_leads_to_it()
     assert_eq!(
         migrate::migrate_with_extra_migrations(
             &ground.db,
+            None,
             &[Migration { number: 9001, name: "9001_later", text }],
             NOW
         ),

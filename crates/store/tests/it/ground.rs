@@ -102,7 +102,7 @@ pub fn on_sqlite() -> Ground {
     static MIGRATED: LazyLock<Vec<u8>> = LazyLock::new(|| {
         let path = std::env::temp_dir().join(format!("wugong-store-{}.db", unique()));
         let db = Db::open(&DbOptions { url: path.display().to_string(), threads: 1 }).unwrap();
-        store::migrate::migrate(&db, NOW).unwrap();
+        store::migrate::migrate(&db, None, NOW).unwrap();
         rusqlite::Connection::open(&path)
             .unwrap()
             .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))
@@ -123,7 +123,7 @@ pub fn on_postgres() -> Ground {
     let model = MODEL.get_or_init(|| {
         let url = database(&server);
         let db = Db::open(&DbOptions { url: url.clone(), threads: 1 }).unwrap();
-        store::migrate::migrate(&db, NOW).unwrap();
+        store::migrate::migrate(&db, None, NOW).unwrap();
         url.rsplit_once('/').unwrap().1.to_owned()
     });
     on(created(&server, &format!("TEMPLATE {model}")), 4)
@@ -155,7 +155,7 @@ pub fn postgres(url: &str) -> postgres::Client {
 }
 
 fn ground(db: Db, name: &'static str, sqlite: Option<PathBuf>, postgres: Option<String>) -> Ground {
-    store::migrate::migrate(&db, NOW).unwrap();
+    store::migrate::migrate(&db, None, NOW).unwrap();
     // The same on both engines: the order of search hits depends on it.
     let county = CountyId::generate(NOW, &mut Uncounted(chance(1)));
     db.write_blocking(county, move |tx| {

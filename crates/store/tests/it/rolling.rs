@@ -17,13 +17,17 @@ fn the_database_says_whether_an_older_program_may_still_use_it() {
     for ground in grounds() {
         let db = &ground.db;
         let server = migrate::acquire_server_presence_lock(db).unwrap();
-        let refused = migrate::migrate_with_extra_migrations(db, &[ADDS, STOPS], NOW).unwrap_err().to_string();
+        let refused = migrate::migrate_with_extra_migrations(db, None, &[ADDS, STOPS], NOW).unwrap_err().to_string();
         assert!(refused.contains("9002_stops") && refused.contains("Stop all servers"), "{}: {refused}", ground.name);
-        assert_eq!(migrate::migrate_with_extra_migrations(db, &[ADDS], NOW), Ok(1), "the refused run applied nothing");
-        assert_eq!((migrate::list_pending(db), migrate::migrate(db, NOW)), (Ok(Vec::new()), Ok(0)));
+        assert_eq!(
+            migrate::migrate_with_extra_migrations(db, None, &[ADDS], NOW),
+            Ok(1),
+            "the refused run applied nothing"
+        );
+        assert_eq!((migrate::list_pending(db), migrate::migrate(db, None, NOW)), (Ok(Vec::new()), Ok(0)));
 
         drop(server);
-        assert_eq!(migrate::migrate_with_extra_migrations(db, &[ADDS, STOPS], NOW), Ok(1));
+        assert_eq!(migrate::migrate_with_extra_migrations(db, None, &[ADDS, STOPS], NOW), Ok(1));
         for refusal in [migrate::list_pending(db).map(drop), migrate::acquire_server_presence_lock(db).map(drop)] {
             assert!(refusal.unwrap_err().to_string().contains("newer program: it knows 9002_stops"));
         }
@@ -47,7 +51,7 @@ fn writers_pass_a_migration_that_waits_for_its_table() {
     for (later, lock) in [(vec![ADDS], "ACCESS SHARE"), (vec![ADDS, index], "ROW EXCLUSIVE")] {
         long.batch_execute(&format!("BEGIN; LOCK job IN {lock} MODE")).unwrap();
         let db = ground.db.clone();
-        let migrating = std::thread::spawn(move || migrate::migrate_with_extra_migrations(&db, &later, NOW));
+        let migrating = std::thread::spawn(move || migrate::migrate_with_extra_migrations(&db, None, &later, NOW));
         while writer.query(waits, &[]).unwrap().is_empty() {
             assert!(!migrating.is_finished(), "it did not wait for {lock}");
             std::thread::sleep(Duration::from_millis(10));

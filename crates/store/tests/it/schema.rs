@@ -114,7 +114,7 @@ fn a_new_sqlite_database_equals_one_that_went_through_each_migration() {
         let url = folder.join(format!("{}.db", first.len())).display().to_string();
         let db = store::Db::open(&store::DbOptions { url: url.clone(), threads: 1 }).unwrap();
         migrate::apply_selected_migrations(&db, first, NOW).unwrap();
-        migrate::migrate(&db, NOW).unwrap();
+        migrate::migrate(&db, None, NOW).unwrap();
         rusqlite::Connection::open(url).unwrap()
     });
     let list_texts = |conn: &rusqlite::Connection, sql: &str| -> Vec<String> {
@@ -180,7 +180,7 @@ fn the_schema_of_postgresql_is_as_written_down() {
 #[test]
 fn migrating_twice_changes_nothing() {
     for ground in grounds() {
-        assert_eq!(migrate::migrate(&ground.db, NOW), Ok(0), "{}", ground.name);
+        assert_eq!(migrate::migrate(&ground.db, None, NOW), Ok(0), "{}", ground.name);
         assert_eq!(migrate::list_pending(&ground.db), Ok(Vec::new()), "{}", ground.name);
     }
 }
@@ -197,11 +197,11 @@ fn an_empty_database_says_what_it_waits_for() {
         if db.url() == postgres {
             let mut old = ground::postgres(&postgres);
             old.batch_execute("SET application_name = 'wugong'").unwrap();
-            let refused = migrate::migrate(&db, NOW).unwrap_err().to_string();
+            let refused = migrate::migrate(&db, None, NOW).unwrap_err().to_string();
             assert!(refused.contains("Stop all servers"), "a server of commit 673d950 holds no lock: {refused}");
             old.batch_execute("RESET application_name").unwrap();
         }
-        assert_eq!(migrate::migrate(&db, NOW), Ok(waiting.len() - 1));
+        assert_eq!(migrate::migrate(&db, None, NOW), Ok(waiting.len() - 1));
     }
     let _ = std::fs::remove_file(path);
     let (server, name) = postgres.rsplit_once('/').unwrap();
@@ -217,7 +217,7 @@ fn several_programs_that_migrate_at_once_apply_each_migration_once() {
             let url = url.clone();
             std::thread::spawn(move || {
                 let db = Db::open(&DbOptions { url, threads: 1 }).unwrap();
-                let applied = migrate::migrate(&db, NOW);
+                let applied = migrate::migrate(&db, None, NOW);
                 (applied, migrate::list_pending(&db))
             })
         })
@@ -241,7 +241,7 @@ fn a_changed_migration_and_a_newer_database_are_refused() {
             ground.db.run_on_shared_tables_blocking(true, move |tx| tx.execute(sql, args![digest])).unwrap();
         };
         let refusals =
-            || [migrate::migrate(&ground.db, NOW).map(|_| ()), migrate::list_pending(&ground.db).map(|_| ())];
+            || [migrate::migrate(&ground.db, None, NOW).map(|_| ()), migrate::list_pending(&ground.db).map(|_| ())];
         set("INSERT INTO schema_version (number, name, digest, applied_at) VALUES (9999, '9999_later', $1, 0)", "x");
         for refusal in refusals() {
             let Err(Error::Engine { code, message }) = refusal else { panic!("{}: {refusal:?}", ground.name) };

@@ -112,7 +112,7 @@ pub(super) fn import_moved_county(
     let db = installation::open_database(settings)?.to_operator_handle();
     let waiting = store::migrate::list_pending(&db)?;
     if waiting.len() == store::migrate::migration_count() {
-        store::migrate::migrate(&db, installation::now())?;
+        store::migrate::migrate(&db, None, installation::now())?;
     } else if !waiting.is_empty() {
         return Err(CommandFailure::pending_migrations(&waiting));
     }

@@ -35,7 +35,7 @@ impl Drop for ScratchFolder {
     }
 }
 
-pub(super) fn staging_folder(settings: &Settings, county: CountyId) -> PathBuf {
+fn staging_folder(settings: &Settings, county: CountyId) -> PathBuf {
     settings.data.join(format!("county-{county}.restoring"))
 }
 
@@ -98,6 +98,15 @@ fn list_unfinished_jobs(db: &Db, county: CountyId, kind: &'static str) -> store:
     }
 }
 
+/// Deletes the copy of the county that a killed command left behind. The caller holds the county's lock.
+pub(super) fn delete_staging_folder(settings: &Settings, county: CountyId) -> anyhow::Result<()> {
+    let folder = staging_folder(settings, county);
+    if folder.exists() {
+        std::fs::remove_dir_all(&folder).with_context(|| format!("{} cannot be deleted", folder.display()))?;
+    }
+    Ok(())
+}
+
 impl StagedCounty {
     /// Extracts the county from an archive. Its files go into the installation's folder, where the worker
     /// deletes them if no row ends up referencing them. The caller holds the county's lock.
@@ -109,8 +118,7 @@ impl StagedCounty {
         w: &Locale,
     ) -> Result<Self, CommandFailure> {
         let folder = ScratchFolder(staging_folder(settings, id));
-        // A killed command may have left this folder behind.
-        let _ = std::fs::remove_dir_all(&folder.0);
+        delete_staging_folder(settings, id)?;
         installation::create_private_folder(&folder.0)?;
         let url = folder.0.join("county.db").display().to_string();
         let db = Db::open(&DbOptions { url, threads: 2 }).context("the staging database")?.to_operator_handle();
@@ -119,8 +127,7 @@ impl StagedCounty {
         let head = db.read_blocking(id, store::record::export::find_chain_head);
         let promised =
             head.is_ok_and(|head| restore::audit_log_head_matches_manifest(&reader.manifest, &id.to_string(), head));
-        store::migrate::migrate(&db, installation::now()).context("bringing the county up to date")?;
-        restore::unlock_with_archive(&db, &settings.secret_file, reader)?;
+        restore::migrate_with_archive_secret(&db, &settings.secret_file, reader)?;
         let county = installation::list_counties(&db)?.pop().ok_or_else(|| {
             CommandFailure::invalid_backup(anyhow!("the archive lacks the county that its manifest names"))
         })?;

@@ -34,7 +34,7 @@ fn a_need_that_is_lost_doubled_or_in_another_county_is_counted_and_a_database_in
     let place = Place::new();
     let file = place.file("wugong.db");
     let db = Db::open(&DbOptions { url: file.clone(), threads: 1 }).unwrap();
-    store::migrate::migrate(&db, installation::now()).unwrap();
+    store::migrate::migrate(&db, None, installation::now()).unwrap();
     let mut slips = Vec::new();
     let all = [0, 1].map(|number| counties::create_county(&db, number, 1, &mut slips).unwrap());
     let wrong = |change: fn(&mut Vec<AcknowledgedNeed>)| {

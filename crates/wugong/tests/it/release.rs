@@ -109,3 +109,33 @@ fn a_released_night_is_encrypted_as_it_is_restored_and_its_slip_survives_a_move(
         }
     });
 }
+
+/// `schema-0466.zip` is the county of `release-0007.zip` with its private columns encrypted. Every later migration meets it.
+#[test]
+fn an_encrypted_county_of_an_older_schema_is_restored_moved_in_and_migrated() {
+    const ARCHIVE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/schema-0466.zip");
+    let other = Place::new();
+    runs(&other, &["county", "move-in", ARCHIVE]);
+    let file = rusqlite::Connection::open(other.file("data/wugong.db")).unwrap();
+    let county: uuid::Uuid = file.query_row("SELECT id FROM county", [], |row| row.get(0)).unwrap();
+    let leftover = other.0.join(format!("data/county-{county}.restoring"));
+    std::fs::create_dir(&leftover).unwrap();
+    runs(&other, &["county", "resume"]);
+    assert!(!leftover.exists(), "a killed restore's copy is deleted");
+    // Without this row the county looks like a release's, which would take any secret.
+    file.execute("DELETE FROM key_check", []).unwrap();
+    std::fs::write(other.file("wrong"), [1; 32]).unwrap();
+    crate::public_log::ends(other.run(&["migrate", "--secret-file", &other.file("wrong")]), 1, "different secrets");
+    crate::trouble::on_empty("encrypted", |_, place, url| {
+        runs(place, &["restore", ARCHIVE, "--database", url]);
+        let db = store::Db::open(&store::DbOptions { url: url.to_owned(), threads: 1 }).unwrap();
+        // This is how a migration asks for new tasks.
+        db.run_on_shared_tables_blocking(true, |tx| {
+            tx.execute("INSERT INTO wait_unfilled (county_id) SELECT id FROM county", &[])
+        })
+        .unwrap();
+        crate::public_log::ends(Place::new().run(&["migrate", "--database", url]), 1, "nothing was changed");
+        crate::public_log::ends(place.run(&["migrate", "--database", url]), 0, "brought up to date");
+        runs(place, &["verify", "--database", url]);
+    });
+}

@@ -172,11 +172,11 @@ fn upgraded_under_load(mut before: Program) {
     both_serve();
 
     let with_stop = [LATER.as_slice(), &[STOPS]].concat();
-    let refused = migrate::migrate_with_extra_migrations(&db, &with_stop, now()).unwrap_err().to_string();
+    let refused = migrate::migrate_with_extra_migrations(&db, None, &with_stop, now()).unwrap_err().to_string();
     assert!(refused.contains("9006_stops") && refused.contains("Stop all servers"), "{refused}");
     // One at a time, so that both programs meet each schema with statements that they prepared under the one before.
     for known in 1..=LATER.len() {
-        assert_eq!(migrate::migrate_with_extra_migrations(&db, &LATER[..known], now()), Ok(1));
+        assert_eq!(migrate::migrate_with_extra_migrations(&db, None, &LATER[..known], now()), Ok(1));
         both_serve();
     }
     let taken = take_up(&db, county);
@@ -209,7 +209,7 @@ fn upgraded_under_load(mut before: Program) {
     assert_eq!(manifest.tables.iter().find(|table| table.name == "later").unwrap().rows, taken);
 
     // No server runs any more.
-    assert_eq!(migrate::migrate_with_extra_migrations(&db, &with_stop, now()), Ok(1));
+    assert_eq!(migrate::migrate_with_extra_migrations(&db, None, &with_stop, now()), Ok(1));
     let refused = before.command(&["serve"]).output().unwrap();
     assert_eq!(refused.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&refused.stderr).contains("newer program"));

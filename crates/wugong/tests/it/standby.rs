@@ -92,7 +92,7 @@ async fn person(address: SocketAddr, number: usize, outside: Arc<Outside>) {
 fn a_lost_primary_and_a_promoted_standby_keep_every_acknowledged_need_once() {
     let (place, primary) = (Place::new(), Server::start());
     let (db, mut slips) = (open(&primary.url, 1), Vec::new());
-    store::migrate::migrate(&db, installation::now()).unwrap();
+    store::migrate::migrate(&db, None, installation::now()).unwrap();
     let all: Vec<_> =
         (0..COUNTIES).map(|number| counties::create_county(&db, number, 1, &mut slips).unwrap()).collect();
     drop(db);
@@ -175,7 +175,7 @@ fn every_thread_finds(db: &Db, county: CountyId, form: u128) -> bool {
 fn a_form_sent_again_waits_for_the_standby_and_a_primary_that_turns_read_only_is_left() {
     let primary = Server::start();
     let db = open(&primary.url, 1);
-    store::migrate::migrate(&db, installation::now()).unwrap();
+    store::migrate::migrate(&db, None, installation::now()).unwrap();
     let county = counties::create_county(&db, 0, 1, &mut Vec::new()).unwrap().id;
     let standby = primary.standby();
     let db = open(&both(&primary, &standby), THREADS);

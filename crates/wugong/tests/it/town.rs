@@ -299,7 +299,7 @@ impl Town {
 
     /// With the county that every story finds, in an empty database.
     fn founded(mut self) -> Self {
-        store::migrate::migrate(&self.db, self.now()).unwrap();
+        store::migrate::migrate(&self.db, None, self.now()).unwrap();
         self.county = self.id();
         self.put_county(self.county, "嘉禾县", None);
         self.root = self.put_place("429990000000", "嘉禾县", "JH", None);

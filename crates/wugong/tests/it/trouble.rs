@@ -312,6 +312,8 @@ fn upgraded(engine: &str, place: &crate::program::Place, url: &str) {
                 next.push(format!("/{}", link.replace("&amp;", "&").replace("&#38;", "&")));
             }
         }
+        // The lists of places would use up the budget.
+        next.sort_by_key(|path| ["/m/", "/r/", "/meetings/", "/postings/"].iter().any(|kind| path.starts_with(kind)));
     }
     for kind in ["/m/", "/r/", "/meetings/", "/postings/", "/p/"] {
         assert!(seen.iter().any(|path| path.starts_with(kind)), "{engine}: no page of {kind} was reached: {seen:?}");
@@ -356,7 +358,7 @@ fn an_objection_of_the_release_before_stays_with_its_posting() {
             Ok::<_, store::Error>(tx.commit_unaudited(store::UnauditedWriteReason::Nothing, ()))
         })
         .unwrap();
-        store::migrate::migrate(&db, installation::now()).unwrap();
+        store::migrate::migrate(&db, None, installation::now()).unwrap();
         let found = db.read_blocking(county, |tx| {
             let posting: Option<(uuid::Uuid,)> =
                 tx.fetch_optional("SELECT id FROM posting WHERE county_id = $1", &[])?;

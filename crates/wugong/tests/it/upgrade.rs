@@ -90,7 +90,7 @@ fn old(town: &Town) -> [String; 2] {
 
 fn migrate(town: &Town) {
     assert_eq!(store::migrate::list_pending(&town.db).unwrap(), ["0140_withheld"]);
-    store::migrate::migrate(&town.db, town.now()).unwrap();
+    store::migrate::migrate(&town.db, None, town.now()).unwrap();
     assert!(store::migrate::list_pending(&town.db).unwrap().is_empty());
 }
 

@@ -175,7 +175,7 @@ fn verify_finds_lost_altered_and_stray_waits_and_migrate_mends_them() {
             );
             run("INSERT INTO wait_unfilled (county_id) VALUES ($1)");
             assert_eq!(store::migrate::list_pending(&town.db).unwrap(), ["0160_wait"]);
-            store::migrate::migrate(&town.db, town.now()).unwrap();
+            store::migrate::migrate(&town.db, None, town.now()).unwrap();
             assert!(store::migrate::list_pending(&town.db).unwrap().is_empty());
             assert_eq!(town.verify().problems, []);
         }
