@@ -23,7 +23,7 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
   const refused = (on) => on.locator(".bad-sum").first().waitFor();
   /** Somebody reads on the matter's own page, every part of it unfolded. */
   const reads = async (key) => {
-    await anybody.goto(matter);
+    await anybody.goto(`${matter}?all=1`);
     await unfold(anybody);
     if (key) await anybody.locator("main .chain").getByRole("link", { name: t(key) }).first().click();
   };

@@ -22,6 +22,16 @@ export async function run({ page: anybody, mode, open, step, pdf, axe, noSideway
     await p.emulateMedia({ media: null });
     assert.ok((await pdf("matter", p)) >= 1);
   });
+  await step("the whole history is one tap away, and an old anchor finds its step there", async () => {
+    const matter = p.url();
+    await p.getByRole("link", { name: t("matter-whole") }).click();
+    await look(p);
+    const anchor = await p.locator("#decide .entry[id]:not(.opt)").first().getAttribute("id");
+    if (mode === "nojs") return assert.ok((await pdf("history", p)) <= 2);
+    await p.goto(`${matter}#${anchor}`, { waitUntil: "commit" });
+    await p.waitForURL(`${matter}?all=1#${anchor}`);
+    await p.locator(`[id="${anchor}"]`).waitFor();
+  });
   await step("the week fits on one sheet, with its days and a QR code", async () => {
     await p.goto(`${home}/week`);
     await look(p, true);

@@ -1,6 +1,7 @@
 // Everything here only improves pages that work without it. The file is loaded with `defer`, so the page is there.
 import { suggest } from "./alike";
 import { aloud } from "./aloud";
+import { redirectMissingAnchor } from "./anchors";
 import { addCameraButton } from "./camera";
 import { chair } from "./chair";
 import { copying } from "./copy";
@@ -49,6 +50,7 @@ each<HTMLTextAreaElement>("[data-refocus] textarea", (field) => {
 });
 each<HTMLDetailsElement>("details[data-opened-by]", openedBy);
 each<HTMLElement>("[data-chair]", (card) => chair(card));
+each<HTMLAnchorElement>("a[data-whole-page]", redirectMissingAnchor);
 attempt(printing);
 each<HTMLInputElement>("[data-camera]", addCameraButton);
 each<HTMLElement>("[data-speech]", (note) => showSpeechDraft(note).catch(console.warn));

@@ -196,9 +196,9 @@ async fn show_matter_feed(ctx: RequestContext, Path(number): Path<String>) -> Re
     let entries = events
         .into_iter()
         .map(|(stage, event)| {
-            let href = ctx.absolute_url_for(&format!("{page}#{}", event.id));
+            let href = ctx.absolute_url_for(&format!("{page}?all=1#{}", event.id));
             FeedEntryView {
-                id: href.clone(),
+                id: ctx.absolute_url_for(&format!("{page}#{}", event.id)),
                 title: event.say,
                 updated: ctx.zone.start_of_day(event.day),
                 text: w.enum_label(stage),

@@ -34,6 +34,7 @@ pub struct BenchPages {
     pub matters: Vec<String>,
     /// The code of a village where needs can be raised.
     pub village: String,
+    pub county: String,
 }
 
 /// Fetches a page anonymously, uncompressed.
@@ -114,14 +115,18 @@ impl BenchPages {
             ("postings of the county", format!("/postings?at={county}")),
             ("meetings of the county", format!("/meetings?at={county}")),
         ];
-        let shared = fetch_page(address, &format!("/p/{county}/stages/share"))?;
-        let matters = extract_link_segments(&shared, "/m/")
-            .into_iter()
-            .take(MEASURED_MATTERS_MAX)
-            .map(|number| format!("/m/{number}"))
-            .collect();
-        Ok(Self { all, wide, matters, village })
+        let matters = list_matter_paths(address, &county, "share")?;
+        Ok(Self { all, wide, matters, village, county: county.to_string() })
     }
+}
+
+pub fn list_matter_paths(address: SocketAddr, county: &str, stage: &str) -> Result<Vec<String>> {
+    let list = fetch_page(address, &format!("/p/{county}/stages/{stage}"))?;
+    Ok(extract_link_segments(&list, "/m/")
+        .into_iter()
+        .take(MEASURED_MATTERS_MAX)
+        .map(|number| format!("/m/{number}"))
+        .collect())
 }
 
 /// Compares every page's throughput with the bare handler's and reports the ratios.

@@ -3,7 +3,7 @@
 use super::child::{ServerProcess, read_cpu_time, wait_until_idle};
 use super::curve::BenchmarkPageGroup;
 use super::load::{count_to_f64, run_saturating_load};
-use super::pages::BenchPages;
+use super::pages::{BenchPages, list_matter_paths};
 use super::postgres_processes::{find_postmaster, total_cpu_time};
 use super::table::BenchReport;
 use super::write::build_need_request;
@@ -72,14 +72,23 @@ pub(super) fn compare_cpu_time(
         );
         Ok(())
     };
-    let BenchPages { matters, village, .. } = BenchPages::discover(ours.address)?;
-    let pages = BenchmarkPageGroup { name: "a matter in its last stage, uncached", paths: matters, session: None };
-    compare(pages.name, &|server, round| {
-        let pages = pages.clone();
-        measure_cpu_time(server, postmaster, 200, move |address, person, turn| {
-            pages.uncached_request(address, round * READER_CONNECTIONS + person, turn)
-        })
-    })?;
+    let BenchPages { matters, village, county, .. } = BenchPages::discover(ours.address)?;
+    // A page's cost depends on the stages that it shows. Builds that always show all of them ignore the query.
+    let whole = matters.iter().map(|path| format!("{path}?all=1")).collect();
+    for (name, paths) in [
+        ("a matter in its first stage, uncached", list_matter_paths(ours.address, &county, "decide")?),
+        ("a matter being built, uncached", list_matter_paths(ours.address, &county, "build")?),
+        ("a matter in its last stage, uncached", matters),
+        ("the same with its whole history", whole),
+    ] {
+        let pages = BenchmarkPageGroup { name, paths, session: None };
+        compare(pages.name, &|server, round| {
+            let pages = pages.clone();
+            measure_cpu_time(server, postmaster, 200, move |address, person, turn| {
+                pages.uncached_request(address, round * READER_CONNECTIONS + person, turn)
+            })
+        })?;
+    }
     compare("a need", &|server, round| {
         let village = village.clone();
         measure_cpu_time(server, postmaster, 303, move |address, person, turn| {

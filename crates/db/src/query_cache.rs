@@ -19,7 +19,13 @@ impl CachedRow {
     pub(crate) fn copy_from(row: &Row<'_>) -> Option<Self> {
         match row.0 {
             DriverRow::Sqlite(row) => {
-                (0..row.as_ref().column_count()).map(|at| row.get(at).ok()).collect::<Option<_>>().map(Self::Sqlite)
+                let columns = row.as_ref().column_count();
+                // Collecting into an `Option` would lose the length, and grow the vector several times for each row.
+                let mut values = Vec::with_capacity(columns);
+                for at in 0..columns {
+                    values.push(row.get(at).ok()?);
+                }
+                Some(Self::Sqlite(values))
             }
             DriverRow::Postgres(row) => Some(Self::Postgres(row.clone())),
             DriverRow::SqliteCopy(_) => None,

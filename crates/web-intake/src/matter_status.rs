@@ -57,6 +57,15 @@ pub fn describe_matter_state(
     if stopped && matter.stages.current_stage() == Some(Stage::Build) {
         return w.t("matter-works-stopped");
     }
+    // A waiver can open a later stage, whose sentence would vouch for finished works.
+    let is_past_building = matter.stages.current_stage().is_some_and(|stage| stage != Stage::Build);
+    if is_past_building
+        && matter.kind == MatterKind::Works
+        && matter.stages.build != StageState::Done
+        && in_state(ProjectState::Accepted).is_none()
+    {
+        return w.t("matter-now-not-accepted");
+    }
     w.t(&format!(
         "matter-now-{}",
         current_stage_translation_key(matter.stages).as_deref().unwrap_or(matter.plan.as_str())

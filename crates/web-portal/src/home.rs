@@ -116,7 +116,11 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, line: Vec<Place>) -> Re
 fn load_featured_matter(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<Option<(ListedMatter, Option<PhotoPair>)>> {
     // A small repair has photos but is never in progress.
     let mut candidates = picture::list_matters_with_pictures(tx, within, 1)?;
-    for filter in [ProgressFilter::AtWork, ProgressFilter::Plans(&DECIDED_STATES)] {
+    let is_few =
+        matter::count_by_state(tx, within)?.count_matching(ProgressFilter::AtWork) < FEATURE_CANDIDATES_MAX.into();
+    for filter in
+        [Some(ProgressFilter::AtWork), is_few.then_some(ProgressFilter::Plans(&DECIDED_STATES))].into_iter().flatten()
+    {
         for one in matter::list_public(tx, within, filter, None, None, FEATURE_CANDIDATES_MAX)? {
             if candidates.iter().all(|known| known.matter.id != one.matter.id) {
                 candidates.push(one);

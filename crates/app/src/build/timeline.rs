@@ -2,28 +2,32 @@
 
 use crate::Locale;
 use crate::build::final_account::describe_surplus_or_deficit;
+use crate::cash::sharing::find_distribution;
 use crate::decide::objection::build_objection_events as objection_events;
 use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
 use civic::build::acceptance::{Acceptance, AcceptanceState};
 use civic::build::claim::{Claim, ClaimState, Payment, PaymentKind};
 use civic::build::contribution::ContributionKind;
 use civic::build::final_account::{FinalAccount, FinalAccountState};
-use civic::build::project::{ChangeOrder, Project};
+use civic::build::project::{ChangeOrder, Project, ProjectState};
 use civic::decide::objection::{Objection, ObjectionTarget};
-use civic::id::{MatterId, ProjectId};
+use civic::id::ProjectId;
+use civic::lifecycle::matter::Matter;
 use civic::public::Public;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::Tx;
 use store::build::contribution::{self, ProjectLedgerSum};
-use store::build::{acceptance, change_order, claim, final_account, project, works};
+use store::build::{acceptance, change_order, claim, final_account, milestone, project, works};
+use store::decide::resolution;
+use store::lifecycle::matter_parts::load_if;
 
 /// The build-stage data of a matter: its projects and their related records.
 #[derive(Clone, Debug, Default)]
 pub struct BuildStageRecords {
     /// The matter's projects, including drafts.
     pub projects: Vec<Project>,
-    /// Whether one of `list_cited_resolutions` no longer holds. `load_build_stage_records` leaves it to its caller.
+    /// Whether a published project that is not stopped rests on a resolution that no longer holds.
     pub has_overturned_project: bool,
     /// Small jobs (门口小事) that are done without a project.
     pub jobs: Vec<civic::build::doorstep::HouseholdWorksJob>,
@@ -45,40 +49,52 @@ pub struct BuildStageRecords {
     pub distribution: Option<accounting::sharing::distribution::Distribution>,
 }
 
+/// Loads only what the sentence about a matter's state needs.
+pub fn load_build_stage_summary(tx: &mut Tx<'_>, about: &Matter) -> store::Result<BuildStageRecords> {
+    let projects = project::list_by_matter(tx, about.id)?;
+    let is_running = projects.iter().any(|one| matches!(one.state, ProjectState::Planned | ProjectState::Building));
+    Ok(BuildStageRecords {
+        distribution: find_distribution(tx, about)?,
+        payments: load_if(is_running, || claim::list_matter_payments(tx, about.id))?,
+        milestones: load_if(is_running, || milestone::list_by_matter(tx, about.id))?,
+        has_overturned_project: has_overturned_project(tx, &projects)?,
+        projects,
+        ..BuildStageRecords::default()
+    })
+}
+
 /// Loads the build-stage data of a matter and of the matters merged into it.
-pub fn load_build_stage_records(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<BuildStageRecords> {
+pub fn load_build_stage_records(tx: &mut Tx<'_>, about: &Matter) -> store::Result<BuildStageRecords> {
+    let (matter, distribution) = (about.id, find_distribution(tx, about)?);
     let projects = project::list_by_matter(tx, matter)?;
     let jobs = store::build::doorstep::list_by_matter(tx, matter)?;
     if projects.is_empty() {
-        return Ok(BuildStageRecords { jobs, ..BuildStageRecords::default() });
+        return Ok(BuildStageRecords { jobs, distribution, ..BuildStageRecords::default() });
     }
     let mut money = Vec::new();
     for one in projects.iter().filter(|one| one.is_public()) {
         money.extend(crate::cash::cashbook::project::load_project_finances(tx, one)?);
     }
     Ok(BuildStageRecords {
-        projects,
         money,
         jobs,
         orders: change_order::list_by_matter(tx, matter)?,
         given: contribution::sum_by_matter(tx, matter)?,
         works: works::count_by_matter(tx, matter)?,
-        milestones: store::build::milestone::list_by_matter(tx, matter)?,
+        milestones: milestone::list_by_matter(tx, matter)?,
         acceptances: acceptance::list_by_matter(tx, matter)?,
         claims: claim::list_by_matter(tx, matter)?,
         payments: claim::list_matter_payments(tx, matter)?,
         accounts: final_account::list_by_matter(tx, matter)?,
-        distribution: None,
-        has_overturned_project: false,
+        has_overturned_project: has_overturned_project(tx, &projects)?,
+        distribution,
+        projects,
     })
 }
 
-/// The resolutions of the projects that are published and not stopped.
-pub fn list_cited_resolutions(projects: &[Project]) -> impl Iterator<Item = civic::id::ResolutionId> {
-    projects
-        .iter()
-        .filter(|one| one.is_public() && one.state != civic::build::project::ProjectState::Stopped)
-        .filter_map(|one| one.resolution)
+fn has_overturned_project(tx: &mut Tx<'_>, projects: &[Project]) -> store::Result<bool> {
+    let live = projects.iter().filter(|one| one.is_public() && one.state != ProjectState::Stopped);
+    live.filter_map(|one| one.resolution).try_fold(false, |found, id| Ok(found || resolution::is_overturned(tx, id)?))
 }
 
 /// Builds the timeline events. Draft projects are omitted.
@@ -134,13 +150,10 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
     for (of, n, last) in &built.works {
         events.push(TimelineEvent {
             id: format!("works-{of}"),
-            day: *last,
-            when: w.format_day(last, &today),
             figure: EventHighlightNumber { n: n.to_string(), unit: w.t("works-notes") },
             say: w.t("works-say"),
-            turn: "",
-            opt: false,
             details: vec![EventDetail::Link { href: format!("/projects/{of}/works"), text: w.t("works-read") }],
+            ..TimelineEvent::on_day(*last, w, today)
         });
     }
     for one in &built.milestones {

@@ -25,6 +25,7 @@ pub fn build_waiver_events(
                 text: w.t("waiver-register-read"),
             },
         ],
+        is_pinned: true,
         ..TimelineEvent::on_day(one.waived_on, w, today)
     };
     here.map(event).collect()

@@ -3,7 +3,7 @@
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::MatterId;
 
-/// `false` means that the matter has no such record. Merged matters bring their own, so with any of them all are `true`.
+/// `false` means that neither the matter nor one merged into it has such a record.
 #[derive(Clone, Copy, Debug)]
 pub struct MatterParts {
     pub merged: bool,
@@ -29,10 +29,9 @@ pub struct MatterParts {
 impl FromRow for MatterParts {
     const TABLE: &'static str = "matter";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        let merged: bool = row.get()?;
-        let mut next = || row.get::<bool>().map(|has| has || merged);
+        let mut next = || row.get::<bool>();
         Ok(Self {
-            merged,
+            merged: next()?,
             topics: next()?,
             steps: next()?,
             meetings: next()?,
@@ -55,37 +54,39 @@ impl FromRow for MatterParts {
 }
 
 /// A page can call this often, because its transaction keeps the answer.
+///
+/// It avoids `EXISTS`, which PostgreSQL may answer by hashing all rows of the county.
 pub fn find_parts(tx: &mut Tx<'_>, matter: MatterId) -> Result<MatterParts> {
     tx.fetch_one(
         sql!(
-            "SELECT EXISTS (SELECT 1 FROM matter WHERE county_id = $1 AND merged_into = $2),
-                 EXISTS (SELECT 1 FROM topic WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM prior_step WHERE county_id = $1 AND matter_id = $2)
-                     OR EXISTS (SELECT 1 FROM competence WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM meeting_matter WHERE county_id = $1 AND matter_id = $2)
-                     OR EXISTS (SELECT 1 FROM point WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM conversation WHERE county_id = $1 AND matter_id = $2)
-                     OR EXISTS (SELECT 1 FROM poll WHERE county_id = $1 AND matter_id = $2)
-                     OR EXISTS (SELECT 1 FROM panel WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM resolution WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM promise WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM objection WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM waiver WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM project WHERE county_id = $1 AND matter_id = $2)
-                     OR EXISTS (SELECT 1 FROM doorstep WHERE county_id = $1 AND matter_id = $2)
-                     OR EXISTS (SELECT 1 FROM works WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM facility WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM survey WHERE county_id = $1 AND matter_id = $2)
-                     OR EXISTS (SELECT 1 FROM rectification WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM benefit WHERE county_id = $1 AND matter_id = $2)
-                     OR EXISTS (SELECT 1 FROM matter_case WHERE county_id = $1 AND matter_id = $2)
-                     OR EXISTS (SELECT 1 FROM honour WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM revision WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM levy WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM sounding WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM we_too WHERE county_id = $1 AND matter_id = $2),
-                 EXISTS (SELECT 1 FROM responsibility WHERE county_id = $1 AND about_id = $2)
-             FROM matter WHERE county_id = $1 AND id = $2"
+            "SELECT COUNT(*) > 1,
+                 COUNT((SELECT 1 FROM topic WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT(COALESCE((SELECT 1 FROM prior_step WHERE county_id = $1 AND matter_id = m.id LIMIT 1),
+                     (SELECT 1 FROM competence WHERE county_id = $1 AND matter_id = m.id LIMIT 1))) > 0,
+                 COUNT(COALESCE((SELECT 1 FROM meeting_matter WHERE county_id = $1 AND matter_id = m.id LIMIT 1),
+                     (SELECT 1 FROM point WHERE county_id = $1 AND matter_id = m.id LIMIT 1))) > 0,
+                 COUNT(COALESCE((SELECT 1 FROM conversation WHERE county_id = $1 AND matter_id = m.id LIMIT 1),
+                     (SELECT 1 FROM poll WHERE county_id = $1 AND matter_id = m.id LIMIT 1),
+                     (SELECT 1 FROM panel WHERE county_id = $1 AND matter_id = m.id LIMIT 1))) > 0,
+                 COUNT((SELECT 1 FROM resolution WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT((SELECT 1 FROM promise WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT((SELECT 1 FROM objection WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT((SELECT 1 FROM waiver WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT(COALESCE((SELECT 1 FROM project WHERE county_id = $1 AND matter_id = m.id LIMIT 1),
+                     (SELECT 1 FROM doorstep WHERE county_id = $1 AND matter_id = m.id LIMIT 1),
+                     (SELECT 1 FROM works WHERE county_id = $1 AND matter_id = m.id LIMIT 1))) > 0,
+                 COUNT((SELECT 1 FROM facility WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT(COALESCE((SELECT 1 FROM survey WHERE county_id = $1 AND matter_id = m.id LIMIT 1),
+                     (SELECT 1 FROM rectification WHERE county_id = $1 AND matter_id = m.id LIMIT 1))) > 0,
+                 COUNT(COALESCE((SELECT 1 FROM benefit WHERE county_id = $1 AND matter_id = m.id LIMIT 1),
+                     (SELECT 1 FROM matter_case WHERE county_id = $1 AND matter_id = m.id LIMIT 1),
+                     (SELECT 1 FROM honour WHERE county_id = $1 AND matter_id = m.id LIMIT 1))) > 0,
+                 COUNT((SELECT 1 FROM revision WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT((SELECT 1 FROM levy WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT((SELECT 1 FROM sounding WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT((SELECT 1 FROM we_too WHERE county_id = $1 AND matter_id = m.id LIMIT 1)) > 0,
+                 COUNT((SELECT 1 FROM responsibility WHERE county_id = $1 AND about_id = m.id LIMIT 1)) > 0
+             FROM matter m WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2)"
         ),
         args![matter],
     )

@@ -198,7 +198,7 @@ fn build_first_need_view(
         let public = need.public_view(matter, today)?;
         let text = public.text.map(str::to_owned).or_else(|| matter.title.clone())?;
         Some(FirstNeedView {
-            href: format!("/m/{number}#need-{}", need.id.public_alias()),
+            href: format!("/m/{number}?all=1#need-{}", need.id.public_alias()),
             when: w.format_day(&need.raised, &today),
             text,
         })
@@ -210,7 +210,7 @@ fn find_topic_link(topics: &[Topic], of: Option<civic::id::TopicId>, number: &st
     let found = found.or_else(|| topics.iter().rev().find(|topic| topic.is_public()));
     found
         .filter(|topic| topic.is_public())
-        .map(|topic| (format!("/m/{number}#topic-{}", topic.id), topic.title.clone()))
+        .map(|topic| (format!("/m/{number}?all=1#topic-{}", topic.id), topic.title.clone()))
 }
 
 /// Serves a photo of the signed sheet. It shows names and signatures, so only staff who manage meetings at the place

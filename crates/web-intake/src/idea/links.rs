@@ -130,7 +130,7 @@ pub async fn render_matter_ideas(ctx: &RequestContext, matter: &Matter, line: &[
             }),
             // The idea is not published, but the option that it became is public, so show that.
             (None, Some(became)) => lines.push(ListItemLinkView {
-                href: "#decide".to_owned(),
+                href: format!("/m/{number}/stages/decide"),
                 name: w.t1("idea-option-from", "option", &became.title),
                 text: w.enum_label(became.fate),
             }),

@@ -65,7 +65,7 @@ async fn find_need_by_receipt_code(
             let need = need::get_by_receipt_code(tx, code)?;
             let living = matter::get_following_merge(tx, need.matter)?;
             let line = place::ancestors(tx, need.place)?;
-            let built = web::parts::project::load_build_stage_summary(tx, &living)?;
+            let built = app::build::timeline::load_build_stage_summary(tx, &living)?;
             let promised = store::decide::promise::list_by_matter(tx, living.id)?;
             let answer = answer::find_by_need(tx, need.id)?;
             let same = match need.same_as {

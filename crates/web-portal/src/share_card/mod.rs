@@ -138,7 +138,7 @@ impl ShareCardData {
             let id = matter::get_by_number(tx, &number)?.merge_target_or_own_id();
             let one = tx.get(id)?;
             let to = format!("/m/{}", one.number.as_ref().ok_or(Error::NotFound)?);
-            let built = web::parts::project::load_build_stage_summary(tx, &one)?;
+            let built = app::build::timeline::load_build_stage_summary(tx, &one)?;
             let mut lines = vec![web_intake::matter_status::describe_matter_state(
                 &one,
                 &built,

@@ -2,7 +2,7 @@
 
 use super::timeline::{entry_conditions_href, state_css_class};
 use crate::lifecycle::matter::stage_tabs::{StageView, build_stage_views, describe_decision};
-use app::lifecycle::matter::timeline::load_matter_page_data;
+use app::lifecycle::matter::page_data::{StageSelection, load_matter_page_data};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -204,14 +204,15 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
     let changed = |to: MatterKind| loaded.matter.change_kind(to, by, &loaded.resolutions, &loaded.progress.projects);
     let mut kinds = matter_kind_options(&w);
     kinds.retain(|(word, _)| changes && MatterKind::parse(word).is_some_and(|to| changed(to).is_ok()));
-    let Ok(history) = load_matter_page_data(&ctx.app, ctx.county.id, &number).await? else {
+    let Ok(history) = load_matter_page_data(&ctx.app, ctx.county.id, &number, StageSelection::Only(stage)).await?
+    else {
         // The matter's own page leads on to the one that it was merged into.
         return Ok(web::redirect_see_other(&format!("/m/{number}")));
     };
     let page = StageEntryConditionsPage {
-        stages: build_stage_views(ctx, &history, Some(stage)).await?,
+        stages: build_stage_views(ctx, &history, StageSelection::Only(stage)).await?,
         lead: match stage {
-            Stage::Decide => describe_decision(&history, &w),
+            Stage::Decide => describe_decision(&loaded.progress.resolutions, &w),
             _ => (loaded.matter.stages.current_stage() == Some(stage)).then(|| {
                 describe_matter_state(&history.matter, &history.built, &history.after.promises, &w, ctx.today)
             }),

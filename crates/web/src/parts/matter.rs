@@ -4,7 +4,8 @@ use crate::RequestContext;
 use crate::parts::matrix_permissions::authorise_by_responsibility_role;
 use app::decide::meeting::timeline::TimelineFormatContext;
 use app::evaluate::MatterWithPlace;
-use app::lifecycle::matter::timeline::{MatterTimeline, build_timeline, load_matter_page_data};
+use app::lifecycle::matter::page_data::{StageSelection, load_matter_page_data};
+use app::lifecycle::matter::timeline::{MatterTimeline, build_timeline};
 use app::{Error, Result};
 use civic::lifecycle::code::PublicNumber;
 use civic::people::standing::{StaffRole, Visibility};
@@ -48,7 +49,7 @@ pub fn parse_date_fields<const N: usize>(
 
 /// Loads a public matter's timeline. For a merged matter, the inner `Err` holds the merge target's number.
 pub async fn load_timeline(ctx: &RequestContext, number: &str) -> Result<std::result::Result<MatterTimeline, String>> {
-    let loaded = match load_matter_page_data(&ctx.app, ctx.county.id, number).await? {
+    let loaded = match load_matter_page_data(&ctx.app, ctx.county.id, number, StageSelection::All).await? {
         Ok(loaded) => loaded,
         Err((_, survivor)) => {
             ctx.authorise(&[], Visibility::Public)?;

@@ -1,6 +1,5 @@
-//! This module loads a project with its matter, resolution and place, and the data for a matter's project summary.
+//! This module loads a project with its matter, resolution and place.
 
-use app::build::timeline::BuildStageRecords;
 use app::{Error, Locale, Result};
 use civic::build::project::Project;
 use civic::decide::resolution::Resolution;
@@ -9,27 +8,8 @@ use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
 use civic::people::standing::Visibility;
 use store::Tx;
-use store::build::{claim, project};
 use store::lifecycle::matter;
 use store::people::place;
-
-/// Loads only the projects, payments and milestones, which the matter's summary sentence needs.
-pub fn load_build_stage_summary(tx: &mut Tx<'_>, about: &Matter) -> store::Result<BuildStageRecords> {
-    let (matter, projects) = (about.id, project::list_by_matter(tx, about.id)?);
-    if projects.is_empty() {
-        return Ok(BuildStageRecords {
-            distribution: app::cash::sharing::find_distribution(tx, about)?,
-            ..BuildStageRecords::default()
-        });
-    }
-    let (payments, milestones) =
-        (claim::list_matter_payments(tx, matter)?, store::build::milestone::list_by_matter(tx, matter)?);
-    let mut has_overturned_project = false;
-    for id in app::build::timeline::list_cited_resolutions(&projects) {
-        has_overturned_project |= store::decide::resolution::is_overturned(tx, id)?;
-    }
-    Ok(BuildStageRecords { projects, has_overturned_project, payments, milestones, ..BuildStageRecords::default() })
-}
 
 /// A project with its matter, resolution and place.
 pub struct ProjectData {

@@ -60,6 +60,10 @@ fn onward(page: &Page, searches: &[&str]) -> Vec<String> {
 
 /// Opens every path of `seeds`, and what these lead to.
 pub fn everything(who: &Visitor, seeds: &[String], searches: &[&str]) -> Vec<Seen> {
+    follow_links(|path| who.get(path), seeds, searches)
+}
+
+pub fn follow_links(mut get: impl FnMut(&str) -> Page, seeds: &[String], searches: &[&str]) -> Vec<Seen> {
     let mut known = BTreeSet::new();
     let mut next: VecDeque<String> = seeds.iter().filter(|path| known.insert((*path).clone())).cloned().collect();
     let (mut seen, mut alike) = (Vec::new(), BTreeMap::<_, usize>::new());
@@ -69,7 +73,7 @@ pub fn everything(who: &Visitor, seeds: &[String], searches: &[&str]) -> Vec<See
         if ["/set", "/assets/{name}"].contains(&route) || path.contains("as=pdf") || path.contains("as=docx") {
             continue;
         }
-        let page = who.get(&path);
+        let page = get(&path);
         assert!(!page.status.is_server_error(), "{path} answers {}", page.status);
         if !page.status.is_success() {
             continue;

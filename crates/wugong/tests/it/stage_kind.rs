@@ -81,6 +81,15 @@ impl<'t> Walk<'t> {
             .is(303);
     }
 
+    fn answer_need(&self) {
+        let (town, id) = (self.town, self.passed.matter);
+        let needs = town.read(move |tx| store::intake::need::list_by_matter(tx, id));
+        // The fixture's owner has no account, so the need's page would not open.
+        let need = civic::intake::need::Need { owner: None, ..needs[0].clone() };
+        town.deed(move |deed| deed.update(&need, civic::record::AuditVerb::Change));
+        answer(&committee(town), &needs[0], "照决议办").is(303);
+    }
+
     fn matter(&self) -> Matter {
         let id = self.passed.matter;
         self.town.read(move |tx| tx.get(id))
@@ -241,12 +250,7 @@ fn an_allocation_answers_everybody_and_is_shared_without_a_waiver() {
     on_both(|town| {
         let walk = Walk::managed(town, "allocation");
         walk.shut("evaluate", "大家提的事和异议都答复了");
-        let id = walk.passed.matter;
-        let needs = town.read(move |tx| store::intake::need::list_by_matter(tx, id));
-        // The fixture's owner has no account, so the need's page would not open.
-        let need = civic::intake::need::Need { owner: None, ..needs[0].clone() };
-        town.deed(move |deed| deed.update(&need, civic::record::AuditVerb::Change));
-        answer(&committee(town), &needs[0], "照决议分下去了").is(303);
+        walk.answer_need();
         walk.surveyed();
         walk.shared(StageState::Done);
     });
@@ -333,5 +337,49 @@ fn sorting_chooses_place_and_kind_and_lists_counts_and_search_follow() {
         anybody.get("/search?q=照看&at=429990101201-H01").ok().says("柳塆没有找到");
         who.get("/work").ok().says("课后照看");
         assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_past_stage_leaves_the_matters_page_only_while_nothing_is_owed() {
+    on_both(|town| {
+        let walk = Walk::disclosed(town, "service");
+        let shown = |page: Page| ["decide", "build"].map(|id| page.html().contains(&format!("<li id=\"{id}\"")));
+        assert_eq!(shown(walk.page("").hides("从头看全程")), [true, false]);
+        walk.open("build");
+        assert_eq!(shown(walk.page("")), [true, true], "the need has no answer");
+        walk.answer_need();
+        assert_eq!(shown(walk.page("").says("会上定的").says("前面还有：共谋")), [false, true]);
+        assert_eq!(shown(walk.page("").click("从头看全程").ok().hides("从头看全程")), [true, true]);
+        assert_eq!(shown(walk.page("/stages/decide").says("会上定的")), [true, false]);
+        crate::poll::made(&committee(town), &walk.passed.number);
+        assert_eq!(shown(walk.page("")), [true, true], "a poll runs");
+        town.at("2026-12-30 9:00");
+        walk.waive_promises();
+        walk.open("manage");
+        assert_eq!(shown(walk.page("")), [true, true], "the promise is late");
+    });
+}
+
+#[test]
+fn works_that_go_on_by_waivers_show_each_one_and_are_not_called_built() {
+    on_both(|town| {
+        let (who, passed, ..) = resolved_and_posted(town);
+        let (township, matter) = (town.staff(StaffRole::Township, town.township), format!("/m/{}", passed.number));
+        for gate in ["build", "manage"].map(|stage| format!("{matter}/stages/{stage}")) {
+            while let Some(form) = township.get(&gate).forms().into_iter().find(|form| form.action.ends_with("/waive"))
+            {
+                form.clone()
+                    .set("condition", &form.first("condition"))
+                    .set("name", "李国平")
+                    .set("reason", "汛期快到了")
+                    .send()
+                    .is(303);
+            }
+            who.get(&gate).form_ending("/open").send().is(303);
+        }
+        let html = town.visitor().get(&matter).says("还没有验收合格的工程").hides("用上了").hides("建好了").html();
+        let later = html.split_once("<li id=\"build\"").unwrap().1;
+        assert!(later.matches("id=\"waiver-").count() > 2 && !later.contains("class=\"fold\""), "{later}");
     });
 }

@@ -1,7 +1,8 @@
-//! How many statements a page may run. The matrix checks every route for every role.
+//! How many statements a page may run. The matrix checks every route for every role, and a crawl checks the demo's fuller records.
 
-use crate::page::Page;
+use crate::page::{Page, Visitor};
 use crate::town::Town;
+use std::collections::BTreeMap;
 
 /// The goal for every page. Home, matter and desk should take 12.
 const STATEMENTS_MAX: u64 = 20;
@@ -9,7 +10,30 @@ const STATEMENTS_MAX: u64 = 20;
 /// Those three, with their counts in the matrix's scene. The county's home misses the goal. Only lower these numbers.
 const OWN_LIMITS: &[(&str, u64)] = &[("/", 16), ("/m/{number}", 12), ("/p/{code}", 12), ("/work", 11)];
 
-/// These pages count a guess of a code or stream a file between two reads.
+/// The pages that miss their goal in the demo. Only lower these numbers.
+const DEMO_LIMITS: &[(&str, u64)] = &[
+    ("/", 20),
+    ("/annual-reports/{id}", 21),
+    ("/api/v1/matters/{number}", 48),
+    ("/bills/{id}", 35),
+    ("/bills/{id}/correct", 39),
+    ("/cashbooks/{id}/bills", 22),
+    ("/cashbooks/{id}/bills/new", 21),
+    ("/coverage", 21),
+    ("/m/{number}", 48),
+    ("/m/{number}/feed.atom", 48),
+    ("/m/{number}/stages/{stage}", 38),
+    ("/m/{number}?all=1", 58),
+    ("/meetings/{id}/minutes", 21),
+    ("/mine", 22),
+    ("/mine/data", 30),
+    ("/p/{code}", 22),
+    ("/projects/{id}", 24),
+    ("/projects/{id}/bridge", 26),
+    ("/r/{id}", 21),
+];
+
+/// The export streams its file. The others check their code in a write, so that parallel guesses cannot outrun the limit.
 const READ_TWICE: [&str; 6] =
     ["/reports/{code}", "/s/{code}", "/s/{code}/slip", "/record/export", "/removal/{code}", "/q/{code}"];
 
@@ -40,4 +64,57 @@ fn a_need_takes_few_round_trips() {
         town.db.round_trip_count() - before
     });
     assert_eq!(counts.min(), Some(12));
+}
+
+#[test]
+fn the_demos_pages_keep_their_statement_counts() {
+    let (town, county) = crate::demo::shared();
+    // Other tests read this county at the same time, so this one counts on a connection of its own.
+    let db = store::Db::open(&store::DbOptions { url: town.url.clone(), threads: 1 }).unwrap();
+    let router = site::build_router(town.app_with(|setup| setup.db = db.clone()));
+    let sql = "SELECT number FROM matter WHERE county_id = $1 AND plan IN ('posted', 'disclosed') ORDER BY number";
+    // The crawl follows only a few links of a kind, so it could miss the fullest records.
+    let mut seeds = vec!["/".to_owned(), "/p/429921000000".to_owned()];
+    for (number,) in db.read_blocking(county, move |tx| tx.fetch_all::<(String,)>(sql, &[])).unwrap() {
+        seeds.extend(
+            ["/m/{}", "/m/{}?all=1", "/m/{}/stages/decide", "/m/{}/feed.atom", "/api/v1/matters/{}"]
+                .map(|path| path.replace("{}", &number)),
+        );
+    }
+    for (sql, paths) in [
+        ("SELECT id FROM project WHERE county_id = $1 ORDER BY id", ["/projects/{}", "/projects/{}/bridge"]),
+        ("SELECT id FROM month_end WHERE county_id = $1 ORDER BY id", ["/month-ends/{}", "/month-ends/{}/print"]),
+        (
+            "SELECT id FROM posting WHERE county_id = $1 AND state = 'up' ORDER BY id",
+            ["/postings/{}", "/postings/{}/print"],
+        ),
+    ] {
+        for (id,) in db.read_blocking(county, move |tx| tx.fetch_all::<(uuid::Uuid,)>(sql, &[])).unwrap() {
+            seeds.extend(paths.map(|path| path.replace("{}", &id.to_string())));
+        }
+    }
+    let mut highest = BTreeMap::<String, u64>::new();
+    for role in ["demo-resident", "demo-committee", "demo-county"] {
+        let visitor = Visitor::new(router.clone(), town.runtime.clone(), "demo.test");
+        visitor.get("/demo").ok().form("/demo").press("role", role).is(303);
+        let count = |path: &str| {
+            let before = db.statement_count();
+            (visitor.get(path), db.statement_count() - before)
+        };
+        let get = |path: &str| {
+            let route = crate::crawl::route_of("GET", path).unwrap().path;
+            let goal = if OWN_LIMITS.iter().any(|(known, _)| *known == route) { 12 } else { STATEMENTS_MAX };
+            let (page, first) = count(path);
+            // A download grows with its rows. The first request may also have filled a cache of the process.
+            let is_over = first > goal && page.header("content-disposition").is_none();
+            if let Some(second) = is_over.then(|| count(path).1).filter(|second| *second > goal) {
+                let known =
+                    highest.entry(route.to_owned() + if path.ends_with("?all=1") { "?all=1" } else { "" }).or_default();
+                *known = second.max(*known);
+            }
+            page
+        };
+        crate::crawl::follow_links(get, &seeds, &[]);
+    }
+    assert_eq!(highest.iter().map(|(route, count)| (route.as_str(), *count)).collect::<Vec<_>>(), DEMO_LIMITS);
 }

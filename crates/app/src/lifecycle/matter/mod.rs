@@ -1,6 +1,7 @@
 //! This module formats a matter's short state label, and holds its timeline and the writes that advance it.
 
 pub mod followers;
+pub mod page_data;
 pub mod progress;
 pub mod timeline;
 

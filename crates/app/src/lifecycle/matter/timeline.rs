@@ -1,39 +1,23 @@
-//! This module loads a matter and builds its timeline: events in date order and grouped by stage, each one sentence
-//! with expandable details.
+//! Builds a matter's timeline: events in date order and grouped by stage, each one sentence with expandable details.
 
-use crate::decide::meeting::timeline::{self as formal, MeetingHistory, TimelineFormatContext};
-use crate::decide::resolution::timeline::{self as resolved, ResolutionTimelineRecords};
+use super::page_data::{MatterPageData, StageSelection, load_matter_page_data};
+use crate::decide::meeting::timeline::{self as formal, TimelineFormatContext};
+use crate::decide::resolution::timeline as resolved;
 use crate::decide::topic::timeline::describe_adviser_note;
 use crate::evaluate::timeline as judged;
 use crate::intake::referral::trail::ReferralHistory;
 use crate::manage::timeline as managed;
 use crate::share::timeline as shared;
 use crate::{App, Error, Locale, Result};
-use civic::decide::conversation::Conversation;
-use civic::decide::meeting::Meeting;
-use civic::decide::option::TopicOption;
-use civic::decide::panel::Panel;
-use civic::decide::point::DiscussionPoint;
-use civic::decide::poll::Poll;
-use civic::decide::prior_step::PriorStep;
 use civic::decide::promise::source::PromiseSourceKind;
-use civic::decide::topic::Topic;
-use civic::id::CountyId;
 use civic::intake::need::Need;
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
-use civic::public::filter_public_entities;
-use civic::revision::RevisablePageKind;
-use civic::stage::{MatterKind, Stage, StageConditionWaiver, StageState};
+use civic::stage::{MatterKind, Stage, StageState};
 use civic::time::Day;
 use civic::token::StrEnum;
-use store::decide::{conversation, meeting, option, panel, point, poll, prior_step, topic};
-use store::intake::need;
-use store::lifecycle::matter;
-use store::lifecycle::matter_parts::{MatterParts, find_parts, load_if};
 use store::people::county::County;
-use store::people::place;
 
 /// The key number of an event, with its unit.
 #[derive(Clone, Debug, Default)]
@@ -73,6 +57,8 @@ pub struct TimelineEvent {
     pub turn: &'static str,
     /// Whether the event is hidden in elder mode (the simplified large-type view).
     pub opt: bool,
+    /// Whether the event stays in view when its stage is collapsed.
+    pub is_pinned: bool,
     pub details: Vec<EventDetail>,
 }
 
@@ -87,6 +73,7 @@ impl TimelineEvent {
             say: String::new(),
             turn: "",
             opt: false,
+            is_pinned: false,
             details: Vec::new(),
         }
     }
@@ -96,108 +83,6 @@ impl TimelineEvent {
 pub fn sort_by_day(mut events: Vec<TimelineEvent>) -> Vec<TimelineEvent> {
     events.sort_by_key(|event| event.day);
     events
-}
-
-pub struct MatterPageData {
-    pub trail: ReferralHistory,
-    pub has: MatterParts,
-    pub revised: bool,
-    pub matter: Matter,
-    pub line: Vec<Place>,
-    pub under: Vec<Matter>,
-    pub needs: Vec<Need>,
-    pub topics: Vec<Topic>,
-    pub options: Vec<TopicOption>,
-    pub steps: Vec<PriorStep>,
-    pub rounds: Vec<civic::decide::competence::DecidingBodyAnswerRound>,
-    pub meetings: Vec<Meeting>,
-    pub points: Vec<DiscussionPoint>,
-    pub conversations: Vec<Conversation>,
-    pub polls: Vec<Poll>,
-    pub panels: Vec<Panel>,
-    pub hung: MeetingHistory,
-    pub after: ResolutionTimelineRecords,
-    pub waivers: Vec<StageConditionWaiver>,
-    pub built: crate::build::timeline::BuildStageRecords,
-    pub managed: managed::FacilityUpkeepRecords,
-    pub judged: judged::SurveysAndRectifications,
-    pub shared: shared::ShareStageRecords,
-}
-
-/// Loads everything for a matter's page. If the matter was merged into another, the inner `Err` holds both matters.
-pub async fn load_matter_page_data(
-    app: &App,
-    county: CountyId,
-    number: &str,
-) -> Result<std::result::Result<MatterPageData, (Matter, Matter)>> {
-    let number = PublicNumber::parse(number).map_err(|_| Error::NotFound)?;
-    app.db()
-        .read(county, move |tx| {
-            let matter = matter::get_by_number(tx, &number)?;
-            // A merged matter's public number stays valid and leads to the matter it was merged into.
-            if let Some(survivor) = matter.merged_into {
-                let survivor = tx.get(survivor)?;
-                return Ok(Err((matter, survivor)));
-            }
-            tx.pipeline_reads(|tx| load_matter_records(tx, &matter)).map(Ok)
-        })
-        .await
-}
-
-fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter) -> Result<MatterPageData> {
-    let line = place::ancestors(tx, matter.place)?;
-    let has = find_parts(tx, matter.id)?;
-    let under = load_if(has.merged, || matter::list_merged_into(tx, matter.id))?;
-    let needs = need::list_by_matter(tx, matter.id)?;
-    let topics = load_if(has.topics, || topic::list_by_matter(tx, matter.id))?;
-    let options =
-        if topics.is_empty() { Vec::new() } else { filter_public_entities(option::list_by_matter(tx, matter.id)?) };
-    let steps = filter_public_entities(load_if(has.steps, || prior_step::list_by_matter(tx, matter.id))?);
-    let rounds =
-        filter_public_entities(load_if(has.steps, || store::decide::competence::list_by_matter(tx, matter.id))?);
-    let meetings = load_if(has.meetings, || meeting::list_by_matter(tx, matter.id))?;
-    let points = filter_public_entities(load_if(has.meetings, || point::list_by_matter(tx, matter.id))?);
-    let conversations =
-        filter_public_entities(load_if(has.consultations, || conversation::list_by_matter(tx, matter.id))?);
-    let polls = filter_public_entities(load_if(has.consultations, || poll::list_by_matter(tx, matter.id))?);
-    let panels = filter_public_entities(load_if(has.consultations, || panel::list_by_matter(tx, matter.id))?);
-    let hung =
-        if meetings.is_empty() { MeetingHistory::default() } else { formal::load_meeting_history(tx, matter.id)? };
-    let after = resolved::load_timeline(tx, matter.id, has)?;
-    let waivers = filter_public_entities(load_if(has.waivers, || store::stage::list_waivers_by_matter(tx, matter.id))?);
-    let mut built = load_if(has.projects, || crate::build::timeline::load_build_stage_records(tx, matter.id))?;
-    let valid = civic::effect::filter_valid_resolutions(&after.resolutions, &after.postings, &after.objections);
-    built.has_overturned_project =
-        crate::build::timeline::list_cited_resolutions(&built.projects).any(|id| valid.iter().all(|one| one.id != id));
-    built.distribution = crate::cash::sharing::find_distribution(tx, matter)?;
-    let managed = load_if(has.facilities, || managed::load_facility_upkeep_records(tx, matter.id))?;
-    let judged = load_if(has.evaluations, || judged::load_evaluation(tx, matter.id))?;
-    let shared = load_if(has.shares, || shared::load_share_stage_records(tx, matter.id))?;
-    Ok(MatterPageData {
-        trail: ReferralHistory::load_for_matter(tx, matter, &needs)?,
-        has,
-        revised: has.revisions && store::revision::has_history(tx, RevisablePageKind::Matter, matter.id.uuid())?,
-        matter: matter.clone(),
-        line,
-        under,
-        needs,
-        topics: filter_public_entities(topics),
-        options,
-        rounds,
-        steps,
-        meetings: filter_public_entities(meetings),
-        points,
-        conversations,
-        polls,
-        panels,
-        hung,
-        after,
-        waivers,
-        built,
-        managed,
-        judged,
-        shared,
-    })
 }
 
 /// A public matter with its events, grouped by stage.
@@ -219,7 +104,8 @@ pub async fn load_timeline_without_auth_check(
     number: &str,
     w: &Locale,
 ) -> Result<MatterTimeline> {
-    let loaded = load_matter_page_data(app, county.id, number).await?.map_err(|_| Error::NotFound)?;
+    let loaded =
+        load_matter_page_data(app, county.id, number, StageSelection::All).await?.map_err(|_| Error::NotFound)?;
     let (rules, zone) = (app.rules(county.id).await?, App::county_time_zone(county));
     Ok(build_timeline(
         loaded,
@@ -233,12 +119,15 @@ pub fn build_timeline(loaded: MatterPageData, said: TimelineFormatContext<'_>) -
     MatterTimeline { matter: loaded.matter, line: loaded.line, trail: loaded.trail, under, stages }
 }
 
-/// Builds the events of one stage, in date order.
+/// Builds the events of one stage, in date order. A stage that was not loaded has only its waivers.
 pub fn build_stage_events(
     loaded: &MatterPageData,
     stage: Stage,
     said: TimelineFormatContext<'_>,
 ) -> Vec<TimelineEvent> {
+    if !loaded.stages.contains(&stage) {
+        return crate::stage::timeline::build_waiver_events(&loaded.waivers, stage, said.w, said.today);
+    }
     let w = said.w;
     // For a matter without construction, the build stage consists of fulfilling the promises made in its resolutions.
     let carried = loaded.matter.kind != MatterKind::Works && loaded.matter.stages.build != StageState::Ahead;

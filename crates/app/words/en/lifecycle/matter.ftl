@@ -119,3 +119,7 @@ matter-outcome-answered = The answer: { $text }
 matter-works-promised = {" "}At the meeting it was promised for { $day }.
 matter-next-distributing = The dividend is paid from its own page. Then record the building stage, and ask everybody to evaluate.
 matter-now-overturned = The project's resolution no longer holds. A meeting must decide again.
+matter-whole = See the whole history
+matter-whole-hint = Earlier stages: { $stages }
+matter-project-cost = What was built, and what it cost
+matter-now-not-accepted = The next stage has begun, although no works have passed acceptance.

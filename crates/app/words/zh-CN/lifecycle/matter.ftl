@@ -119,3 +119,7 @@ matter-outcome-answered = 答复：{ $text }
 matter-works-promised = 会上答应的是{ $day }。
 matter-next-distributing = 分红在“收益分配”里办。发完了，点“转入共建”记上这一步，再请大家评。
 matter-now-overturned = 项目依据的决议不算数了，要再开会定。
+matter-whole = 从头看全程
+matter-whole-hint = 前面还有：{ $stages }
+matter-project-cost = 建了什么，花了多少
+matter-now-not-accepted = 还没有验收合格的工程，先转入了下一步。

@@ -1,7 +1,7 @@
 //! What the user can begin on a matter's page.
 
 use app::Result;
-use app::lifecycle::matter::timeline::MatterPageData;
+use app::lifecycle::matter::page_data::MatterPageData;
 use civic::lifecycle::matter::{DISCUSSION_STATES, DecisionStageState};
 use civic::people::place::PlaceKind;
 use civic::people::standing::Action;
@@ -35,14 +35,8 @@ pub(super) async fn list_actions(
     let shares = has_begun(Stage::Share) && may(Action::WriteCase);
     let evaluates = has_begun(Stage::Evaluate) && may(Action::KeepSurvey);
     let manages = (is_works || matter.kind == MatterKind::Service) && matter.stages.manage == StageState::Open;
-    let plans = is_works
-        && may(Action::PlanProject)
-        && !civic::effect::filter_valid_resolutions(
-            &loaded.after.resolutions,
-            &loaded.after.postings,
-            &loaded.after.objections,
-        )
-        .is_empty();
+    let plans =
+        is_works && may(Action::PlanProject) && !super::pages::load_valid_resolutions(ctx, loaded).await?.is_empty();
     let consults = matter.plan != DecisionStageState::Closed && may(Action::KeepPoll);
     let has_levy = levies.iter().any(|levy| levy.is_public());
     let may_levy = is_works && may(Action::KeepLevy) && loaded.line.iter().any(|one| one.kind == PlaceKind::Village);

@@ -2,14 +2,16 @@
 
 use super::next_steps::{self, NextStepsView};
 use super::stage_tabs::{StageView, build_stage_views, describe_decision};
-use app::lifecycle::matter::timeline::{MatterPageData, load_matter_page_data};
+use app::lifecycle::matter::page_data::{MatterPageData, StageSelection, load_matter_page_data};
 use app::list_limits::truncate_to_page;
-use app::{Error, Locale, Result, cells};
+use app::{Error, Result, cells};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::final_account::do_all_projects_have_final_account;
+use civic::build::project::Project;
 use civic::decide::objection::Objection;
+use civic::decide::resolution::Resolution;
 use civic::id::MatterId;
 use civic::intake::need::ReplyDeadlineStatus;
 use civic::lifecycle::code::PublicNumber;
@@ -193,6 +195,10 @@ struct MatterPage {
     title: String,
     place: String,
     stages: Vec<StageView>,
+    /// The names of the past stages that the timeline leaves out.
+    omitted_stages: String,
+    /// The public projects of an omitted stage, so that their cost stays one tap away.
+    omitted_projects: Vec<Project>,
     merged_note: Option<String>,
     kind: String,
     lead: String,
@@ -220,22 +226,25 @@ struct MatterPage {
     other_actions: Vec<(String, String)>,
 }
 
-/// Shows a matter's page with its whole timeline.
+/// Shows a matter's current stages, or with `?all=1` its whole timeline.
 async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: FormState) -> Result<Response> {
-    let loaded = match load_matter_page_data(&ctx.app, ctx.county.id, &number).await? {
+    let is_whole = fields.has_value("all", "1");
+    let selection = if is_whole { StageSelection::All } else { StageSelection::Current(ctx.today) };
+    let loaded = match load_matter_page_data(&ctx.app, ctx.county.id, &number, selection).await? {
         Ok(loaded) => loaded,
         Err((merged, survivor)) => {
             ctx.authorise(&[], Visibility::Public)?;
             let (from, to) = (merged.number, survivor.number.ok_or(Error::NotFound)?);
             let from = from.map(|n| n.to_string()).unwrap_or_default();
-            return Ok(redirect_see_other(&format!("/m/{to}?merged={from}")));
+            let all = if is_whole { "&all=1" } else { "" };
+            return Ok(redirect_see_other(&format!("/m/{to}?merged={from}{all}")));
         }
     };
     let path: Vec<_> = loaded.line.iter().map(|p| p.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
     let number = loaded.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
-    let stages = build_stage_views(&ctx, &loaded, None).await?;
+    let stages = build_stage_views(&ctx, &loaded, selection).await?;
     let owed = loaded
         .needs
         .iter()
@@ -288,7 +297,17 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         Some(id) => Some(ctx.read_transaction(move |tx| Ok(tx.get(id)?)).await?),
         None => None,
     };
+    let omitted: Vec<_> =
+        Stage::ALL.iter().filter(|one| !loaded.stages.contains(one)).map(|one| w.enum_label(*one)).collect();
     let page = MatterPage {
+        omitted_projects: loaded
+            .built
+            .projects
+            .iter()
+            .filter(|one| one.is_public() && !loaded.stages.contains(&Stage::Build))
+            .cloned()
+            .collect(),
+        omitted_stages: w.join_list(&omitted.iter().map(String::as_str).collect::<Vec<_>>()),
         programme,
         tags: crate::share_card::render_og_tags(
             &ctx,
@@ -312,7 +331,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
             choose_next_step_message_key(&loaded.matter, &loaded.built, &loaded.after.objections)
         )),
         kind: w.t1("kind-is", "kind", w.enum_label(loaded.matter.kind)),
-        outcome: describe_outcome(&loaded, &w),
+        outcome: describe_outcome(&ctx, &loaded).await?,
         usual_actions,
         other_actions,
         merged_note,
@@ -344,7 +363,7 @@ fn choose_next_step_message_key(
             "distributing"
         }
         Some(Stage::Build) if built.projects.is_empty() => "doing",
-        Some(Stage::Manage) if matter.kind != MatterKind::Works => "keeping",
+        Some(Stage::Manage) if matter.kind != MatterKind::Works || matter.stages.build != StageState::Done => "keeping",
         Some(stage) => stage.as_str(),
         None if matter.stages.current_stage().is_none() => matter.plan.as_str(),
         None if matter.stages.share == StageState::Done => "nothing",
@@ -354,15 +373,24 @@ fn choose_next_step_message_key(
     }
 }
 
-fn describe_outcome(loaded: &MatterPageData, w: &Locale) -> Option<String> {
+pub(super) async fn load_valid_resolutions(ctx: &RequestContext, loaded: &MatterPageData) -> Result<Vec<Resolution>> {
+    let (id, after) = (loaded.matter.id, &loaded.after);
+    if loaded.stages.contains(&Stage::Decide) {
+        return Ok(civic::effect::filter_valid_resolutions(&after.resolutions, &after.postings, &after.objections));
+    }
+    ctx.read_pipelined(move |tx| Ok(store::effect::list_valid_resolutions(tx, id)?)).await
+}
+
+async fn describe_outcome(ctx: &RequestContext, loaded: &MatterPageData) -> Result<Option<String>> {
     // Once there are works, the page begins with their progress.
     if loaded.built.projects.iter().any(|project| project.is_public()) {
-        return None;
+        return Ok(None);
     }
     if DECIDED_STATES.contains(&loaded.matter.plan) {
-        return describe_decision(loaded, w);
+        return Ok(describe_decision(&load_valid_resolutions(ctx, loaded).await?, &ctx.locale()));
     }
     let answered = loaded.needs.iter().rfind(|need| need.is_public() && !need.is_open() && need.reply.is_some());
-    let reply = answered.filter(|_| loaded.matter.plan == DecisionStageState::Answered)?.reply.as_ref()?;
-    Some(w.t1("matter-outcome-answered", "text", reply))
+    let reply =
+        answered.filter(|_| loaded.matter.plan == DecisionStageState::Answered).and_then(|need| need.reply.as_ref());
+    Ok(reply.map(|reply| ctx.locale().t1("matter-outcome-answered", "text", reply)))
 }

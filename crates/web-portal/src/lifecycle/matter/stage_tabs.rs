@@ -5,7 +5,9 @@ use crate::stage::timeline as stages;
 use app::Result;
 use app::cash::sharing_timeline::describe_payout;
 use app::decide::meeting::timeline::TimelineFormatContext;
-use app::lifecycle::matter::timeline::{MatterPageData, TimelineEvent, build_stage_events};
+use app::lifecycle::matter::page_data::{MatterPageData, StageSelection};
+use app::lifecycle::matter::timeline::{TimelineEvent, build_stage_events};
+use civic::decide::resolution::Resolution;
 use civic::lifecycle::matter::DecisionStageState;
 use civic::stage::{Stage, StageState};
 use civic::token::StrEnum;
@@ -26,22 +28,22 @@ pub struct StageView {
     pub events: Vec<TimelineEvent>,
 }
 
-/// `opened` is the stage whose tab is shown. It keeps its last events unfolded even if it is finished.
+/// The whole history collapses nothing. A stage's own tab keeps its last events in view even if it is finished.
 pub async fn build_stage_views(
     ctx: &RequestContext,
     loaded: &MatterPageData,
-    opened: Option<Stage>,
+    selection: StageSelection,
 ) -> Result<Vec<StageView>> {
     let (w, rules) = (ctx.locale(), ctx.app.rules(ctx.county.id).await?);
     let said = TimelineFormatContext { w: &w, rules: &rules, today: ctx.today, zone: &ctx.zone };
     let number = loaded.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
-    Ok(Stage::ALL.iter().map(|stage| build_stage_view(loaded, *stage, opened == Some(*stage), &number, said)).collect())
+    Ok(Stage::ALL.iter().map(|stage| build_stage_view(loaded, *stage, selection, &number, said)).collect())
 }
 
 fn build_stage_view(
     loaded: &MatterPageData,
     stage: Stage,
-    is_opened: bool,
+    selection: StageSelection,
     number: &str,
     said: TimelineFormatContext<'_>,
 ) -> StageView {
@@ -77,8 +79,12 @@ fn build_stage_view(
     };
     let key = stage.as_str();
     let href = stages::entry_conditions_href(number, stage);
-    let finished = !is_opened && present.is_some_and(|present| present != stage);
-    let folded = take_collapsed_events(&mut events, finished);
+    let finished = matches!(selection, StageSelection::Current(_)) && present.is_some_and(|present| present != stage);
+    let folded = if matches!(selection, StageSelection::All) {
+        Vec::new()
+    } else {
+        take_collapsed_events(&mut events, finished)
+    };
     let summary = match folded.last().filter(|_| finished) {
         None => w.t1("matter-fold-earlier", "n", folded.len()),
         Some(_) if stage == Stage::Decide && loaded.matter.plan == DecisionStageState::Disclosed => {
@@ -90,12 +96,7 @@ fn build_stage_view(
 }
 
 /// The words of the resolutions in force.
-pub fn describe_decision(loaded: &MatterPageData, w: &app::Locale) -> Option<String> {
-    let standing = civic::effect::filter_valid_resolutions(
-        &loaded.after.resolutions,
-        &loaded.after.postings,
-        &loaded.after.objections,
-    );
-    let texts: Vec<&str> = standing.iter().map(|one| one.text.as_str()).collect();
+pub fn describe_decision(valid: &[Resolution], w: &app::Locale) -> Option<String> {
+    let texts: Vec<&str> = valid.iter().map(|one| one.text.as_str()).collect();
     (!texts.is_empty()).then(|| w.t1("matter-outcome-decided", "text", texts.join("\n")))
 }

@@ -161,12 +161,12 @@ fn build_origin_links(around: &FacilityPageData, w: &Locale, today: Day) -> Vec<
             around.needs.iter().filter(|one| one.public_view(matter, today).is_some()).min_by_key(|one| one.raised);
         if let Some(first) = first {
             let text = first.public_view(matter, today).and_then(|one| one.text.map(str::to_owned)).unwrap_or_default();
-            let href = format!("/m/{number}#need-{}", first.id.public_alias());
+            let href = format!("/m/{number}?all=1#need-{}", first.id.public_alias());
             let note = w.t1("facility-back-need", "day", w.format_day(&first.raised, &today));
             links.push(LinkView { href, text: if text.is_empty() { w.t("facility-back-first") } else { text }, note });
         }
         links.push(LinkView {
-            href: format!("/m/{number}#evaluate"),
+            href: format!("/m/{number}?all=1#evaluate"),
             text: w.t("facility-forward"),
             note: w.t("facility-forward-note"),
         });
