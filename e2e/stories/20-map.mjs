@@ -31,6 +31,7 @@ export async function run({ page: anybody, browser, base, mode, open, step, shot
     await shot("hamlet", anybody);
     await anybody.locator('.map-list a[href^="/m/"]').first().click();
     await openDetails(anybody, "#about");
+    await anybody.getByRole("link", { name: t("matter-show-map") }).click();
     await anybody.getByRole("img", { name: t("map-small") }).waitFor();
     await seen(anybody, "matter");
   });

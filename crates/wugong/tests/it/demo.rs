@@ -451,7 +451,7 @@ fn the_fullest_pages_take_few_round_trips() {
         visitor.get(&format!("{path}?uncached")).ok();
         db.round_trip_count() - before
     };
-    assert_eq!((count("/"), numbers.iter().map(|number| count(&format!("/m/{number}"))).max()), (11, Some(10)));
+    assert_eq!((count("/"), numbers.iter().map(|number| count(&format!("/m/{number}"))).max()), (11, Some(8)));
 }
 
 /// The first id that a statement finds in the demo county.

@@ -139,6 +139,7 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
         let publish = who.get(&format!("/needs/{}/publish", need.id)).form_ending("/publish");
         publish.tick("show_point", "1").send().is(303);
         let (rounded, matter) = (point.rounded_for_public().to_string(), anybody.get(MAP).ok().click("塘边护栏").ok());
+        let matter = matter.click("在地图上看位置").ok();
         crate::resolution::committee(town).get(&matter.hides(&rounded).path).ok().says(&rounded);
         anybody
             .get("/p/429990101201/matters.geojson")
@@ -166,6 +167,8 @@ fn without_map_files_handlers_type_a_point_and_residents_pick_beside_it() {
         let matter = format!("/m/{}", town.public_matter(town.hamlet, "巷口的灯不亮"));
         tap(point(&matter), "40", "60").form_ending("/point").send().is(303);
         anybody.get(MAP).ok().says("只画方位和远近").says("巷口的灯不亮");
+        let short = anybody.get(&matter).ok();
+        assert!(!short.html().contains("map-small") && short.click("在地图上看位置").ok().html().contains("map-small"));
 
         let report = anybody.get(&format!("{facility}/report")).form_ending("/report").set("words", "塌了一块");
         let form = tap(opened(report), "200", "160").form_ending("/report");
@@ -249,9 +252,13 @@ fn a_map_page_stays_under_14_kib_with_a_detailed_file_and_more_matters_than_fit(
     }
     assert!(who.get(MAP).ok().says("只标了最近的").html().matches("m-pin").count() > 25);
     let matter = who.get(MAP).html().split("href=\"/m/").nth(1).unwrap().split('"').next().unwrap().to_owned();
-    for path in
-        [MAP, "/p/429990101201-H01/map", "/p/429990000000/map", &format!("/m/{matter}"), &format!("/m/{matter}/point")]
-    {
+    for path in [
+        MAP,
+        "/p/429990101201-H01/map",
+        "/p/429990000000/map",
+        &format!("/m/{matter}?map=1"),
+        &format!("/m/{matter}/point"),
+    ] {
         let bytes = who.weight(path);
         println!("{path}: {bytes} bytes");
         assert!(bytes < 14 * 1024, "{path}: {bytes} bytes");

@@ -20,10 +20,11 @@ const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/cashbooks/{id}/bills", 22),
     ("/cashbooks/{id}/bills/new", 21),
     ("/coverage", 21),
-    ("/m/{number}", 48),
+    ("/m/{number}", 45),
     ("/m/{number}/feed.atom", 48),
     ("/m/{number}/stages/{stage}", 38),
-    ("/m/{number}?all=1", 58),
+    ("/m/{number}?all=1", 55),
+    ("/m/{number}?map=1", 48),
     ("/meetings/{id}/minutes", 21),
     ("/mine", 22),
     ("/mine/data", 30),
@@ -108,8 +109,12 @@ fn the_demos_pages_keep_their_statement_counts() {
             // A download grows with its rows. The first request may also have filled a cache of the process.
             let is_over = first > goal && page.header("content-disposition").is_none();
             if let Some(second) = is_over.then(|| count(path).1).filter(|second| *second > goal) {
-                let known =
-                    highest.entry(route.to_owned() + if path.ends_with("?all=1") { "?all=1" } else { "" }).or_default();
+                let known = highest
+                    .entry(
+                        route.to_owned()
+                            + ["?all=1", "?map=1"].into_iter().find(|query| path.ends_with(query)).unwrap_or_default(),
+                    )
+                    .or_default();
                 *known = second.max(*known);
             }
             page

@@ -123,3 +123,4 @@ matter-whole = See the whole history
 matter-whole-hint = Earlier stages: { $stages }
 matter-project-cost = What was built, and what it cost
 matter-now-not-accepted = The next stage has begun, although no works have passed acceptance.
+matter-show-map = Show the place on a map

@@ -123,3 +123,4 @@ matter-whole = 从头看全程
 matter-whole-hint = 前面还有：{ $stages }
 matter-project-cost = 建了什么，花了多少
 matter-now-not-accepted = 还没有验收合格的工程，先转入了下一步。
+matter-show-map = 在地图上看位置

@@ -212,6 +212,7 @@ struct MatterPage {
     chat: String,
     /// The location map, as rendered HTML.
     map: String,
+    has_point: bool,
     steps: NextStepsView,
     next: String,
     owed: Option<(String, String, bool)>,
@@ -283,7 +284,9 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         ctx.today,
     );
     let built_at = loaded.managed.facilities.iter().rev().find_map(|one| one.sheet.at);
-    let map = web::map::figure::render_small_map(&ctx, loaded.matter.point.or(built_at)).await?;
+    // Drawing the map takes a fifth of the page's time, and it lies in a closed fold. So it waits to be asked for.
+    let point = loaded.matter.point.or(built_at);
+    let map = web::map::figure::render_small_map(&ctx, point.filter(|_| fields.has_value("map", "1"))).await?;
     let matrix = web::parts::responsibility::view::render_matrix_section(
         &ctx,
         (ResponsibilitySubjectKind::Matter, id.uuid()),
@@ -319,6 +322,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         lead,
         pictures: pictured.first().map(|pair| pair.render_html(&w, ctx.today)).transpose()?,
         map,
+        has_point: point.is_some(),
         ideas: web_intake::idea::render_matter_ideas(&ctx, &loaded.matter, &loaded.line).await?,
         chat: crate::chat_list::render_informal_poll_totals(&ctx, &loaded.matter, &loaded.options, &path).await?,
         steps: NextStepsView::from_pending_tasks(&waits, &number, &ctx),
