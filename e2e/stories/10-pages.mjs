@@ -124,7 +124,7 @@ const UNSEEN = {
 };
 
 /** How often one route is asked for as one person: pages of one kind lead to different things. */
-const TURNS = { "/m/{number}": 60, "/projects/{id}": 15, "/meetings/{id}": 15, "/matrix/{kind}/{key}": 15 };
+const TURNS = { "/m/{number}": 85, "/projects/{id}": 15, "/meetings/{id}": 15, "/matrix/{kind}/{key}": 15 };
 const TURNS_MAX = 6;
 /** How many forms of one kind of page are looked at. */
 const LOOKS_MAX = 2;
@@ -170,6 +170,8 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
       // The switches of the look would change it for everything that follows; what they do stands in the first story.
       if (known.has(href) || /^\/(assets|set)\b/.test(href)) return;
       known.add(href);
+      // A matter's map leads nowhere new, and would use up the turns of its route. 20-map opens it.
+      if (href.endsWith("?map=1")) return;
       const route = routeOf(href);
       if (!route) lost.push(`${href} is no route`);
       else waiting.set(route, [...(waiting.get(route) ?? []), href]);

@@ -115,8 +115,8 @@ impl BenchPages {
             ("postings of the county", format!("/postings?at={county}")),
             ("meetings of the county", format!("/meetings?at={county}")),
         ];
-        let matters = list_matter_paths(address, &county, "share")?;
-        Ok(Self { all, wide, matters, village, county: county.to_string() })
+        let matters = list_matter_paths(address, county, "share")?;
+        Ok(Self { all, wide, matters, village, county: county.to_owned() })
     }
 }
 

@@ -36,7 +36,7 @@ pub(crate) fn migrate_database(settings: &Settings) -> Result<(), CommandFailure
     }
     let applied =
         run_with_progress_spinner("Applying migrations", || store::migrate::migrate(&db, secret, installation::now()))?;
-    if is_in_clear {
+    if is_in_clear && (pending > 0 || secret.is_some()) {
         let note = match secret {
             Some(_) => "keep it, because no server starts without it",
             None => "it is missing: put it back, or the first server makes a new one",
