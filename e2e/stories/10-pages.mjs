@@ -124,7 +124,7 @@ const UNSEEN = {
 };
 
 /** How often one route is asked for as one person: pages of one kind lead to different things. */
-const TURNS = { "/m/{number}": 85, "/projects/{id}": 15, "/meetings/{id}": 15, "/matrix/{kind}/{key}": 15 };
+const TURNS = { "/m/{number}": 60, "/projects/{id}": 15, "/meetings/{id}": 15, "/matrix/{kind}/{key}": 15 };
 const TURNS_MAX = 6;
 /** How many forms of one kind of page are looked at. */
 const LOOKS_MAX = 2;
@@ -170,8 +170,9 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
       // The switches of the look would change it for everything that follows; what they do stands in the first story.
       if (known.has(href) || /^\/(assets|set)\b/.test(href)) return;
       known.add(href);
-      // A matter's map leads nowhere new, and would use up the turns of its route. 20-map opens it.
-      if (href.endsWith("?map=1")) return;
+      // A matter's whole history has the links of all its views. 16-print and 20-map look at the others.
+      const matter = href.match(/^(\/m\/[^/?]+)\?(all|map)=1$/)?.[1];
+      if (matter) return meet(matter);
       const route = routeOf(href);
       if (!route) lost.push(`${href} is no route`);
       else waiting.set(route, [...(waiting.get(route) ?? []), href]);
@@ -188,7 +189,7 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
       if (rest.length > 0) waiting.set(route, rest);
       else waiting.delete(route);
       asked.set(route, times(route) + 1);
-      const answer = await fetch(new URL(href, base), { headers, redirect: "manual" });
+      const answer = await fetch(new URL(href.replace(/^\/m\/[^/?]+$/, "$&?all=1"), base), { headers, redirect: "manual" });
       if (answer.status >= 400) lost.push(`${answer.status} ${href}`);
       const onward = answer.headers.get("location");
       if (onward) meet(onward.replace(/#.*/, ""));

@@ -49,7 +49,7 @@ fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_
 
         committee.get(&gate).ok().form(&format!("{gate}/open")).send().is(303);
         let page = town.visitor().get(&matter).ok();
-        page.says("正在做").says("李国平 副镇长特批了一个条件：决议公示期满");
+        page.says("正在做").says("当时没做到，李国平 副镇长特批先往下走：决议公示期满");
         by_hand(town, &committee, &format!("{gate}/open"), &[]).is(422).says("已经开始了");
         assert_eq!(town.verify().problems, []);
     });

@@ -121,6 +121,6 @@ matter-next-distributing = The dividend is paid from its own page. Then record t
 matter-now-overturned = The project's resolution no longer holds. A meeting must decide again.
 matter-whole = See the whole history
 matter-whole-hint = Earlier stages: { $stages }
-matter-project-cost = What was built, and what it cost
+matter-project-cost = What was built, with its budget and final account
 matter-now-not-accepted = The next stage has begun, although no works have passed acceptance.
 matter-show-map = Show the place on a map

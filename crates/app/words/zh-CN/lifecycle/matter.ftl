@@ -121,6 +121,6 @@ matter-next-distributing = 分红在“收益分配”里办。发完了，点�
 matter-now-overturned = 项目依据的决议不算数了，要再开会定。
 matter-whole = 从头看全程
 matter-whole-hint = 前面还有：{ $stages }
-matter-project-cost = 建了什么，花了多少
+matter-project-cost = 建了什么，预算和决算
 matter-now-not-accepted = 还没有验收合格的工程，先转入了下一步。
 matter-show-map = 在地图上看位置
