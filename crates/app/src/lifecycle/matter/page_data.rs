@@ -94,7 +94,9 @@ pub async fn load_matter_page_data(
 
 fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter, selection: StageSelection) -> Result<MatterPageData> {
     let line = place::ancestors(tx, matter.place)?;
-    let (parts, stages) = (find_parts(tx, matter.id)?, select_stages(tx, matter, selection)?);
+    let parts = find_parts(tx, matter.id)?;
+    let needs = need::list_by_matter(tx, matter.id)?;
+    let stages = select_stages(tx, matter, parts, &needs, selection)?;
     let decide = stages.contains(&Stage::Decide);
     let has = MatterParts {
         // A straw poll names its options.
@@ -110,7 +112,6 @@ fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter, selection: Stage
         ..parts
     };
     let under = load_if(has.merged, || matter::list_merged_into(tx, matter.id))?;
-    let needs = need::list_by_matter(tx, matter.id)?;
     let topics = load_if(has.topics, || topic::list_by_matter(tx, matter.id))?;
     let options =
         if topics.is_empty() { Vec::new() } else { filter_public_entities(option::list_by_matter(tx, matter.id)?) };
@@ -172,22 +173,26 @@ fn is_past_stage(matter: &Matter, stage: Stage) -> bool {
         Stage::Decide => matter.plan == DecisionStageState::Disclosed,
         _ => matter.stages.get(stage) == StageState::Done,
     };
-    let mut later = Stage::ALL.iter().skip_while(|one| **one != stage).skip(1);
-    is_done && later.any(|one| matter.stages.get(*one) != StageState::Ahead)
+    is_done && Stage::ALL.iter().any(|one| *one > stage && matter.stages.get(*one) != StageState::Ahead)
 }
 
-fn select_stages(tx: &mut store::Tx<'_>, matter: &Matter, selection: StageSelection) -> Result<Vec<Stage>> {
+fn select_stages(
+    tx: &mut store::Tx<'_>,
+    matter: &Matter,
+    has: MatterParts,
+    needs: &[Need],
+    selection: StageSelection,
+) -> Result<Vec<Stage>> {
     let today = match selection {
         StageSelection::All => return Ok(Stage::ALL.to_vec()),
         StageSelection::Only(stage) => return Ok(vec![stage]),
         StageSelection::Current(today) => today,
     };
-    let has = find_parts(tx, matter.id)?;
     let objections = load_if(has.objections, || objection::list_by_matter(tx, matter.id))?;
     let promises = load_if(has.promises, || promise::list_by_matter(tx, matter.id))?;
     let tasks = store::wait::list_by_matter(tx, matter.id, today)?;
     // Opening the next stage must not take out of sight what the office owes, or what residents can take part in.
-    let is_unsettled = need::list_by_matter(tx, matter.id)?.iter().any(|one| one.is_open() && one.is_public())
+    let is_unsettled = needs.iter().any(|one| one.is_open() && one.is_public())
         || objections.iter().any(|one| one.state == ObjectionState::Waiting)
         || promises.iter().any(|one| one.is_late(today))
         || tasks.iter().any(|task| match task.kind {
