@@ -448,10 +448,11 @@ fn the_fullest_pages_take_few_round_trips() {
         // The first request prepares the statements.
         visitor.get(path).ok();
         let before = db.round_trip_count();
-        visitor.get(&format!("{path}?uncached")).ok();
+        visitor.get(&format!("{path}{}uncached", if path.contains('?') { '&' } else { '?' })).ok();
         db.round_trip_count() - before
     };
     assert_eq!((count("/"), numbers.iter().map(|number| count(&format!("/m/{number}"))).max()), (11, Some(8)));
+    assert!(numbers.iter().all(|number| count(&format!("/m/{number}?all=1&map=1")) <= 13));
 }
 
 /// The first id that a statement finds in the demo county.

@@ -180,6 +180,7 @@ impl World<'_> {
         for (number,) in town.read(move |tx| tx.fetch_all::<(String,)>(sql, &[])) {
             pages.extend([
                 format!("/m/{number}"),
+                format!("/m/{number}?all=1&map=1"),
                 format!("/api/v1/matters/{number}"),
                 format!("/open311/v2/requests/{number}.xml?api_key={}", crate::open311::KEY),
                 crate::dossier::laid(town, &number),

@@ -60,9 +60,9 @@ fn a_backup_of_the_release_is_restored_without_what_must_not_lie_there() {
         let server = place.serve(&["serve", "--no-worker", "--database", url]);
         let sql = "SELECT number FROM matter WHERE county_id = $1 AND number IS NOT NULL";
         let numbers: Vec<(String,)> = db.read_blocking(county, move |tx| tx.fetch_all(sql, &[])).unwrap();
-        let matters = numbers
-            .iter()
-            .flat_map(|(n,)| [format!("/m/{n}"), format!("/m/{n}/feed.atom"), format!("/api/v1/matters/{n}")]);
+        let matters = numbers.iter().flat_map(|(n,)| {
+            [format!("/m/{n}"), format!("/m/{n}?all=1"), format!("/m/{n}/feed.atom"), format!("/api/v1/matters/{n}")]
+        });
         let links = String::from_utf8(published("links.txt")).unwrap();
         let open = |path: String| {
             let (status, body) = server.get(&path);
