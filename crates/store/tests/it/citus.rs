@@ -258,3 +258,20 @@ fn of_two_counties_that_are_created_at_once_with_one_code_one_sees_the_other() {
     let [one, other] = threads.map(|thread| thread.join().unwrap().unwrap());
     assert_ne!(one, other);
 }
+
+#[test]
+fn citus_gets_custom_plans_unless_the_database_has_its_own_setting() {
+    let ground = on_postgres();
+    let mode = || {
+        let db = store::Db::open(&store::DbOptions { url: ground.db.url().to_owned(), threads: 1 }).unwrap();
+        let sql = "SELECT current_setting('plan_cache_mode')";
+        db.run_on_shared_tables_blocking(false, |tx| tx.fetch_one::<(String,)>(sql, &[])).unwrap().0
+    };
+    let mut client = client(&ground);
+    assert_ne!(mode(), "force_custom_plan");
+    client.batch_execute("CREATE TABLE pg_dist_node ()").unwrap();
+    assert_eq!(mode(), "force_custom_plan");
+    let name = texts(&mut client, "SELECT current_database()::TEXT").remove(0);
+    client.batch_execute(&format!("ALTER DATABASE {name} SET plan_cache_mode = auto")).unwrap();
+    assert_eq!(mode(), "auto");
+}

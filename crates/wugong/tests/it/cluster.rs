@@ -67,3 +67,22 @@ impl Drop for Database {
         }
     }
 }
+
+#[test]
+fn a_connection_does_not_grow_with_the_statements_that_it_runs() {
+    for town in crate::town::towns().iter().filter(|town| town.url.starts_with("postgres")) {
+        // A new pool knows the county's node at once. A write, because a read may not repeat a statement.
+        let db = store::Db::open(&store::DbOptions { url: town.url.clone(), threads: 1 }).unwrap();
+        let grown = db.write_blocking(town.county, |tx| {
+            let mut run_and_measure = |runs| {
+                for _ in 0..runs {
+                    tx.fetch_number("SELECT COUNT(*) FROM matter WHERE county_id = $1", &[])?;
+                }
+                tx.fetch_number("SELECT SUM(total_bytes)::BIGINT FROM pg_backend_memory_contexts WHERE $1::UUID IS NOT NULL", &[])
+            };
+            let (warm, later) = (run_and_measure(20)?, run_and_measure(300)?);
+            Ok::<_, store::Error>(tx.commit_unaudited(store::UnauditedWriteReason::Nothing, later - warm))
+        });
+        assert!(grown.as_ref().is_ok_and(|bytes| *bytes < 2_000_000), "{grown:?} bytes on {}", town.url);
+    }
+}
