@@ -5,6 +5,7 @@ use crate::note::{LOG_KEY, VerifierKey};
 use crate::{Hash, decode_hash, encode_hash};
 use civic::record::sha256_concat;
 use civic::time::Day;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 const FIRST_LINE: &str = "wugong.day.1\n";
@@ -76,10 +77,12 @@ pub fn format_leaves(leaves: &[Leaf]) -> Vec<String> {
     leaves.iter().map(Leaf::to_string).collect()
 }
 
-/// The first and last day of each declared loss.
-pub fn list_losses(leaves: &[Leaf]) -> Vec<(Day, Day)> {
-    let losses = leaves.iter().filter_map(|leaf| Some((leaf.restored?.plus_days(1), leaf.day)));
-    losses.collect::<std::collections::BTreeMap<Day, Day>>().into_iter().collect()
+/// The first and last day of each loss. `pending` is the last whole day and the day of a restore that the leaves have not reached yet.
+pub fn list_losses(leaves: &[Leaf], pending: Option<(Day, Day)>) -> Vec<(Day, Day)> {
+    let declared = leaves.iter().filter_map(|leaf| Some((leaf.restored?, leaf.day)));
+    let losses: BTreeSet<_> = declared.chain(pending).map(|(whole, until)| (whole.plus_days(1), until)).collect();
+    // Each leaf repeats a loss until it ends, so keep the latest end.
+    BTreeMap::from_iter(losses).into_iter().collect()
 }
 
 /// Recomputes the days from the entries of a database or an export, in their order.
@@ -123,5 +126,18 @@ impl DayChecker {
     pub fn find_first_altered_day(mut self) -> Option<Day> {
         self.close_days(|_| true);
         self.altered.into_iter().min()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_loss_is_listed_once_and_never_shorter_than_declared() {
+        let day = |n| Day::parse("2026-03-01").unwrap().plus_days(n);
+        let leaves = [1, 2].map(|n| Leaf { day: day(n), root: [0; 32], restored: Some(day(0)), key: None });
+        assert_eq!(list_losses(&leaves, Some((day(0), day(3)))), [(day(1), day(3))]);
+        assert_eq!(list_losses(&leaves, Some((day(0), day(1)))), [(day(1), day(2))]);
     }
 }

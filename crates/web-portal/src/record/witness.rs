@@ -177,7 +177,7 @@ fn describe_county(log: &WitnessedLog, all: &[WitnessedLog], today: Day, w: &Loc
     events.extend((leaves.len() < log.size()).then(|| w.t1("witness-lacks-leaves", "n", log.size() - leaves.len())));
     events.extend(log.refused.iter().map(|(at, _)| w.t1("witness-refused", "day", day(to_day(*at)))));
     events.extend(
-        list_losses(&leaves)
+        list_losses(&leaves, None)
             .into_iter()
             .map(|(from, until)| w.t2("record-loss", "from", day(from), "until", day(until))),
     );

@@ -128,9 +128,7 @@ impl<'o> RecordChecker<'o> {
             }
             return found;
         };
-        for (from, until) in
-            list_losses(&leaves).into_iter().chain(log.restored.map(|(whole, on)| (whole.plus_days(1), on)))
-        {
+        for (from, until) in list_losses(&leaves, log.restored) {
             found.lines.push(w.t2("record-loss", "from", from.to_string(), "until", until.to_string()));
         }
         let differing = kept.iter().zip(&leaves).find(|(kept, own)| kept != own).map(|(kept, _)| kept.day);

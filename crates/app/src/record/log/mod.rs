@@ -173,13 +173,7 @@ impl PublicLog {
 
     /// The first and last day of each loss, also of one that no leaf declares yet.
     pub fn list_losses(&self) -> Vec<(Day, Day)> {
-        let pending = self.state.restored.map(|(whole, on)| (whole.plus_days(1), on));
-        transparency::day::list_losses(&self.list_leaves())
-            .into_iter()
-            .chain(pending)
-            .collect::<BTreeMap<_, _>>()
-            .into_iter()
-            .collect()
+        transparency::day::list_losses(&self.list_leaves(), self.state.restored)
     }
 
     /// The number of the last entry in the first `days` days.
