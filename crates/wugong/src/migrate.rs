@@ -1,22 +1,47 @@
 //! `wugong migrate`: brings the schema up to date, and encrypts what an older release stored in clear.
 
 use crate::progress::run_with_progress_spinner;
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use installation::output::say;
 use installation::settings::Settings;
 use installation::{CommandFailure, check_secret_fits, read_secret};
 use std::io::Write;
+use store::Db;
+
+/// Checks the secret first: a failure after the schema has changed would leave a database that neither program serves.
+pub(crate) fn apply_migrations(settings: &Settings, db: &Db, secret: Option<[u8; 32]>) -> Result<usize> {
+    if (1..store::migrate::migration_count()).contains(&store::migrate::list_pending(db)?.len()) {
+        check_secret_fits(settings, secret).context("nothing was changed")?;
+    }
+    Ok(store::migrate::migrate(db, secret, installation::now())?)
+}
 
 /// Nothing in a database without encryption tells the right secret from a wrong one, and the first one binds it for good.
-fn check_secret_is_unambiguous(settings: &Settings, named: Option<[u8; 32]>) -> Result<()> {
-    let usual = settings.data.join("secret");
-    ensure!(
-        read_secret(&usual).zip(named).is_none_or(|(usual, named)| usual == named),
-        "{} and {} hold different secrets, so nothing was changed. Move the one away that the servers do not use",
-        settings.secret_file.display(),
-        usual.display()
-    );
-    Ok(())
+/// So with two candidates, encrypting is left to the first server.
+fn choose_first_secret(settings: &Settings, has_pending: bool) -> Option<[u8; 32]> {
+    let (named, usual) = (settings.secret_file.display(), settings.data.join("secret"));
+    let (secret, note) = match (read_secret(&settings.secret_file), read_secret(&usual)) {
+        (Some(one), Some(other)) if one != other => (
+            None,
+            format!(
+                "{named} and {} hold different secrets. Private columns stay in clear until a server starts and encrypts them.",
+                usual.display()
+            ),
+        ),
+        (Some(one), _) => (
+            Some(one),
+            format!("Private columns depend on the secret {named}; keep it, because no server starts without it."),
+        ),
+        (None, _) if has_pending => (
+            None,
+            format!(
+                "Private columns depend on the secret {named}; it is missing: put it back, or the first server makes a new one."
+            ),
+        ),
+        (None, _) => return None,
+    };
+    let _ = writeln!(std::io::stderr(), "{note}");
+    secret
 }
 
 pub(crate) fn migrate_database(settings: &Settings) -> Result<(), CommandFailure> {
@@ -24,30 +49,14 @@ pub(crate) fn migrate_database(settings: &Settings) -> Result<(), CommandFailure
     let named = settings.has_explicit_database();
     let db =
         if named { installation::open_database(settings)? } else { installation::open_existing_database(settings)? };
-    let (pending, secret) = (store::migrate::list_pending(&db)?.len(), read_secret(&settings.secret_file));
+    let pending = store::migrate::list_pending(&db)?.len();
     let has_counties = pending < store::migrate::migration_count()
         && !db.run_on_shared_tables_blocking(false, store::people::county::list_ids)?.is_empty();
     let is_in_clear = has_counties && check_secret_fits(settings, None).is_ok();
-    if is_in_clear {
-        check_secret_is_unambiguous(settings, secret)?;
-    } else if has_counties && pending > 0 {
-        // A failure after the schema has changed would leave a database that neither program serves.
-        check_secret_fits(settings, secret).context("nothing was changed")?;
-    }
-    let applied =
-        run_with_progress_spinner("Applying migrations", || store::migrate::migrate(&db, secret, installation::now()))?;
-    if is_in_clear && (pending > 0 || secret.is_some()) {
-        let note = match secret {
-            Some(_) => "keep it, because no server starts without it",
-            None => "it is missing: put it back, or the first server makes a new one",
-        };
-        let _ = writeln!(
-            std::io::stderr(),
-            "Private columns depend on the secret {}; {note}.",
-            settings.secret_file.display()
-        );
-    }
-    if settings.secret_file.exists() {
+    let secret =
+        if is_in_clear { choose_first_secret(settings, pending > 0) } else { read_secret(&settings.secret_file) };
+    let applied = run_with_progress_spinner("Applying migrations", || apply_migrations(settings, &db, secret))?;
+    if secret.is_some() {
         run_with_progress_spinner("Encrypting private columns", || installation::encrypt_older_rows(&db))?;
     }
     run_with_progress_spinner("Updating the database's statistics", || store::refresh_planner_statistics(&db));

@@ -36,7 +36,7 @@ pub fn open_database_with_current_schema(
         if !migrate {
             return Err(CommandFailure::pending_migrations(&waiting));
         }
-        store::migrate::migrate(&db, installation::read_secret(&settings.secret_file), installation::now())
+        crate::migrate::apply_migrations(settings, &db, installation::read_secret(&settings.secret_file))
             .context("the database cannot be brought up to date")?;
         store::refresh_planner_statistics(&db);
     }
@@ -56,7 +56,14 @@ pub fn build_app(settings: &Settings, db: &Db, days: Option<Arc<DemoClock>>, bas
     // The first call fails if the secret is lost, before a new one could take its place.
     installation::unlock_database(db, &settings.secret_file);
     installation::encrypt_older_rows(db)?;
+    let is_secret_new = !settings.secret_file.exists();
     let secret = installation::load_or_create_secret(&settings.secret_file)?;
+    if is_secret_new && days.is_none() {
+        tracing::warn!(
+            "a new secret was made in {}; keep it, because this database opens with no other from now on",
+            settings.secret_file.display()
+        );
+    }
     db.set_secret(secret);
     installation::encrypt_older_rows(db)?;
     crate::keys::create_signing_key(settings)?;

@@ -75,7 +75,7 @@ pub fn check_secret(tx: &mut Tx<'_>) -> Result<()> {
 }
 
 pub(crate) fn missing_secret_error() -> Error {
-    let message = "private columns are encrypted, and the secret is missing or another one. Name the servers' own with \
+    let message = "private columns are encrypted, and the secret is missing or does not fit. Name the servers' secret with \
         --secret-file; if it is lost, take beside/secret from a backup";
     Error::Engine { code: ERROR_CODE.to_owned(), message: message.to_owned() }
 }

@@ -125,7 +125,12 @@ fn an_encrypted_county_of_an_older_schema_is_restored_moved_in_and_migrated() {
     // Without this row the county looks like a release's, which would take any secret.
     file.execute("DELETE FROM key_check", []).unwrap();
     std::fs::write(other.file("wrong"), [1; 32]).unwrap();
-    crate::public_log::ends(other.run(&["migrate", "--secret-file", &other.file("wrong")]), 1, "different secrets");
+    crate::public_log::ends(other.run(&["migrate", "--secret-file", &other.file("wrong")]), 0, "different secrets");
+    assert_eq!(
+        file.query_row("SELECT COUNT(*) FROM key_check", [], |row| row.get(0)),
+        Ok(0),
+        "neither secret binds the database"
+    );
     crate::trouble::on_empty("encrypted", |_, place, url| {
         runs(place, &["restore", ARCHIVE, "--database", url]);
         let db = store::Db::open(&store::DbOptions { url: url.to_owned(), threads: 1 }).unwrap();
