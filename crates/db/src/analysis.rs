@@ -19,7 +19,21 @@ const GROWN_TABLES_SQL: &str = "SELECT c.oid::regclass::TEXT FROM pg_class c
 
 /// Opens a separate connection and runs `ANALYZE` on the tables that have grown.
 pub fn analyse_postgres(url: &str) -> Result<()> {
-    analyse_grown_tables(&mut super::postgres::PostgresAddress::parse(url)?.connect()?)
+    let mut client = super::postgres::PostgresAddress::parse(url)?.connect()?;
+    analyse_grown_tables(&mut client)?;
+    if crate::citus::list_distributed_tables(&mut client).map_err(|e| Error::from_postgres(&e))?.is_none() {
+        return Ok(());
+    }
+    // On Citus the coordinator's tables stay empty, so each worker looks at its own shards.
+    let command = format!(
+        "DO $$ DECLARE shard TEXT; BEGIN FOR shard IN {GROWN_TABLES_SQL} LOOP EXECUTE 'ANALYZE (SKIP_LOCKED) ' || shard; COMMIT; END LOOP; END $$"
+    );
+    let failed = client
+        .query("SELECT nodename || ': ' || result FROM run_command_on_workers($1) WHERE NOT success", &[&command]);
+    match failed.map_err(|e| Error::from_postgres(&e))?.first() {
+        Some(row) => Err(Error::Engine { code: "analysis".to_owned(), message: row.try_get(0).unwrap_or_default() }),
+        None => Ok(()),
+    }
 }
 
 /// Removes what PostgreSQL still holds of these columns' earlier values: old row versions, and the samples of its statistics.

@@ -78,11 +78,28 @@ fn a_connection_does_not_grow_with_the_statements_that_it_runs() {
                 for _ in 0..runs {
                     tx.fetch_number("SELECT COUNT(*) FROM matter WHERE county_id = $1", &[])?;
                 }
-                tx.fetch_number("SELECT SUM(total_bytes)::BIGINT FROM pg_backend_memory_contexts WHERE $1::UUID IS NOT NULL", &[])
+                tx.fetch_number(
+                    "SELECT SUM(total_bytes)::BIGINT FROM pg_backend_memory_contexts WHERE $1::UUID IS NOT NULL",
+                    &[],
+                )
             };
             let (warm, later) = (run_and_measure(20)?, run_and_measure(300)?);
             Ok::<_, store::Error>(tx.commit_unaudited(store::UnauditedWriteReason::Nothing, later - warm))
         });
         assert!(grown.as_ref().is_ok_and(|bytes| *bytes < 2_000_000), "{grown:?} bytes on {}", town.url);
     }
+}
+
+#[test]
+fn an_analysis_reaches_the_shards() {
+    let Some(database) = Database::fresh() else { return eprintln!("SKIPPED: WUGONG_TEST_CITUS names no cluster") };
+    let mut client = Client::connect(&database.url, NoTls).unwrap();
+    let fill = "CREATE TABLE county (id BIGINT) WITH (autovacuum_enabled = false); SELECT create_distributed_table('county', 'id');
+        INSERT INTO county SELECT 1 FROM generate_series(1, 5000)";
+    client.batch_execute(fill).unwrap();
+    store::refresh_planner_statistics(
+        &store::Db::open(&store::DbOptions { url: database.url.clone(), threads: 1 }).unwrap(),
+    );
+    let known = "SELECT MAX(result::BIGINT) FROM run_command_on_shards('county', 'SELECT reltuples FROM pg_class WHERE oid = %L::regclass')";
+    assert_eq!(client.query_one(known, &[]).unwrap().get::<_, i64>(0), 5000);
 }
