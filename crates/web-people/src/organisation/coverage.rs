@@ -44,11 +44,10 @@ fn load_coverage_data(
     days: &[Day],
     months: u16,
 ) -> store::Result<AssociationCoverageData> {
-    let associations = OrganisationKind::ALL.iter().filter(|kind| kind.is_association());
-    let mut found = Vec::new();
-    for kind in associations {
-        found.extend(organisation::list(tx, place, Some(*kind), None, None, 2_000)?);
-    }
+    let mut found = organisation::list(tx, place, None, None, None, 20_000)?;
+    // One that is dissolved now still counts on earlier days.
+    found.extend(organisation::list(tx, place, None, Some(OrganisationState::Dissolved), None, 20_000)?);
+    found.retain(|one| one.organisation.kind.is_association());
     let mut done = Vec::new();
     for day in days {
         let from = day.plus_days(i32::from(months).saturating_mul(DAYS_PER_MONTH).saturating_neg());

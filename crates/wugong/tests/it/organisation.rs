@@ -160,6 +160,9 @@ fn coverage_is_two_shares_with_their_definitions_beside_its_own_past_and_the_cou
         visitor.get("/coverage?at=429990101201").ok().says("三个月前").says("1个里有1个");
         town.at("2027-05-20 9:00");
         visitor.get("/coverage?at=429990101201").ok().says("1个里有0个").says("一年前");
+        move_on(&town.staff(StaffRole::County, town.root), &branch, "dissolved", "2027-05-20").is(303);
+        let text = visitor.get("/coverage?at=429990101201").ok().says("2个里有0个").text();
+        assert_eq!(text.matches("2个里有1个").count(), 2, "both earlier days keep their figure: {text}");
         assert!(town.verify().problems.is_empty());
     });
 }
