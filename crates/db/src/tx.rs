@@ -37,6 +37,8 @@ pub trait Transaction {
     fn prefetch_noted_queries(&mut self) -> Result<bool>;
     /// Ends the dry run, asks in one statement which noted queries have no rows, and caches that.
     fn cache_empty_noted_queries(&mut self) -> Result<()>;
+    /// Whether the query would cost no statement. Never in a write.
+    fn is_cached(&self, sql: &'static str, args: &[Value]) -> bool;
     /// Gives a read an empty query cache. Otherwise only a request's read has one.
     fn reset_query_cache(&mut self);
 }
@@ -301,6 +303,10 @@ impl Transaction for Tx<'_> {
             }
         }
         Ok(())
+    }
+
+    fn is_cached(&self, sql: &'static str, args: &[Value]) -> bool {
+        self.cache.as_ref().is_some_and(|cache| cache.find_rows(sql, args).is_some())
     }
 
     fn reset_query_cache(&mut self) {

@@ -11,6 +11,7 @@ use crate::share::case;
 use crate::wait::{self, LoadWaitContext};
 use crate::{Result, Tx, UnitOfWork};
 use civic::build::claim::confirmed_total;
+use civic::decide::objection::ObjectionOutcome;
 use civic::decide::resolution::Resolution;
 use civic::effect::{self as law, EntityChangeEffects};
 use civic::id::MatterId;
@@ -50,7 +51,8 @@ impl UnitOfWork<'_, '_> {
 /// Lists a matter's resolutions that are in force.
 pub fn list_valid_resolutions(tx: &mut Tx<'_>, id: MatterId) -> Result<Vec<Resolution>> {
     let (all, objections) = (resolution::list_by_matter(tx, id)?, objection::list_by_matter(tx, id)?);
-    let postings = load_if(!objections.is_empty(), || posting::list_by_matter(tx, id))?;
+    let is_sent_back = objections.iter().any(|one| one.outcome == Some(ObjectionOutcome::ToMeeting));
+    let postings = load_if(is_sent_back, || posting::list_by_matter(tx, id))?;
     Ok(law::filter_valid_resolutions(&all, &postings, &objections))
 }
 
@@ -67,13 +69,13 @@ pub fn load_matter_progress(tx: &mut Tx<'_>, id: MatterId) -> Result<MatterProgr
         defects: Vec::new(),
         accounts: load_if(has.projects, || final_account::list_by_matter(tx, id))?,
         facilities: load_if(has.facilities, || facility::list_by_matter(tx, id))?,
-        surveys: load_if(has.evaluations, || survey::list_by_matter(tx, id))?
+        surveys: load_if(has.surveys, || survey::list_by_matter(tx, id))?
             .iter()
             .filter(|one| one.template == SurveyTemplate::Satisfaction)
             .map(|one| one.state)
             .collect(),
-        rectifications: load_if(has.evaluations, || rectification::list_by_matter(tx, id))?,
-        cases: load_if(has.shares, || case::list_by_matter(tx, id))?,
+        rectifications: load_if(has.rectifications, || rectification::list_by_matter(tx, id))?,
+        cases: load_if(has.cases, || case::list_by_matter(tx, id))?,
     };
     let payments = load_if(has.projects, || claim::list_matter_payments(tx, id))?;
     for one in &all.projects {

@@ -193,6 +193,11 @@ impl<'c> Tx<'c> {
         self.driver.cache_empty_noted_queries()
     }
 
+    /// The first row, if this request has fetched it already.
+    pub(crate) fn find_cached<T: FromRow>(&mut self, sql: &'static str, args: &[Value]) -> Result<Option<T>> {
+        if self.driver.is_cached(sql, args) { self.fetch_optional(sql, args) } else { Ok(None) }
+    }
+
     /// The first row, if there is one.
     pub fn fetch_optional<T: FromRow>(&mut self, sql: &'static str, args: &[Value]) -> Result<Option<T>> {
         Ok(self.fetch_all(sql, args)?.into_iter().next())

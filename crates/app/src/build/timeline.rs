@@ -20,7 +20,7 @@ use store::Tx;
 use store::build::contribution::{self, ProjectLedgerSum};
 use store::build::{acceptance, change_order, claim, final_account, milestone, project, works};
 use store::decide::resolution;
-use store::lifecycle::matter_parts::load_if;
+use store::lifecycle::matter_parts::{MatterParts, load_if};
 
 /// The build-stage data of a matter: its projects and their related records.
 #[derive(Clone, Debug, Default)]
@@ -64,14 +64,14 @@ pub fn load_build_stage_summary(tx: &mut Tx<'_>, about: &Matter) -> store::Resul
 }
 
 /// Loads the build-stage data of a matter and of the matters merged into it.
-pub fn load_build_stage_records(tx: &mut Tx<'_>, about: &Matter) -> store::Result<BuildStageRecords> {
+pub fn load_build_stage_records(tx: &mut Tx<'_>, about: &Matter, has: MatterParts) -> store::Result<BuildStageRecords> {
     let (matter, distribution) = (about.id, find_distribution(tx, about)?);
-    let projects = project::list_by_matter(tx, matter)?;
-    let jobs = store::build::doorstep::list_by_matter(tx, matter)?;
+    let projects = load_if(has.projects, || project::list_by_matter(tx, matter))?;
+    let jobs = load_if(has.jobs, || store::build::doorstep::list_by_matter(tx, matter))?;
     if projects.is_empty() {
         return Ok(BuildStageRecords { jobs, distribution, ..BuildStageRecords::default() });
     }
-    let mut money = Vec::new();
+    let (claims, mut money) = (claim::list_by_matter(tx, matter)?, Vec::new());
     for one in projects.iter().filter(|one| one.is_public()) {
         money.extend(crate::cash::cashbook::project::load_project_finances(tx, one)?);
     }
@@ -80,11 +80,11 @@ pub fn load_build_stage_records(tx: &mut Tx<'_>, about: &Matter) -> store::Resul
         jobs,
         orders: change_order::list_by_matter(tx, matter)?,
         given: contribution::sum_by_matter(tx, matter)?,
-        works: works::count_by_matter(tx, matter)?,
+        works: load_if(has.diary_notes, || works::count_by_matter(tx, matter))?,
         milestones: milestone::list_by_matter(tx, matter)?,
         acceptances: acceptance::list_by_matter(tx, matter)?,
-        claims: claim::list_by_matter(tx, matter)?,
-        payments: claim::list_matter_payments(tx, matter)?,
+        payments: load_if(!claims.is_empty(), || claim::list_matter_payments(tx, matter))?,
+        claims,
         accounts: final_account::list_by_matter(tx, matter)?,
         has_overturned_project: has_overturned_project(tx, &projects)?,
         distribution,

@@ -1,7 +1,7 @@
 //! This module builds the timeline events for an objection and its answer.
 
 use crate::Locale;
-use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
+use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent, append_days_overdue};
 use civic::decide::objection::{Objection, ObjectionState};
 use civic::time::Day;
 
@@ -12,7 +12,12 @@ pub fn build_objection_events(one: &Objection, page: &str, w: &Locale, today: Da
     events.push(TimelineEvent {
         id: format!("objection-{}", one.id.public_alias()),
         say: match one.due_on.filter(|_| waits) {
-            Some(due) => w.t1("objection-say-due", "day", w.format_day(&due, &today)),
+            Some(due) => append_days_overdue(
+                w.t1("objection-say-due", "day", w.format_day(&due, &today)),
+                one.is_overdue(today).then_some(due),
+                w,
+                today,
+            ),
             None => w.t("objection-say"),
         },
         figure: EventHighlightNumber { n: "1".to_owned(), unit: w.t("objection-unit") },

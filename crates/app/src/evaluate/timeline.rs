@@ -2,12 +2,13 @@
 
 use super::survey::{describe_response_rate, summarise_rated_items};
 use crate::Locale;
-use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
+use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent, append_days_overdue};
 use civic::evaluate::rectification::{Rectification, RectificationState};
 use civic::id::MatterId;
 use civic::time::Day;
 use store::Tx;
 use store::evaluate::{rectification, survey};
+use store::lifecycle::matter_parts::{MatterParts, load_if};
 use surveys::survey::Survey;
 
 /// A matter's surveys and corrective actions (rectifications).
@@ -18,10 +19,10 @@ pub struct SurveysAndRectifications {
 }
 
 /// Loads the surveys and rectifications of a matter and of matters merged into it.
-pub fn load_evaluation(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<SurveysAndRectifications> {
+pub fn load_evaluation(tx: &mut Tx<'_>, matter: MatterId, has: MatterParts) -> store::Result<SurveysAndRectifications> {
     Ok(SurveysAndRectifications {
-        surveys: survey::list_by_matter(tx, matter)?,
-        rectifications: rectification::list_by_matter(tx, matter)?,
+        surveys: load_if(has.surveys, || survey::list_by_matter(tx, matter))?,
+        rectifications: load_if(has.rectifications, || rectification::list_by_matter(tx, matter))?,
     })
 }
 
@@ -75,7 +76,12 @@ pub fn build_events(judged: &SurveysAndRectifications, w: &Locale, today: Day) -
         let day = one.rechecked_on.filter(|_| !waits).or(one.done_on).unwrap_or(one.due);
         events.push(TimelineEvent {
             id: format!("rectification-{}", one.id),
-            say: w.t2("rectification-say", "issue", &one.issue, "state", w.enum_label(one.state)),
+            say: append_days_overdue(
+                w.t2("rectification-say", "issue", &one.issue, "state", w.enum_label(one.state)),
+                one.is_late(today).then_some(one.due),
+                w,
+                today,
+            ),
             turn: if waits { "wait" } else { "" },
             details: vec![
                 EventDetail::Text(w.t2(

@@ -1,7 +1,7 @@
 //! Builds the timeline events of a matter's management (upkeep) stage.
 
 use crate::Locale;
-use crate::lifecycle::matter::timeline::{EventDetail, TimelineEvent};
+use crate::lifecycle::matter::timeline::{EventDetail, TimelineEvent, append_days_overdue};
 use civic::id::MatterId;
 use civic::manage::convention::UpkeepAgreement;
 use civic::manage::facility::Facility;
@@ -69,7 +69,9 @@ pub fn build_events(managed: &FacilityUpkeepRecords, w: &Locale, today: Day) -> 
                 text: w.t("inspection-read"),
             });
             let id = format!("fault-{}", fault.id.public_alias());
-            add(id, fault.noted_on, w.t1("inspection-say", "name", &one.sheet.name), turn, details);
+            let missed = fault.due_on.filter(|_| fault.is_overdue(today));
+            let say = append_days_overdue(w.t1("inspection-say", "name", &one.sheet.name), missed, w, today);
+            add(id, fault.noted_on, say, turn, details);
             if let Some(on) = fault.settled_on {
                 let say = w.t1(
                     if fault.state == civic::manage::inspection::InspectionState::Mended {

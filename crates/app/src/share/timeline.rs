@@ -10,6 +10,7 @@ use civic::share::case::CaseStudy;
 use civic::share::honour::{Honour, HonourState};
 use civic::time::Day;
 use store::Tx;
+use store::lifecycle::matter_parts::{MatterParts, load_if};
 use store::share::{benefit, case, honour};
 
 /// A matter's beneficiary counts, case study and honours.
@@ -23,11 +24,15 @@ pub struct ShareStageRecords {
     pub honours: Vec<Honour>,
 }
 
-pub fn load_share_stage_records(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<ShareStageRecords> {
+pub fn load_share_stage_records(
+    tx: &mut Tx<'_>,
+    matter: MatterId,
+    has: MatterParts,
+) -> store::Result<ShareStageRecords> {
     Ok(ShareStageRecords {
-        benefits: filter_public_entities(benefit::list_by_matter(tx, matter)?),
-        cases: filter_public_entities(case::list_by_matter(tx, matter)?),
-        honours: honour::list_by_matter(tx, matter)?,
+        benefits: filter_public_entities(load_if(has.benefits, || benefit::list_by_matter(tx, matter))?),
+        cases: filter_public_entities(load_if(has.cases, || case::list_by_matter(tx, matter))?),
+        honours: load_if(has.honours, || honour::list_by_matter(tx, matter))?,
     })
 }
 

@@ -2,6 +2,7 @@
 
 use super::project;
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Error, FromRow, Result, RowReader, RowWithExtraColumn, Tx, args, sql, wait};
 use civic::build::acceptance::{Acceptance, BudgetLineWithActuals, Defect};
 use civic::build::workday::Workdays;
@@ -182,13 +183,13 @@ pub fn list_verdicts(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Acceptan
 
 /// Lists the acceptances of a matter and of the matters merged into it, without lines and papers, for the timeline.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: civic::id::MatterId) -> Result<Vec<Acceptance>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Acceptance,
-            "SELECT {a} FROM acceptance a JOIN matter m ON m.county_id = a.county_id AND m.id = a.matter_id
-             WHERE a.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY a.id LIMIT 100"
+            "SELECT {} FROM acceptance WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 100"
         ),
-        args![matter],
+        matter,
+        |has| has.projects,
     )
 }
 

@@ -2,6 +2,7 @@
 
 use super::project::load_budget;
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, args, sql};
 use civic::build::project::{Budget, ChangeOrder};
 use civic::id::{ChangeOrderId, MatterId, ProjectId};
@@ -52,12 +53,12 @@ pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Change
 
 /// Lists the change orders of a matter and of the matters merged into it, without their budgets, for the timeline.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<ChangeOrder>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             ChangeOrder,
-            "SELECT {o} FROM change_order o JOIN matter m ON m.county_id = o.county_id AND m.id = o.matter_id
-             WHERE o.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY o.id LIMIT 200"
+            "SELECT {} FROM change_order WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 200"
         ),
-        args![matter],
+        matter,
+        |has| has.projects,
     )
 }

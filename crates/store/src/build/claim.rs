@@ -1,6 +1,7 @@
 //! Stores award claims and their payments.
 
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, args, sql, wait};
 use civic::build::award::{AwardInputs, NonAwardFunding};
 use civic::build::claim::{Claim, Payment, PaymentState, TownshipClaimReview};
@@ -137,13 +138,10 @@ pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Claim>
 
 /// Lists the claims of a matter and of the matters merged into it, oldest first, for the timeline.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Claim>> {
-    tx.fetch_all(
-        sql!(
-            Claim,
-            "SELECT {c} FROM claim c JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
-             WHERE c.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY c.id LIMIT 100"
-        ),
-        args![matter],
+    tx.fetch_by_matter(
+        matter_sql!(Claim, "SELECT {} FROM claim WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 100"),
+        matter,
+        |has| has.projects,
     )
 }
 
@@ -169,13 +167,13 @@ pub fn list_project_payments(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<
 /// Lists the confirmed payments of a matter and of the matters merged into it, by day, for the timeline and the stage
 /// conditions.
 pub fn list_matter_payments(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Payment>> {
-    let mut found: Vec<Payment> = tx.fetch_all(
-        sql!(
+    let mut found: Vec<Payment> = tx.fetch_by_matter(
+        matter_sql!(
             Payment,
-            "SELECT {p} FROM payment p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
-             WHERE p.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY p.paid_on, p.id LIMIT 600"
+            "SELECT {} FROM payment WHERE county_id = $1 AND matter_id = $2 ORDER BY paid_on, id LIMIT 600"
         ),
-        args![matter],
+        matter,
+        |has| has.projects,
     )?;
     // Filter by state in Rust: with the state in the query, SQLite would scan the confirmed payments of the whole
     // county.

@@ -1,6 +1,7 @@
 //! Stores contributions. Lists are ordered by day, never by amount.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
 use civic::build::contribution::{
     Contribution, ContributionContent, ContributionKind, ContributionState, ContributionTotals, Giver, GiverKind,
@@ -338,15 +339,16 @@ pub fn sum_by_budget_line(
 /// Sums the confirmed contributions per project and kind, for the timeline of a matter and of the matters merged into
 /// it.
 pub fn sum_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<ProjectLedgerSum>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             "SELECT c.project_id, c.kind, MIN(c.given_on), MAX(c.given_on), COUNT(*), COALESCE(CAST(SUM(c.amount_fen) AS BIGINT), 0),
                  COALESCE(CAST(SUM(c.quarters) AS BIGINT), 0), COALESCE(CAST(SUM(c.people) AS BIGINT), 0)
-             FROM contribution c JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
-             WHERE c.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) AND c.state = 'confirmed'
-             GROUP BY c.project_id, c.kind LIMIT 150"
+             FROM contribution c
+             WHERE c.county_id = $1 AND c.matter_id = $2 AND c.state = 'confirmed'
+             GROUP BY c.project_id, c.kind ORDER BY c.project_id, c.kind LIMIT 150"
         ),
-        args![matter],
+        matter,
+        |has| has.projects,
     )
 }
 

@@ -2,6 +2,7 @@
 //! matter or place.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Error, Result, RowWithExtraColumn, Tx, args, sql};
 use civic::build::doorstep::HouseholdWorksJob;
 use civic::cash::bill::NewBillContext;
@@ -52,13 +53,13 @@ pub fn list_by_informal_meeting(tx: &mut Tx<'_>, talk: MeetingId) -> Result<Vec<
 
 /// Lists the jobs of a matter and of the matters merged into it, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<HouseholdWorksJob>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             HouseholdWorksJob,
-            "SELECT {d} FROM doorstep d JOIN matter m ON m.county_id = d.county_id AND m.id = d.matter_id
-             WHERE d.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY d.id LIMIT 50"
+            "SELECT {} FROM doorstep WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 50"
         ),
-        args![matter],
+        matter,
+        |has| has.jobs,
     )
 }
 

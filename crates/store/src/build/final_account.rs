@@ -3,6 +3,7 @@
 
 use super::project;
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Error, FromRow, Result, RowReader, RowWithExtraColumn, Tx, args, sql, wait};
 use civic::build::claim::confirmed_total;
 use civic::build::closing::{self, ProjectClosingRefusal};
@@ -152,24 +153,26 @@ fn load_spending_and_income_lines(
     if read.is_empty() {
         return Ok(read);
     }
-    let lines: Vec<RowWithExtraColumn<SpendingLine, FinalAccountId>> = tx.fetch_all(
-        sql!(
+    let lines: Vec<RowWithExtraColumn<SpendingLine, FinalAccountId>> = tx.fetch_by_matter(
+        matter_sql!(
             "SELECT l.name, l.planned_quantity, l.cover, l.planned_fen, l.planned_quarters, l.quantity, l.amount_fen, l.quarters, l.voucher,
                  l.final_account_id
-             FROM matter m JOIN final_account f ON f.county_id = m.county_id AND f.matter_id = m.id
+             FROM final_account f
                  JOIN final_account_line l ON l.county_id = f.county_id AND l.final_account_id = f.id
-             WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY l.final_account_id, l.position LIMIT 6000"
+             WHERE f.county_id = $1 AND f.matter_id = $2 ORDER BY l.final_account_id, l.position LIMIT 6000"
         ),
-        args![matter],
+        matter,
+        |has| has.projects,
     )?;
-    let income: Vec<RowWithExtraColumn<IncomeLine, FinalAccountId>> = tx.fetch_all(
-        sql!(
+    let income: Vec<RowWithExtraColumn<IncomeLine, FinalAccountId>> = tx.fetch_by_matter(
+        matter_sql!(
             "SELECT l.kind, l.whose, l.planned_fen, l.planned_quarters, l.amount_fen, l.quarters, l.things, l.from_books, l.final_account_id
-             FROM matter m JOIN final_account f ON f.county_id = m.county_id AND f.matter_id = m.id
+             FROM final_account f
                  JOIN final_account_income l ON l.county_id = f.county_id AND l.final_account_id = f.id
-             WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY l.final_account_id, l.position LIMIT 6000"
+             WHERE f.county_id = $1 AND f.matter_id = $2 ORDER BY l.final_account_id, l.position LIMIT 6000"
         ),
-        args![matter],
+        matter,
+        |has| has.projects,
     )?;
     for RowWithExtraColumn(line, of) in lines {
         read.iter_mut().filter(|one| one.id == of).for_each(|one| one.lines.push(line.clone()));
@@ -198,13 +201,13 @@ pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<FinalA
 /// Lists the final accounts of a matter and of the matters merged into it, with their lines, for the timeline and the
 /// stage gates.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<FinalAccount>> {
-    let read: Vec<FinalAccount> = tx.fetch_all(
-        sql!(
+    let read: Vec<FinalAccount> = tx.fetch_by_matter(
+        matter_sql!(
             FinalAccount,
-            "SELECT {f} FROM final_account f JOIN matter m ON m.county_id = f.county_id AND m.id = f.matter_id
-             WHERE f.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY f.id LIMIT 100"
+            "SELECT {} FROM final_account WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 100"
         ),
-        args![matter],
+        matter,
+        |has| has.projects,
     )?;
     load_spending_and_income_lines(tx, matter, read)
 }

@@ -1,6 +1,7 @@
 //! Stores the milestones of a project's works.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::wait::LoadWaitContext;
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::build::milestone::Milestone;
@@ -93,12 +94,12 @@ pub fn list_details(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Milestone
 
 /// Lists the milestones of a matter and of the matters merged into it.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Milestone>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Milestone,
-            "SELECT {s} FROM matter m JOIN milestone s ON s.county_id = m.county_id AND s.matter_id = m.id
-             WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY s.id LIMIT 1500"
+            "SELECT {} FROM milestone WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 1500"
         ),
-        args![matter],
+        matter,
+        |has| has.projects,
     )
 }

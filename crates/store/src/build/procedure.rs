@@ -3,6 +3,7 @@
 
 use super::{appraisal, project, tender};
 use crate::decide::{objection, posting, resolution};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, UnitOfWork, args, sql, wait};
 use civic::build::procedure::appraisal::Appraisal;
 use civic::build::procedure::limit::{self, ResolutionCost};
@@ -25,14 +26,15 @@ pub fn load_project_procedure(
     let mut standing =
         civic::effect::filter_valid_resolutions(&made, &postings, &objection::list_by_matter(tx, matter)?);
     standing.sort_by_key(|one| (one.resolved_on, one.created_at));
-    let options: Vec<(ResolutionId, OptionId, Fen)> = tx.fetch_all(
-        sql!(
-            "SELECT r.id, c.id, c.cost_fen FROM matter m JOIN resolution r ON r.county_id = m.county_id AND r.matter_id = m.id
+    let options: Vec<(ResolutionId, OptionId, Fen)> = tx.fetch_by_matter(
+        matter_sql!(
+            "SELECT r.id, c.id, c.cost_fen FROM resolution r
                  JOIN motion o ON o.county_id = r.county_id AND o.id = r.motion_id
                  JOIN topic_option c ON c.county_id = o.county_id AND c.id = o.option_id
-             WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) LIMIT 500"
+             WHERE r.county_id = $1 AND r.matter_id = $2 LIMIT 500"
         ),
-        args![matter],
+        matter,
+        |has| has.resolutions,
     )?;
     let decisions: Vec<ResolutionCost> = standing
         .iter()

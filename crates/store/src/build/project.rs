@@ -1,6 +1,7 @@
 //! Stores projects with their budgets. Earlier budget editions are kept for the change orders that replaced them.
 
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql, wait};
 use civic::build::acceptance::Acceptance;
 use civic::build::acceptance::Defect;
@@ -227,13 +228,10 @@ pub(super) fn load_budget(tx: &mut Tx<'_>, project: ProjectId, edition: i64) -> 
 /// Lists the projects of a matter and of the matters merged into it, oldest first, including drafts. Runs at most two
 /// statements.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Project>> {
-    let mut projects: Vec<Project> = tx.fetch_all(
-        sql!(
-            Project,
-            "SELECT {p} FROM project p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
-             WHERE p.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY p.id LIMIT 50"
-        ),
-        args![matter],
+    let mut projects: Vec<Project> = tx.fetch_by_matter(
+        matter_sql!(Project, "SELECT {} FROM project WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 50"),
+        matter,
+        |has| has.projects,
     )?;
     if projects.is_empty() {
         return Ok(projects);

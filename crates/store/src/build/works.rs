@@ -1,6 +1,7 @@
 //! Stores a project's construction diary: notes and their photos.
 
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, args, sql};
 use civic::build::works::WorksDiaryNote;
 use civic::id::{FileId, MatterId, ProjectId, WorksId};
@@ -119,12 +120,12 @@ pub fn list_first_and_last_photo_notes(tx: &mut Tx<'_>, matters: &[MatterId]) ->
 /// Counts the notes per project, with the day of the last one, for the timeline of a matter and of the matters merged
 /// into it.
 pub fn count_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<(ProjectId, i64, civic::time::Day)>> {
-    tx.fetch_all(
-        sql!(
-            "SELECT w.project_id, CAST(COUNT(*) AS BIGINT), MAX(w.worked_on) FROM works w
-             JOIN matter m ON m.county_id = w.county_id AND m.id = w.matter_id
-             WHERE w.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) GROUP BY w.project_id ORDER BY w.project_id LIMIT 50"
+    tx.fetch_by_matter(
+        matter_sql!(
+            "SELECT project_id, CAST(COUNT(*) AS BIGINT), MAX(worked_on) FROM works
+             WHERE county_id = $1 AND matter_id = $2 GROUP BY project_id ORDER BY project_id LIMIT 50"
         ),
-        args![matter],
+        matter,
+        |has| has.diary_notes,
     )
 }

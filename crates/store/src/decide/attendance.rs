@@ -1,6 +1,7 @@
 //! Queries for meeting attendance.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::decide::attendance::{Attendance, AttendanceMode, AttendanceState};
 use civic::decide::roll::VoteWeight;
@@ -124,15 +125,16 @@ pub fn sum_by_voter_list(tx: &mut Tx<'_>, roll: RollId, by_area: bool) -> Result
 
 /// Counts the persons or households that attended each meeting about a matter, including matters merged into it.
 pub fn count_per_meeting(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<(MeetingId, i64)>> {
-    let rows: Vec<AttendanceSumRow> = tx.fetch_all(
-        sql!(
+    let rows: Vec<AttendanceSumRow> = tx.fetch_by_matter(
+        matter_sql!(
             "SELECT a.meeting_id, a.state, a.presence, COUNT(*), COUNT(*) FROM attendance a
              WHERE a.county_id = $1 AND a.meeting_id IN
-                 (SELECT l.meeting_id FROM meeting_matter l JOIN matter m ON m.county_id = l.county_id AND m.id = l.matter_id
-                  WHERE l.county_id = $1 AND (m.id = $2 OR m.merged_into = $2))
+                 (SELECT l.meeting_id FROM meeting_matter l
+                  WHERE l.county_id = $1 AND l.matter_id = $2)
              GROUP BY a.meeting_id, a.state, a.presence ORDER BY a.meeting_id, a.state LIMIT 1000"
         ),
-        args![matter],
+        matter,
+        |has| has.meetings,
     )?;
     let mut came: Vec<(MeetingId, i64)> = Vec::new();
     for row in rows.iter().filter(|row| row.state != AttendanceState::Mistaken) {

@@ -2,6 +2,7 @@
 //! (docs/states/conversation.md).
 
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql, wait};
 use civic::decide::conversation::{
     Conversation, ConversationOutcome, Statement, StatementStance, decode_answers, encode_answers,
@@ -120,13 +121,13 @@ pub fn count_statements_by_writer(tx: &mut Tx<'_>, id: ConversationId, writer: R
 
 /// Lists the conversations of a matter and of the matters merged into it, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Conversation>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Conversation,
-            "SELECT {v} FROM conversation v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
-             WHERE v.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY v.id LIMIT 50"
+            "SELECT {} FROM conversation WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 50"
         ),
-        args![matter],
+        matter,
+        |has| has.conversations,
     )
 }
 

@@ -1,6 +1,7 @@
 //! Queries for convocations (formal meeting notices), and helpers for columns that hold a rule reference.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, RowReader, Tx, args, sql};
 use civic::decide::convocation::{MeetingNotice, MeetingNoticeInput, Petition, join_notice_channels};
 use civic::id::{ConvocationId, MatterId, MeetingId};
@@ -89,13 +90,16 @@ pub fn list_by_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Meetin
 
 /// Lists the convocations (meeting notices) of all meetings about a matter or the matters merged into it, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<MeetingNotice>> {
-    tx.fetch_all(
-        sql!(MeetingNotice, "SELECT {c} FROM convocation c JOIN meeting e ON e.county_id = c.county_id AND e.id = c.meeting_id
+    tx.fetch_by_matter(
+        matter_sql!(
+            MeetingNotice,
+            "SELECT {c} FROM convocation c JOIN meeting e ON e.county_id = c.county_id AND e.id = c.meeting_id
              WHERE c.county_id = $1 AND c.meeting_id IN
-                 (SELECT l.meeting_id FROM meeting_matter l JOIN matter m ON m.county_id = l.county_id AND m.id = l.matter_id
-                  WHERE l.county_id = $1 AND (m.id = $2 OR m.merged_into = $2))
+                 (SELECT l.meeting_id FROM meeting_matter l
+                  WHERE l.county_id = $1 AND l.matter_id = $2)
              ORDER BY c.id LIMIT 500"
         ),
-        args![matter],
+        matter,
+        |has| has.meetings,
     )
 }

@@ -1,6 +1,7 @@
 //! Queries for corrections of public notices, with the text before and after. Corrections are never changed or deleted.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, args, sql, wait};
 use civic::decide::posting::PublicNoticeCorrection;
 use civic::id::{CorrectionId, MatterId, PostingId};
@@ -42,12 +43,12 @@ pub fn list_by_posting(tx: &mut Tx<'_>, posting: PostingId) -> Result<Vec<Public
 
 /// Lists the corrections to all public notices of a matter and of the matters merged into it, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<PublicNoticeCorrection>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             PublicNoticeCorrection,
-            "SELECT {c} FROM posting_correction c JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
-             WHERE c.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY c.corrected_on, c.id LIMIT 200"
+            "SELECT {} FROM posting_correction WHERE county_id = $1 AND matter_id = $2 ORDER BY corrected_on, id LIMIT 200"
         ),
-        args![matter],
+        matter,
+        |has| has.resolutions,
     )
 }

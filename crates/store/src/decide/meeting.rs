@@ -2,6 +2,7 @@
 
 use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter::PlaceListScope;
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, args, sql, wait};
 use civic::decide::meeting::{Meeting, MeetingKind, MeetingState};
 use civic::decide::motion::Motion;
@@ -143,13 +144,16 @@ pub fn find_reconvened_meeting(tx: &mut Tx<'_>, failed: MeetingId) -> Result<Opt
 
 /// Lists the meetings about a matter or the matters merged into it, in creation order.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Meeting>> {
-    tx.fetch_all(
-        sql!(Meeting, "SELECT {} FROM meeting WHERE county_id = $1 AND id IN
-                 (SELECT l.meeting_id FROM meeting_matter l JOIN matter m ON m.county_id = l.county_id AND m.id = l.matter_id
-                  WHERE l.county_id = $1 AND (m.id = $2 OR m.merged_into = $2))
+    tx.fetch_by_matter(
+        matter_sql!(
+            Meeting,
+            "SELECT {} FROM meeting WHERE county_id = $1 AND id IN
+                 (SELECT l.meeting_id FROM meeting_matter l
+                  WHERE l.county_id = $1 AND l.matter_id = $2)
              ORDER BY id LIMIT 200"
         ),
-        args![matter],
+        matter,
+        |has| has.meetings,
     )
 }
 

@@ -1,6 +1,7 @@
 //! Queries for motions and their recusals.
 
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, args, sql};
 use civic::decide::motion::Motion;
 use civic::id::{MatterId, MeetingId, MotionId};
@@ -22,7 +23,7 @@ entity_table! {
         seconder: fixed,
         amends: fixed "amends_motion_id",
         amended: mutable "amended_text",
-        // Recusals are in their own table; every query here loads them afterwards.
+        // Recusals are in their own table.
         recused: {} => Vec::new(),
         state: mutable as token,
         outcome: mutable as token_or_none,
@@ -96,29 +97,15 @@ pub fn list_by_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Motion
     Ok(attach_recusals(motions, recusals))
 }
 
-/// Lists the motions about a matter or the matters merged into it, oldest first. Runs two SQL statements.
+/// Lists the motions about a matter or the matters merged into it, oldest first.
+///
+/// It leaves out the recusals, so get a motion by its id before you count or store it.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Motion>> {
-    let motions = tx.fetch_all(
-        sql!(
-            Motion,
-            "SELECT {o} FROM motion o JOIN matter m ON m.county_id = o.county_id AND m.id = o.matter_id
-             WHERE o.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY o.id LIMIT 500"
-        ),
-        args![matter],
-    )?;
-    if motions.is_empty() {
-        return Ok(motions);
-    }
-    let recusals = tx.fetch_all(
-        sql!(
-            "SELECT u.motion_id, u.unit_id FROM motion_recusal u
-                 JOIN motion o ON o.county_id = u.county_id AND o.id = u.motion_id
-                 JOIN matter m ON m.county_id = o.county_id AND m.id = o.matter_id
-             WHERE u.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY u.motion_id, u.unit_id LIMIT 100000"
-        ),
-        args![matter],
-    )?;
-    Ok(attach_recusals(motions, recusals))
+    tx.fetch_by_matter(
+        matter_sql!(Motion, "SELECT {} FROM motion WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 500"),
+        matter,
+        |has| has.motions,
+    )
 }
 
 /// Counts a meeting's motions that are neither counted nor withdrawn.

@@ -1,6 +1,7 @@
 //! Queries for vote counts. A count is never changed; a recount adds a new one.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, args, sql};
 use civic::decide::motion::{CastVoteTotals, MotionVoteCount, VoteCountInput};
 use civic::decide::roll::VoteWeight;
@@ -92,12 +93,12 @@ pub fn list_by_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Motion
 
 /// Lists the vote counts for a matter or the matters merged into it, by motion and then oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<MotionVoteCount>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             MotionVoteCount,
-            "SELECT {c} FROM motion_count c JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
-             WHERE c.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY c.motion_id, c.turn LIMIT 1000"
+            "SELECT {} FROM motion_count WHERE county_id = $1 AND matter_id = $2 ORDER BY motion_id, turn LIMIT 1000"
         ),
-        args![matter],
+        matter,
+        |has| has.motions,
     )
 }

@@ -1,6 +1,7 @@
 //! Queries for objections. The author and text are visible only to the objector and to the staff who answer.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::decide::objection::{Objection, ObjectionTarget};
 use civic::id::{FinalAccountId, LevyId, MatterId, ObjectionId, PostingId, ProjectId, ResidentId, SurveyId};
@@ -103,13 +104,13 @@ pub fn list_by_project_final_accounts(tx: &mut Tx<'_>, project: ProjectId) -> Re
 
 /// Lists the objections about a matter and the matters merged into it, in creation order.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Objection>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Objection,
-            "SELECT {o} FROM objection o JOIN matter m ON m.county_id = o.county_id AND m.id = o.matter_id
-             WHERE o.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY o.id LIMIT 500"
+            "SELECT {} FROM objection WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 500"
         ),
-        args![matter],
+        matter,
+        |has| has.objections,
     )
 }
 

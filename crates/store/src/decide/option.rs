@@ -113,3 +113,14 @@ pub fn list_proposed_in_meeting(tx: &mut Tx<'_>, meeting: civic::id::MeetingId) 
         args![meeting],
     )
 }
+
+pub fn list_notes(tx: &mut Tx<'_>, option: OptionId) -> Result<Vec<AdviserNote>> {
+    tx.fetch_all(
+        sql!(
+            "SELECT o.id, o.name, n.verdict, n.text, n.written_on FROM topic_option t CROSS JOIN option_note n CROSS JOIN organisation o
+             WHERE t.county_id = $1 AND t.id = $2 AND n.county_id = $1 AND n.matter_id = t.matter_id AND n.option_id = t.id
+                 AND o.county_id = $1 AND o.id = n.organisation_id ORDER BY n.organisation_id LIMIT 2000"
+        ),
+        args![option],
+    )
+}

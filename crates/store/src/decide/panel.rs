@@ -1,6 +1,7 @@
 //! Queries for panels drawn by lot: volunteers and published files (docs/states/panel.md).
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::decide::panel::{
     Panel, PublishedCandidateLists, Volunteer, decode_member_replacements, encode_member_replacements,
@@ -71,13 +72,10 @@ impl FromRow for Volunteer {
 
 /// Lists the panels of a matter and of the matters merged into it, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Panel>> {
-    tx.fetch_all(
-        sql!(
-            Panel,
-            "SELECT {v} FROM panel v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
-             WHERE v.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY v.id LIMIT 50"
-        ),
-        args![matter],
+    tx.fetch_by_matter(
+        matter_sql!(Panel, "SELECT {} FROM panel WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 50"),
+        matter,
+        |has| has.panels,
     )
 }
 

@@ -1,6 +1,7 @@
 //! Queries for the discussion points raised at meetings.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, args, sql};
 use civic::decide::point::DiscussionPoint;
 use civic::id::{AccountId, MatterId, MeetingId, PointId};
@@ -53,15 +54,16 @@ pub fn list_by_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Discus
 
 /// Lists the points about a matter or the matters merged into it, in the order raised.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<DiscussionPoint>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             DiscussionPoint,
-            "SELECT {t} FROM point t JOIN matter m ON m.county_id = t.county_id AND m.id = t.matter_id
-             WHERE t.county_id = $1 AND (m.id = $2 OR m.merged_into = $2)
-                 AND (t.text <> '' OR t.audio_id IS NOT NULL OR t.withheld_text IS NOT NULL)
-             ORDER BY t.raised_at, t.id LIMIT 1000"
+            "SELECT {} FROM point
+             WHERE county_id = $1 AND matter_id = $2
+                 AND (text <> '' OR audio_id IS NOT NULL OR withheld_text IS NOT NULL)
+             ORDER BY raised_at, id LIMIT 1000"
         ),
-        args![matter],
+        matter,
+        |has| has.points,
     )
 }
 

@@ -1,6 +1,7 @@
 //! Queries for priority votes: options, ballots until the count, and the resulting file (docs/states/poll.md).
 
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::decide::poll::{
     BALLOTS_TO_SHOW_RESULT_MIN, Poll, PollOption, PollOutcome, VoterParticipation, decode_selected_options,
@@ -108,13 +109,10 @@ impl FromRow for BallotChoicesRow {
 
 /// Lists the priority votes of a matter and of the matters merged into it, oldest first, without their options.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Poll>> {
-    tx.fetch_all(
-        sql!(
-            Poll,
-            "SELECT {v} FROM poll v JOIN matter m ON m.county_id = v.county_id AND m.id = v.matter_id
-             WHERE v.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY v.id LIMIT 50"
-        ),
-        args![matter],
+    tx.fetch_by_matter(
+        matter_sql!(Poll, "SELECT {} FROM poll WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 50"),
+        matter,
+        |has| has.polls,
     )
 }
 

@@ -2,6 +2,7 @@
 
 use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter::{PlaceListScope, PlaceScopeSqlParams};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, args, sql, wait};
 use civic::decide::posting::PublicNotice;
 use civic::id::{MatterId, PostingId, ResolutionId};
@@ -55,13 +56,13 @@ pub fn find_by_resolution(tx: &mut Tx<'_>, resolution: ResolutionId) -> Result<O
 
 /// Lists the public notices of a matter and of the matters merged into it, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<PublicNotice>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             PublicNotice,
-            "SELECT {p} FROM posting p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
-             WHERE p.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY p.posted_on, p.id LIMIT 100"
+            "SELECT {} FROM posting WHERE county_id = $1 AND matter_id = $2 ORDER BY posted_on, id LIMIT 100"
         ),
-        args![matter],
+        matter,
+        |has| has.resolutions,
     )
 }
 

@@ -1,7 +1,8 @@
 //! Queries for prior steps: the steps that other bodies must take before a matter is decided.
 
 use crate::entity::{Entity, entity_table};
-use crate::{Result, Tx, args, sql};
+use crate::lifecycle::matter_parts::matter_sql;
+use crate::{Result, Tx};
 use civic::decide::prior_step::{PriorStep, PriorStepDetails};
 use civic::id::{MatterId, PriorStepId};
 use civic::token::StrEnum;
@@ -30,12 +31,12 @@ impl Entity for PriorStep {
 
 /// Lists the prior steps of a matter and of the matters merged into it, by date.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<PriorStep>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             PriorStep,
-            "SELECT {s} FROM prior_step s JOIN matter m ON m.county_id = s.county_id AND m.id = s.matter_id
-             WHERE s.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY s.taken_on, s.id LIMIT 200"
+            "SELECT {} FROM prior_step WHERE county_id = $1 AND matter_id = $2 ORDER BY taken_on, id LIMIT 200"
         ),
-        args![matter],
+        matter,
+        |has| has.steps,
     )
 }

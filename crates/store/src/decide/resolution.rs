@@ -3,6 +3,7 @@
 
 use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter::{PlaceListScope, PlaceScopeSqlParams};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, args, sql, wait};
 use civic::decide::posting::PublicNotice;
 use civic::decide::resolution::Resolution;
@@ -92,34 +93,16 @@ pub fn list_by_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Resolu
     )
 }
 
-/// Lists the resolutions of a matter and of the matters merged into it, oldest first. Runs at most two statements.
+/// Lists the resolutions of a matter and of the matters merged into it, oldest first, each with only the first page of its signed paper.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Resolution>> {
-    let mut made: Vec<Resolution> = tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Resolution,
-            "SELECT {r} FROM resolution r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
-             WHERE r.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY r.resolved_on, r.id LIMIT 100"
+            "SELECT {} FROM resolution WHERE county_id = $1 AND matter_id = $2 ORDER BY resolved_on, id LIMIT 100"
         ),
-        args![matter],
-    )?;
-    if made.iter().all(|one| one.scans.is_empty()) {
-        return Ok(made);
-    }
-    let pages: Vec<(ResolutionId, FileId)> = tx.fetch_all(
-        sql!(
-            "SELECT s.resolution_id, s.file_id FROM resolution_scan s
-             JOIN resolution r ON r.county_id = s.county_id AND r.id = s.resolution_id
-             JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
-             WHERE s.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) AND r.scan_id IS NOT NULL AND s.attempt =
-                 (SELECT MAX(a.attempt) FROM resolution_scan a WHERE a.county_id = $1 AND a.resolution_id = s.resolution_id)
-             ORDER BY s.resolution_id, s.position LIMIT 2000"
-        ),
-        args![matter],
-    )?;
-    for one in made.iter_mut().filter(|one| !one.scans.is_empty()) {
-        one.scans = pages.iter().filter(|(of, _)| *of == one.id).map(|(_, file)| *file).collect();
-    }
-    Ok(made)
+        matter,
+        |has| has.resolutions,
+    )
 }
 
 /// Stores the photos of one upload of the signed sheet, in order. `attempt` is the resolution's version at upload, so

@@ -1,7 +1,8 @@
 //! Storage of rectifications: corrective actions for problems found during evaluation.
 
 use crate::entity::{Entity, entity_table};
-use crate::{Result, Tx, args, sql};
+use crate::lifecycle::matter_parts::matter_sql;
+use crate::{Result, Tx};
 use civic::evaluate::rectification::Rectification;
 use civic::id::{MatterId, RectificationId};
 
@@ -37,12 +38,12 @@ impl Entity for Rectification {
 
 /// Lists the rectifications of a matter and of matters merged into it, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Rectification>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Rectification,
-            "SELECT {r} FROM rectification r JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
-             WHERE r.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY r.id LIMIT 100"
+            "SELECT {} FROM rectification WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 100"
         ),
-        args![matter],
+        matter,
+        |has| has.rectifications,
     )
 }

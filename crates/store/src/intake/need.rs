@@ -3,6 +3,7 @@
 use super::need_count::{self, NeedCountGroupKeys};
 use crate::encrypted::Binding;
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::people::consent;
 use crate::people::place::read_short_name;
 use crate::record::entry::erase_field_salt;
@@ -169,13 +170,13 @@ pub fn get_by_receipt_code(tx: &mut Tx<'_>, code: ReceiptCode) -> Result<Need> {
 
 /// The needs of a matter and of every matter merged into it, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Need>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Need,
-            "SELECT {n} FROM need n JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
-             WHERE n.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY n.raised_on, n.id LIMIT 500"
+            "SELECT {} FROM need WHERE county_id = $1 AND matter_id = $2 ORDER BY raised_on, id LIMIT 500"
         ),
-        args![matter],
+        matter,
+        |has| has.merged,
     )
 }
 

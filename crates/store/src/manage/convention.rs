@@ -1,6 +1,7 @@
 //! Stores upkeep conventions, the users' agreements on maintaining a facility.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, args, sql};
 use civic::id::{ConventionId, FacilityId, MatterId};
 use civic::manage::convention::{UpkeepAgreement, UpkeepAgreementTerms};
@@ -56,13 +57,14 @@ pub fn list_by_facility(tx: &mut Tx<'_>, facility: FacilityId) -> Result<Vec<Upk
 
 /// Lists the conventions for the facilities of a matter and its merged matters, oldest first, including drafts.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<UpkeepAgreement>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             UpkeepAgreement,
-            "SELECT {c} FROM matter m JOIN facility f ON f.county_id = m.county_id AND f.matter_id = m.id
+            "SELECT {c} FROM facility f
                  JOIN convention c ON c.county_id = f.county_id AND c.facility_id = f.id
-             WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY c.id LIMIT 100"
+             WHERE f.county_id = $1 AND f.matter_id = $2 ORDER BY c.id LIMIT 100"
         ),
-        args![matter],
+        matter,
+        |has| has.facilities,
     )
 }

@@ -1,6 +1,7 @@
 //! Facilities with their photos.
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, args, sql, wait};
 use civic::id::{FacilityId, FileId, MatterId, PlaceId};
 use civic::lifecycle::code::PublicNumber;
@@ -118,13 +119,10 @@ pub fn get_by_number(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Facility>
 
 /// Lists the facilities of a matter and its merged matters, oldest first, without their photos.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Facility>> {
-    tx.fetch_all(
-        sql!(
-            Facility,
-            "SELECT {f} FROM facility f JOIN matter m ON m.county_id = f.county_id AND m.id = f.matter_id
-             WHERE f.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY f.id LIMIT 50"
-        ),
-        args![matter],
+    tx.fetch_by_matter(
+        matter_sql!(Facility, "SELECT {} FROM facility WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 50"),
+        matter,
+        |has| has.facilities,
     )
 }
 

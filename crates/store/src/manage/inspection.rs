@@ -4,6 +4,7 @@
 use crate::encrypted::Binding;
 use crate::entity::{Entity, entity_table};
 use crate::intake::need;
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Error, Result, Tx, UnitOfWork, args, files, sql};
 use civic::id::{Entropy, FacilityId, InspectionId, MatterId, PlaceId, ResidentId};
 use civic::intake::referral::TicketId;
@@ -105,12 +106,15 @@ pub fn list_by_facility(tx: &mut Tx<'_>, facility: FacilityId, rows_max: u32) ->
 
 /// Lists the defect reports for the facilities of a matter and of matters merged into it, oldest first.
 pub fn list_defects_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Inspection>> {
-    tx.fetch_all(
-        sql!(Inspection, "SELECT {i} FROM matter m JOIN facility f ON f.county_id = m.county_id AND f.matter_id = m.id
+    tx.fetch_by_matter(
+        matter_sql!(
+            Inspection,
+            "SELECT {i} FROM facility f
                  JOIN inspection i ON i.county_id = f.county_id AND i.facility_id = f.id
-             WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) AND i.finding = 'defect' ORDER BY i.id LIMIT 200"
+             WHERE f.county_id = $1 AND f.matter_id = $2 AND i.finding = 'defect' ORDER BY i.id LIMIT 200"
         ),
-        args![matter],
+        matter,
+        |has| has.facilities,
     )
 }
 

@@ -3,6 +3,7 @@
 
 use crate::encrypted::Binding;
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Error, FromRow, Result, RowReader, RowWithExtraColumn, Tx, UnitOfWork, args, jobs, sql, wait};
 use civic::build::project::Project;
 use civic::id::{Entropy, FacilityId, JobId, MatterId, PlaceId, ProjectId, ResidentId, RosterId, SignUpId, SlotId};
@@ -181,14 +182,15 @@ pub fn list_rosters_with_vacancies(
 
 /// Lists the rosters for the facilities of a matter and its merged matters, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Roster>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Roster,
-            "SELECT {r} FROM matter m JOIN facility f ON f.county_id = m.county_id AND f.matter_id = m.id
+            "SELECT {r} FROM facility f
                  JOIN roster r ON r.county_id = f.county_id AND r.facility_id = f.id
-             WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY r.id LIMIT 50"
+             WHERE f.county_id = $1 AND f.matter_id = $2 ORDER BY r.id LIMIT 50"
         ),
-        args![matter],
+        matter,
+        |has| has.facilities,
     )
 }
 

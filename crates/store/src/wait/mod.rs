@@ -21,6 +21,7 @@ pub use read::{
     list_for_home_page,
 };
 pub use text::list_all_sql_statements;
+pub use text::tracks_participation;
 
 /// Sentinel date for "immediately" in the column `from_on`.
 pub(crate) const MIN_DATE_SENTINEL: &str = "0001-01-01";

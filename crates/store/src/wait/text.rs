@@ -99,6 +99,15 @@ pub(super) const HOME_PAGE_TASKS_SQL: &str = concat!(
     )
 );
 
+/// Whether `HOME_PAGE_TASKS_SQL` can set `took_part` for a task of this kind.
+pub const fn tracks_participation(kind: civic::wait::PendingTaskKind) -> bool {
+    use civic::wait::PendingTaskKind as K;
+    matches!(
+        kind,
+        K::PollVote | K::SurveyAnswer | K::QuestionnaireAnswer | K::ConversationJoin | K::PanelJoin | K::RosterTurn
+    )
+}
+
 /// Selects the public pending tasks of the matter `$3`. A meeting's tasks are filed under its first matter, so its
 /// other matters find them through `meeting_matter`.
 pub(super) const MATTER_TASKS_SQL: &str = concat!(
@@ -279,4 +288,17 @@ pub fn list_all_sql_statements() -> Vec<&'static str> {
     .into_iter()
     .flat_map(|scope| [scope.by_day, scope.by_group, scope.count]);
     lists.chain([HOME_PAGE_TASKS_SQL, MATTER_TASKS_SQL, ORGANISATION_TASKS_SQL, PENDING_TASK_COUNTS_SQL]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use civic::token::StrEnum;
+
+    #[test]
+    fn the_kinds_that_track_participation_are_those_of_the_statement() {
+        for kind in civic::wait::PendingTaskKind::ALL {
+            let is_asked = super::HOME_PAGE_TASKS_SQL.contains(&format!("WHEN '{}' THEN", kind.as_str()));
+            assert_eq!(super::tracks_participation(*kind), is_asked, "{kind:?}");
+        }
+    }
 }

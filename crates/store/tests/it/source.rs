@@ -150,9 +150,20 @@ pub fn statements() -> Vec<Statement> {
             let named: Vec<_> = nouns.iter().filter(|one| one.name == noun).collect();
             assert_eq!(named.len(), usize::from(!noun.is_empty()), "{noun} must name exactly one kept noun");
             let text = named.first().map_or_else(|| literal.text.clone(), |one| (one.fill)(&literal.text));
+            let place = format!("{}:{}", literal.file, literal.line);
+            if code.ends_with("matter_") {
+                let wider = store::lifecycle::matter_parts::include_merged_matters(&text);
+                assert_ne!(wider, text, "{place} would miss the rows of merged matters");
+                return Some(
+                    [text, wider]
+                        .map(|text| Statement { place: place.clone(), text, method: "fetch_all".to_owned() })
+                        .into(),
+                );
+            }
             let method = called(code).filter(|name| METHODS.contains(name)).unwrap_or_default().to_owned();
-            Some(Statement { place: format!("{}:{}", literal.file, literal.line), text, method })
+            Some(vec![Statement { place, text, method }])
         })
+        .flatten()
         .collect()
 }
 

@@ -48,6 +48,24 @@ pub(super) struct BillAttachmentView {
     pub(super) digest: String,
 }
 
+/// Whether each attachment is a photo.
+pub(super) fn list_photo_flags(tx: &mut Tx<'_>, bill: &Bill) -> Result<Vec<bool>> {
+    bill.papers.iter().map(|one| Ok(files::get(tx, one.file)?.media_type.starts_with("image/"))).collect()
+}
+
+pub(super) fn build_attachment_views(bill: &Bill, photos: &[bool], w: &Locale) -> Vec<BillAttachmentView> {
+    (1_usize..)
+        .zip(bill.papers.iter().zip(photos))
+        .map(|(n, (paper, photo))| BillAttachmentView {
+            n,
+            href: format!("{}/paper/{n}", bill_url(bill.id)),
+            label: w.t1(if *photo { "bill-photo-n" } else { "bill-file-n" }, "n", n),
+            photo: *photo,
+            digest: civic::hex::encode_hex(&paper.digest).chars().take(16).collect(),
+        })
+        .collect()
+}
+
 /// The funds and the cash and bank accounts of a cash book.
 pub(super) struct FundsAndAccounts {
     pub(super) purses: Vec<FundWithTitle>,
@@ -76,7 +94,7 @@ pub(super) struct BillDetail {
 impl BillDetail {
     pub(super) fn load_by_id(tx: &mut Tx<'_>, rules: &Rules, id: BillId, today: Day) -> Result<Self> {
         let bill = tx.get(id)?;
-        let is_photo = |tx: &mut Tx<'_>, file| files::get(tx, file).map(|file| file.media_type.starts_with("image/"));
+
         let payout = bill
             .subject
             .filter(|_| bill.is_payout())
@@ -93,9 +111,13 @@ impl BillDetail {
                 .transpose()?
                 .flatten(),
             facing: bill::load_requirements(tx, rules, &bill, today)?,
-            photos: bill.papers.iter().map(|one| is_photo(tx, one.file)).collect::<store::Result<_>>()?,
+            photos: list_photo_flags(tx, &bill)?,
             project: bill.project.map(|id| tx.get(id)).transpose()?.map(|one| one.plan.title),
-            resolution: bill.resolution.map(|id| tx.get(id)).transpose()?.map(|one| one.text),
+            resolution: bill
+                .resolution
+                .map(|id| store::decide::resolution::get_for_citation(tx, id))
+                .transpose()?
+                .map(|(one, _)| one.text),
             bill,
         })
     }
@@ -125,16 +147,7 @@ impl BillDetail {
     }
 
     pub(super) fn attachment_views(&self, w: &Locale) -> Vec<BillAttachmentView> {
-        let papers = (1_usize..).zip(self.bill.papers.iter().zip(&self.photos));
-        papers
-            .map(|(n, (paper, photo))| BillAttachmentView {
-                n,
-                href: format!("{}/paper/{n}", bill_url(self.bill.id)),
-                label: w.t1(if *photo { "bill-photo-n" } else { "bill-file-n" }, "n", n),
-                photo: *photo,
-                digest: civic::hex::encode_hex(&paper.digest).chars().take(16).collect(),
-            })
-            .collect()
+        build_attachment_views(&self.bill, &self.photos, w)
     }
 
     /// The bill's details. Document numbers and a private payee are shown only if `staff`.
@@ -270,16 +283,19 @@ pub(super) async fn load_authorised_bill(ctx: &RequestContext, id: &str) -> Resu
     Ok(BillWithCashbook { detail, loaded, names, post })
 }
 
-/// Like `load_authorised_bill`, but returns only the bill.
-pub(super) async fn load_authorised_bill_without_book(ctx: &RequestContext, id: &str) -> Result<Bill> {
+/// Like `load_authorised_bill`, without what only its signers need.
+pub(super) async fn load_authorised_bill_without_detail(
+    ctx: &RequestContext,
+    id: &str,
+) -> Result<(Bill, CashbookWithPlace, Option<StaffRole>)> {
     let id = BillId::parse(id).ok_or(Error::NotFound)?;
     let read = ctx.read_transaction(move |tx| {
         let bill = tx.get(id)?;
         Ok((load_cashbook_with_place(tx, bill.cashbook)?, bill))
     });
     let (loaded, bill) = read.await?;
-    authorise_bill(ctx, &bill, &loaded)?;
-    Ok(bill)
+    let post = authorise_bill(ctx, &bill, &loaded)?;
+    Ok((bill, loaded, post))
 }
 
 fn authorise_bill(ctx: &RequestContext, bill: &Bill, loaded: &CashbookWithPlace) -> Result<Option<StaffRole>> {

@@ -49,7 +49,7 @@ pub(super) async fn list_bills(ctx: RequestContext, Path(id): Path<String>, aske
             };
             all.retain(|one| (staff || one.is_public()) && before.is_none_or(|before| one.number < before));
             all.reverse();
-            Ok((bill::load_new_bill_context(tx, book, about)?.title, all))
+            Ok((bill::load_bill_form_choices(tx, book, about)?.title, all))
         })
         .await?;
     let more = truncate_to_page(&mut bills, BILLS_PER_PAGE);

@@ -2,7 +2,7 @@
 
 use super::detail::{
     BillAttachmentView, BillDetailRow, BillSignatureView, BillWithCashbook, load_authorised_bill,
-    load_authorised_bill_without_book,
+    load_authorised_bill_without_detail,
 };
 use super::labels;
 use app::blocking::run_blocking;
@@ -269,7 +269,7 @@ pub(super) async fn download_attachment(
     Path((id, n)): Path<(String, String)>,
     asked: FormState,
 ) -> Result<Response> {
-    let bill = load_authorised_bill_without_book(&ctx, &id).await?;
+    let (bill, ..) = load_authorised_bill_without_detail(&ctx, &id).await?;
     let at = n.parse::<usize>().ok().and_then(|n| n.checked_sub(1));
     let id = at.and_then(|at| bill.papers.get(at)).ok_or(Error::NotFound)?.file;
     serve_paper(&ctx, id, &format!("bill-{}-{n}", bill.number), &asked).await

@@ -1,6 +1,9 @@
 //! The form for creating or rewriting a bill.
 
-use super::detail::{BillAttachmentView, BillWithCashbook, load_authorised_bill, notify_staff_of_next_step};
+use super::detail::{
+    BillAttachmentView, build_attachment_views, list_photo_flags, load_authorised_bill_without_detail,
+    notify_staff_of_next_step,
+};
 use app::cash::bill::{bill_list_url, bill_url};
 use app::cash::load::CashbookWithPlace;
 use app::cash::names::fund_display_name;
@@ -125,14 +128,18 @@ async fn build_form_page(
     ctx: &RequestContext,
     loaded: &CashbookWithPlace,
     about: BillChargeTarget,
-    old: Option<&BillWithCashbook>,
+    old: Option<&Bill>,
     f: FormState,
 ) -> Result<Page<BillFormPage>> {
     let (w, book) = (ctx.locale(), loaded.book.id);
-    let (ground, purses) = ctx
-        .read_transaction(move |tx| Ok((bill::load_new_bill_context(tx, book, about)?, purse::list_by_book(tx, book)?)))
+    let own = old.cloned();
+    let (ground, purses, photos) = ctx
+        .read_transaction(move |tx| {
+            let photos = own.as_ref().map(|one| list_photo_flags(tx, one)).transpose()?.unwrap_or_default();
+            Ok((bill::load_bill_form_choices(tx, book, about)?, purse::list_by_book(tx, book)?, photos))
+        })
         .await?;
-    let own = old.map(|old| bill_url(old.detail.bill.id));
+    let own = old.map(|old| bill_url(old.id));
     let purse = |(id, free): &(_, Fen)| {
         let name = fund_display_name(&w, purses.iter().find(|one| one.purse.id == *id)?);
         Some((id.to_string(), w.t2("bill-purse-free", "purse", name, "free", w.format_money(free))))
@@ -154,7 +161,7 @@ async fn build_form_page(
             (None, ApprovalPath::Short) => w.enum_label(ApprovalPath::Short),
             (None, ApprovalPath::Full) => w.t("bill-new-lead"),
         },
-        papers: old.map(|old| old.detail.attachment_views(&w)).unwrap_or_default(),
+        papers: old.map(|old| build_attachment_views(old, &photos, &w)).unwrap_or_default(),
         purses: ground.purses.iter().filter_map(purse).collect(),
         items: if ground.item.is_some() {
             Vec::new()
@@ -240,14 +247,14 @@ fn prefill_form(f: FormState, bill: &Bill) -> FormState {
 }
 
 pub(super) async fn show_rewrite_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let old = load_authorised_bill(&ctx, &id).await?;
-    let one = &old.detail.bill;
+    let (old, loaded, _) = load_authorised_bill_without_detail(&ctx, &id).await?;
+    let one = &old;
     if !matches!(one.state, BillState::Signing | BillState::Returned) {
         return Err(Error::refused(&BillRefusal::State { state: one.state }));
     }
     build_form_page(
         &ctx,
-        &old.loaded,
+        &loaded,
         BillChargeTarget::from_bill(one),
         Some(&old),
         prefill_form(FormState::empty(&ctx.app), one),
@@ -257,13 +264,13 @@ pub(super) async fn show_rewrite_form(ctx: RequestContext, Path(id): Path<String
 }
 
 pub(super) async fn rewrite_bill(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let old = load_authorised_bill(&ctx, &id).await?;
-    let (one, papers) = (&old.detail.bill, read_uploads(&ctx, &mut f).await?);
+    let (old, loaded, post) = load_authorised_bill_without_detail(&ctx, &id).await?;
+    let (one, papers) = (&old, read_uploads(&ctx, &mut f).await?);
     if f.is_valid() {
         let (app, rules, form, id) = (ctx.app.clone(), ctx.app.rules(ctx.county.id).await?, read_bill_form(&f), one.id);
         let ticked = (1_usize..).zip(&one.papers).filter(|(n, _)| f.has_value("strike", &n.to_string()));
         let struck: Vec<FileId> = ticked.map(|(_, paper)| paper.file).collect();
-        let written = idempotent_write(&ctx, old.post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &f, move |uow| {
             let files = insert_upload_rows(uow, &papers)?;
             let made = bill::rewrite_unapproved_bill(uow, &rules, id, &form, (&struck, &files))??;
             notify_staff_of_next_step(uow, &app, &made)?;
@@ -274,5 +281,5 @@ pub(super) async fn rewrite_bill(ctx: RequestContext, Path(id): Path<String>, mu
             return Ok(done);
         }
     }
-    build_form_page(&ctx, &old.loaded, BillChargeTarget::from_bill(one), Some(&old), f).await?.render_unprocessable()
+    build_form_page(&ctx, &loaded, BillChargeTarget::from_bill(one), Some(&old), f).await?.render_unprocessable()
 }

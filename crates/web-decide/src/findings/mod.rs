@@ -145,7 +145,7 @@ pub(crate) async fn list_taken_up(ctx: &RequestContext, id: ResolutionId) -> Res
             let mut proposals = store::intake::proposal::list_by_matter(tx, motion.matter)?;
             proposals.retain(|(idea, _)| idea.option == Some(chosen));
             items = build_proposal_items(&proposals, &reader);
-            items.extend(tx.get(chosen)?.notes.iter().map(|note| ListItemLinkView {
+            items.extend(store::decide::option::list_notes(tx, chosen)?.iter().map(|note| ListItemLinkView {
                 href: format!("/m/{number}/options"),
                 name: describe_adviser_note(note, &w),
                 text: w.t("finding-note-on-option"),

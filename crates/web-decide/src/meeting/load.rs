@@ -63,7 +63,10 @@ pub(super) fn load_meeting(tx: &mut Tx<'_>, id: MeetingId) -> Result<MeetingData
         calls: convocation::list_by_meeting(tx, id)?,
         motions,
         counts: motion_count::list_by_meeting(tx, id)?,
-        successor: meeting::find_reconvened_meeting(tx, id)?,
+        successor: match meeting.state {
+            MeetingState::FailedQuorum | MeetingState::FailedNotice => meeting::find_reconvened_meeting(tx, id)?,
+            _ => None,
+        },
         roll,
         sums,
         meeting,

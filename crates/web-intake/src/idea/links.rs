@@ -1,12 +1,13 @@
 //! Page sections that show an idea's links: on its receipt (slip) page, on its staff page, and on a matter's page.
 
+use app::lifecycle::matter::page_data::MatterPageData;
 use app::{Error, Locale, Result};
 use askama::Template;
 use civic::intake::idea::{IdeaLinks, check_can_become_option};
 use civic::intake::need::{AdoptionDecision, Need, NeedEntryPoint};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{DISCUSSION_STATES, Matter};
-use civic::people::place::Place;
+
 use store::Tx;
 use store::intake::idea::{self, ListedIdea, OptionCreatedFromIdea};
 use store::lifecycle::matter;
@@ -115,11 +116,18 @@ pub async fn render_idea_links_for_need(ctx: &RequestContext, need: &Need, prepa
 }
 
 /// Renders the ideas section of a public matter's page. `line` is its place and ancestors.
-pub async fn render_matter_ideas(ctx: &RequestContext, matter: &Matter, line: &[Place]) -> Result<String> {
+pub async fn render_matter_ideas(ctx: &RequestContext, loaded: &MatterPageData) -> Result<String> {
+    let MatterPageData { matter, line, has, needs, .. } = loaded;
     let (id, w) = (matter.id, ctx.locale());
+    let has_ideas = has.ideas || has.options_from_ideas || needs.iter().any(|one| one.door == NeedEntryPoint::Idea);
     let number = matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
     let mut lines = Vec::new();
-    for one in ctx.read_transaction(move |tx| Ok(idea::list_related_ideas(tx, id.uuid())?)).await? {
+    let ideas = if has_ideas {
+        ctx.read_transaction(move |tx| Ok(idea::list_related_ideas(tx, id.uuid())?)).await?
+    } else {
+        Vec::new()
+    };
+    for one in ideas {
         let became = one.became.as_ref().filter(|became| became.matter.0 == number);
         match (one.own.as_ref().filter(|_| one.need.is_public()), became) {
             (Some(_), _) if one.need.matter == id => lines.extend(build_idea_links(&one, &w)),

@@ -88,13 +88,14 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
     ctx.authorise(&[], Visibility::Public)?;
     let signed = ctx.signed.clone().ok_or(Error::SignIn)?;
     let (own, reader, today) = (signed.clone(), ctx.clone(), ctx.today);
-    let (account, serves, home, posts, things, told, asking) = ctx
+    let (login, serves, home, posts, things, told, asking) = ctx
         .read_transaction(move |tx| {
-            let account = tx.get(own.account)?;
+            // The session has all else of the account.
+            let login = if own.account_kind == AccountKind::Staff { tx.get(own.account)?.login } else { None };
             let serves = account::list_linked_residents(tx, own.account, today)?;
             let home = match own.resident.as_ref().and_then(|r| r.home.first()) {
                 Some(home) => place::ancestors(tx, *home)?,
-                None => place::ancestors(tx, account.place)?,
+                None => tx.get(own.account).and_then(|account| place::ancestors(tx, account.place))?,
             };
             let mut posts = Vec::new();
             for standing in &own.standings {
@@ -115,14 +116,17 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
                 }
                 None => (Vec::new(), Vec::new()),
             };
-            Ok((account, serves, home, posts, things, told, asking))
+            Ok((login, serves, home, posts, things, told, asking))
         })
         .await?;
     let w = ctx.locale();
     let helping = signed.helped.is_some();
     let texts_n = crate::moderation::count_pending_consents(&ctx).await?;
-    let term =
-        if account.kind == AccountKind::Staff && posts.is_empty() { load_account_term_view(&ctx).await? } else { None };
+    let term = if signed.account_kind == AccountKind::Staff && posts.is_empty() {
+        load_account_term_view(&ctx).await?
+    } else {
+        None
+    };
     let page = PersonalPage {
         done: success_message_from_query(&ctx, &fields),
         name: signed
@@ -130,17 +134,17 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
             .as_ref()
             .or(signed.helped.as_ref().map(|helped| &helped.resident))
             .and_then(|r| r.name.clone())
-            .or_else(|| account.name.clone())
+            .or_else(|| signed.shown_name.clone())
             .unwrap_or_else(|| w.t("nav-mine")),
         // Outermost place first, without the county: 官桥镇竹溪村柳塆.
         home: home.iter().rev().skip(usize::from(home.len() > 1)).map(|p| p.name.as_str()).collect(),
-        waiting: account.state == AccountState::Waiting,
+        waiting: signed.account_state == AccountState::Waiting,
         helping,
         resident: signed.resident.is_some(),
         texts_n,
         family: serves.len() > 1 && !helping,
-        staff: account.kind == AccountKind::Staff,
-        login: account.login.clone().filter(|_| account.kind == AccountKind::Staff),
+        staff: signed.account_kind == AccountKind::Staff,
+        login,
         posts: posts
             .iter()
             .map(|(standing, place)| AppointmentView {

@@ -202,7 +202,11 @@ pub(super) fn load_submissions(
         follow_ups: follow_up::list_by_resident(tx, who, since)?,
         offices: referral::list_resident_tickets_at_offices(tx, who, since)?,
         dangers: danger::list_open_by_resident(tx, who, since)?,
-        ideas: idea::list_related_ideas(tx, who.uuid())?,
+        ideas: if needs.iter().any(|one| one.door == NeedEntryPoint::Idea) {
+            idea::list_related_ideas(tx, who.uuid())?
+        } else {
+            Vec::new()
+        },
         now: ctx.now,
         w: ctx.locale(),
         today: ctx.today,

@@ -23,6 +23,7 @@ use store::build::project;
 use store::decide::resolution;
 use store::effect::load_matter_progress;
 use store::lifecycle::matter;
+use store::lifecycle::matter_parts::{find_parts, load_if};
 use store::people::place;
 use store::{Tx, stage as waivers};
 use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
@@ -57,7 +58,7 @@ fn load_stage_entry_data(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Stage
     let matter = matter::get_by_number(tx, number)?;
     let line = place::ancestors(tx, matter.place)?;
     let (progress, resolutions) = (load_matter_progress(tx, matter.id)?, resolution::list_by_matter(tx, matter.id)?);
-    let waivers = waivers::list_waivers_by_matter(tx, matter.id)?;
+    let waivers = load_if(find_parts(tx, matter.id)?.waivers, || waivers::list_waivers_by_matter(tx, matter.id))?;
     Ok(StageEntryData { matter, line, progress, resolutions, waivers })
 }
 

@@ -489,6 +489,7 @@ fn anybody_reports_a_defect_and_the_clock_runs_on_the_side_of_who_looks_after_it
         let late = town.staff(StaffRole::Township, town.township).get("/work?tab=over").ok().html();
         let row = late.split("<tr").skip(1).find(|row| row.contains("设施坏了，要修")).unwrap().to_owned();
         assert!(row.contains("class=\"wait\"") && !row.contains("/faults/"), "{row}");
+        anybody.get(&format!("/m/{number}/stages/manage")).ok().says("（已超");
         // Answered, with a day; then mended.
         let act = |end: &str| who.get(&handle).ok().form_ending(end);
         act("/answer").send().is(422).says("这里要写");
@@ -554,5 +555,30 @@ fn a_matter_is_on_the_map_where_its_facility_stands() {
         let edit = who.get(&format!("{facility}/edit")).ok().form_ending("/edit");
         edit.set("at", "113.9123，29.97").set("datum", "wgs84").send().is(303);
         assert_eq!(map(), serde_json::json!({"type": "Point", "coordinates": [113.9123, 29.97]}));
+    });
+}
+
+#[test]
+fn the_records_of_a_merged_matter_stay_in_the_history() {
+    on_both(|town| {
+        let (_, number, _) = road(town);
+        let other = town.public_matter(town.hamlet, "西巷排水");
+        let list_events = |number: &str| {
+            let html = town.visitor().get(&format!("/m/{number}?all=1")).ok().html();
+            let ids = html.split(" id=\"").filter_map(|rest| rest.split('"').next());
+            let kinds =
+                ["call-", "motion-", "resolution-", "posting-", "promise-", "project-", "acceptance-", "facility-"];
+            ids.filter(|id| kinds.iter().any(|kind| id.starts_with(kind))).map(str::to_owned).collect::<Vec<_>>()
+        };
+        let before = list_events(&number);
+        assert!(before.len() > 5, "{before:?}");
+        // The rules merge only early matters, which have few of these records.
+        let sql = "UPDATE matter SET merged_into = (SELECT id FROM matter WHERE county_id = $1 AND number = $3) WHERE county_id = $1 AND number = $2";
+        let numbers = [number.into(), other.clone().into()];
+        town.write(move |tx| {
+            tx.execute_one(sql, &numbers)?;
+            Ok(tx.commit_unaudited(store::UnauditedWriteReason::Nothing, ()))
+        });
+        assert_eq!(list_events(&other), before);
     });
 }

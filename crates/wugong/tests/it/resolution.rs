@@ -309,6 +309,7 @@ fn an_objection_in_time_is_answered_in_public_and_a_late_one_is_refused_with_bot
         // The committee's silence shows, and is nobody else's fault.
         town.at("2026-04-22 9:00");
         anybody.get(&posting).ok().says("已超2天");
+        anybody.get(&format!("/m/{}", passed.number)).ok().says("（已超2天）");
         let page = who.get(&posting).ok().click("去答复").ok().says("水往我家后墙排，墙要垮");
         let form = page.forms().into_iter().find(|form| form.action.starts_with("/objections/")).unwrap();
         form.clone().set("outcome", "stays").send().is(422).says("这里要写");

@@ -13,25 +13,16 @@ const OWN_LIMITS: &[(&str, u64)] = &[("/", 16), ("/m/{number}", 12), ("/p/{code}
 /// The pages that miss their goal in the demo. Only lower these numbers.
 const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/", 20),
-    ("/annual-reports/{id}", 21),
-    ("/api/v1/matters/{number}", 48),
-    ("/bills/{id}", 35),
-    ("/bills/{id}/correct", 39),
-    ("/cashbooks/{id}/bills", 22),
-    ("/cashbooks/{id}/bills/new", 21),
-    ("/coverage", 21),
-    ("/m/{number}", 45),
-    ("/m/{number}/feed.atom", 48),
-    ("/m/{number}/stages/{stage}", 38),
-    ("/m/{number}?all=1", 55),
-    ("/m/{number}?map=1", 48),
-    ("/meetings/{id}/minutes", 21),
-    ("/mine", 22),
+    ("/api/v1/matters/{number}", 45),
+    ("/bills/{id}", 28),
+    ("/m/{number}", 34),
+    ("/m/{number}/feed.atom", 45),
+    ("/m/{number}/stages/{stage}", 34),
+    ("/m/{number}?all=1", 50),
+    ("/m/{number}?map=1", 37),
     ("/mine/data", 30),
     ("/p/{code}", 22),
     ("/projects/{id}", 24),
-    ("/projects/{id}/bridge", 26),
-    ("/r/{id}", 21),
 ];
 
 /// The export streams its file. The others check their code in a write, so that parallel guesses cannot outrun the limit.

@@ -275,6 +275,7 @@ fn what_is_wrong_is_put_right_and_looked_at_by_somebody_else() {
         town.visitor().get(&stage).ok().says("正在做");
         town.at("2027-01-01 9:00");
         town.visitor().get(&late).ok().says("过了日子还没改好");
+        town.visitor().get(&stage).ok().says("（已超1天）");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -13,6 +13,7 @@ use civic::rules::{DecisionBody, Rules, VoteCountingMode};
 use civic::time::{CountyTimeZone, Day};
 use store::Tx;
 use store::decide::{attendance, convocation, motion, motion_count};
+use store::lifecycle::matter_parts::{MatterParts, load_if};
 
 /// The notices, motions, counts and attendance of a matter's meetings.
 #[derive(Clone, Debug, Default)]
@@ -23,13 +24,12 @@ pub struct MeetingHistory {
     came: Vec<(MeetingId, i64)>,
 }
 
-/// Loads the history of a matter's meetings, including those of merged matters. Runs five SQL statements, however many
-/// meetings there were.
-pub fn load_meeting_history(tx: &mut Tx<'_>, matter: MatterId) -> store::Result<MeetingHistory> {
+/// Loads the history of a matter's meetings, including those of merged matters.
+pub fn load_meeting_history(tx: &mut Tx<'_>, matter: MatterId, has: MatterParts) -> store::Result<MeetingHistory> {
     Ok(MeetingHistory {
         calls: convocation::list_by_matter(tx, matter)?,
-        motions: motion::list_by_matter(tx, matter)?,
-        counts: motion_count::list_by_matter(tx, matter)?,
+        motions: load_if(has.motions, || motion::list_by_matter(tx, matter))?,
+        counts: load_if(has.motions, || motion_count::list_by_matter(tx, matter))?,
         came: attendance::count_per_meeting(tx, matter)?,
     })
 }
@@ -221,6 +221,7 @@ fn build_motion_events(
     };
     let mut events = vec![TimelineEvent {
         id: format!("motion-{}", one.id),
+        is_pinned: one.amends.is_none(),
         say: w.t2(key, "body", w.enum_label(body), "text", one.current_wording()),
         figure: EventHighlightNumber {
             n: why.in_favour.0.clone(),

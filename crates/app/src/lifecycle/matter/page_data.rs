@@ -9,7 +9,7 @@ use crate::manage::timeline as managed;
 use crate::share::timeline as shared;
 use crate::{App, Error, Result};
 use civic::decide::conversation::Conversation;
-use civic::decide::meeting::Meeting;
+use civic::decide::meeting::{Meeting, MeetingKind};
 use civic::decide::objection::ObjectionState;
 use civic::decide::option::TopicOption;
 use civic::decide::panel::Panel;
@@ -23,7 +23,7 @@ use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::people::place::Place;
 use civic::public::filter_public_entities;
-use civic::revision::RevisablePageKind;
+
 use civic::stage::{Stage, StageConditionWaiver, StageState};
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -44,11 +44,11 @@ pub enum StageSelection {
 }
 
 pub struct MatterPageData {
-    /// The stages whose records are complete. Needs, promises, objections, waivers and projects are always loaded.
+    /// The stages whose records are complete. Needs, promises, objections and waivers are always loaded.
     pub stages: Vec<Stage>,
     pub trail: ReferralHistory,
     pub has: MatterParts,
-    pub revised: bool,
+
     pub matter: Matter,
     pub line: Vec<Place>,
     pub under: Vec<Matter>,
@@ -98,44 +98,44 @@ fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter, selection: Stage
     let needs = need::list_by_matter(tx, matter.id)?;
     let stages = select_stages(tx, matter, parts, &needs, selection)?;
     let decide = stages.contains(&Stage::Decide);
+    let is_tab = matches!(selection, StageSelection::Only(_));
     let has = MatterParts {
         // A straw poll names its options.
-        topics: parts.topics && (decide || parts.straw_polls),
-        steps: parts.steps && decide,
-        meetings: parts.meetings && decide,
-        consultations: parts.consultations && decide,
+        topics: parts.topics && (decide || (parts.straw_polls && !is_tab)),
         resolutions: parts.resolutions && decide,
         // A matter without a point on the map takes its facility's.
-        facilities: parts.facilities && (stages.contains(&Stage::Manage) || matter.point.is_none()),
-        evaluations: parts.evaluations && stages.contains(&Stage::Evaluate),
-        shares: parts.shares && stages.contains(&Stage::Share),
+        facilities: parts.facilities && (stages.contains(&Stage::Manage) || (matter.point.is_none() && !is_tab)),
         ..parts
     };
-    let under = load_if(has.merged, || matter::list_merged_into(tx, matter.id))?;
+    let under = load_if(has.merged && (decide || !is_tab), || matter::list_merged_into(tx, matter.id))?;
     let topics = load_if(has.topics, || topic::list_by_matter(tx, matter.id))?;
     let options =
         if topics.is_empty() { Vec::new() } else { filter_public_entities(option::list_by_matter(tx, matter.id)?) };
-    let steps = filter_public_entities(load_if(has.steps, || prior_step::list_by_matter(tx, matter.id))?);
-    let rounds =
-        filter_public_entities(load_if(has.steps, || store::decide::competence::list_by_matter(tx, matter.id))?);
-    let meetings = load_if(has.meetings, || meeting::list_by_matter(tx, matter.id))?;
-    let points = filter_public_entities(load_if(has.meetings, || point::list_by_matter(tx, matter.id))?);
+    let steps = filter_public_entities(load_if(decide && has.steps, || prior_step::list_by_matter(tx, matter.id))?);
+    let rounds = filter_public_entities(load_if(decide && has.rounds, || {
+        store::decide::competence::list_by_matter(tx, matter.id)
+    })?);
+    let meetings = load_if(decide && has.meetings, || meeting::list_by_matter(tx, matter.id))?;
+    let points = filter_public_entities(load_if(decide && has.points, || point::list_by_matter(tx, matter.id))?);
     let conversations =
-        filter_public_entities(load_if(has.consultations, || conversation::list_by_matter(tx, matter.id))?);
-    let polls = filter_public_entities(load_if(has.consultations, || poll::list_by_matter(tx, matter.id))?);
-    let panels = filter_public_entities(load_if(has.consultations, || panel::list_by_matter(tx, matter.id))?);
-    let hung =
-        if meetings.is_empty() { MeetingHistory::default() } else { formal::load_meeting_history(tx, matter.id)? };
+        filter_public_entities(load_if(decide && has.conversations, || conversation::list_by_matter(tx, matter.id))?);
+    let polls = filter_public_entities(load_if(decide && has.polls, || poll::list_by_matter(tx, matter.id))?);
+    let panels = filter_public_entities(load_if(decide && has.panels, || panel::list_by_matter(tx, matter.id))?);
+    let hung = load_if(meetings.iter().any(|one| matches!(one.sort, MeetingKind::Formal { .. })), || {
+        formal::load_meeting_history(tx, matter.id, has)
+    })?;
     let after = resolved::load_timeline(tx, matter.id, has)?;
     let waivers = filter_public_entities(load_if(has.waivers, || store::stage::list_waivers_by_matter(tx, matter.id))?);
 
     let managed = load_if(has.facilities, || managed::load_facility_upkeep_records(tx, matter.id))?;
-    let judged = load_if(has.evaluations, || judged::load_evaluation(tx, matter.id))?;
-    let shared = load_if(has.shares, || shared::load_share_stage_records(tx, matter.id))?;
+    let judged = load_if(stages.contains(&Stage::Evaluate), || judged::load_evaluation(tx, matter.id, has))?;
+    let shared = load_if(stages.contains(&Stage::Share), || shared::load_share_stage_records(tx, matter.id, has))?;
+    // Among the tabs, only the current stage's says how the works stand.
+    let tells_state = !is_tab || matter.stages.current_stage().is_some_and(|stage| stages.contains(&stage));
     Ok(MatterPageData {
-        trail: ReferralHistory::load_for_matter(tx, matter, &needs)?,
+        trail: load_if(decide || !is_tab, || ReferralHistory::load_for_matter(tx, matter, &needs))?,
         has: parts,
-        revised: has.revisions && store::revision::has_history(tx, RevisablePageKind::Matter, matter.id.uuid())?,
+
         matter: matter.clone(),
         line,
         under,
@@ -152,13 +152,15 @@ fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter, selection: Stage
         hung,
         after,
         waivers,
-        built: match (has.projects, stages.contains(&Stage::Build)) {
-            (true, true) => load_build_stage_records(tx, matter)?,
-            (true, false) => load_build_stage_summary(tx, matter)?,
-            (false, _) => BuildStageRecords {
+        built: if stages.contains(&Stage::Build) {
+            load_build_stage_records(tx, matter, has)?
+        } else if has.projects && tells_state {
+            load_build_stage_summary(tx, matter)?
+        } else {
+            BuildStageRecords {
                 distribution: crate::cash::sharing::find_distribution(tx, matter)?,
                 ..BuildStageRecords::default()
-            },
+            }
         },
         stages,
         managed,

@@ -79,6 +79,14 @@ impl TimelineEvent {
     }
 }
 
+/// Adds the days by which the office has missed a deadline to an event's sentence.
+pub(crate) fn append_days_overdue(say: String, missed: Option<Day>, w: &Locale, today: Day) -> String {
+    match missed {
+        Some(due) => w.t2("matter-event-overdue", "what", say, "over", w.t1("days-over", "n", due.days_until(today))),
+        None => say,
+    }
+}
+
 /// Sorts events by day, keeping the order within a day.
 pub fn sort_by_day(mut events: Vec<TimelineEvent>) -> Vec<TimelineEvent> {
     events.sort_by_key(|event| event.day);

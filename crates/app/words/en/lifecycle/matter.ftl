@@ -124,3 +124,4 @@ matter-whole-hint = Earlier stages: { $stages }
 matter-project-cost = What was built, with its budget and final account
 matter-now-not-accepted = The next stage has begun, although no works have passed acceptance.
 matter-show-map = Show the place on a map
+matter-event-overdue = { $what } ({ $over })

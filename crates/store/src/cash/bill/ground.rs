@@ -47,6 +47,27 @@ impl BillChargeTarget {
 /// Loads the data needed to write a new bill; `Error::Missing` if the project or job in `about` does not belong to the
 /// cash book.
 pub fn load_new_bill_context(tx: &mut Tx<'_>, book: CashbookId, about: BillChargeTarget) -> Result<NewBillContext> {
+    let choices = load_bill_form_choices(tx, book, about)?;
+    let BillChargeTarget::Project(id) = about else { return Ok(choices) };
+    let project = tx.get(id)?;
+    let living = matter::get_following_merge(tx, project.matter)?.id;
+    let steps = procedure::load_project_procedure(tx, living, Some(id))?;
+    // The book's spending also knows refunds, and what was paid before the project came into the book.
+    let spent =
+        crate::cash::sums::sum_by_project(tx, id)?.category_group_total(civic::cash::movement::CategoryGroup::Spending);
+    let billed = sum_amounts(
+        lists::list_by_project(tx, id)?
+            .iter()
+            .filter(|one| one.paid.is_none())
+            .map(Bill::paid_or_requested_amount)
+            .chain([spent]),
+    );
+    let (open, left) = (steps.accepts_bills(&project), Some(steps.remaining_billable_amount(&project, billed)));
+    Ok(NewBillContext { open, left, ..choices })
+}
+
+/// Like `load_new_bill_context`, for showing a form. It skips a project's limits and so admits no bill for it.
+pub fn load_bill_form_choices(tx: &mut Tx<'_>, book: CashbookId, about: BillChargeTarget) -> Result<NewBillContext> {
     let book = tx.get(book)?;
     let base = NewBillContext {
         cashbook: book.id,
@@ -78,19 +99,6 @@ pub fn load_new_bill_context(tx: &mut Tx<'_>, book: CashbookId, about: BillCharg
             {
                 return Err(Error::Missing);
             }
-            let living = matter::get_following_merge(tx, project.matter)?.id;
-            let steps = procedure::load_project_procedure(tx, living, Some(id))?;
-            // The book's spending also knows refunds, and what was paid before the project came into the book.
-            let spent = crate::cash::sums::sum_by_project(tx, id)?
-                .category_group_total(civic::cash::movement::CategoryGroup::Spending);
-            let billed = sum_amounts(
-                lists::list_by_project(tx, id)?
-                    .iter()
-                    .filter(|one| one.paid.is_none())
-                    .map(Bill::paid_or_requested_amount)
-                    .chain([spent]),
-            );
-            let (open, left) = (steps.accepts_bills(&project), Some(steps.remaining_billable_amount(&project, billed)));
             let lines = project.budget.lines.into_iter().filter(|line| line.cover == BudgetResourceKind::Money);
             NewBillContext {
                 title: Some(project.plan.title),
@@ -99,8 +107,7 @@ pub fn load_new_bill_context(tx: &mut Tx<'_>, book: CashbookId, about: BillCharg
                 item: Some(CashCategory::Works),
                 lines: lines.map(|line| line.name).collect(),
                 resolution: project.resolution,
-                open,
-                left,
+                open: false,
                 ..base
             }
         }
@@ -168,10 +175,8 @@ pub fn load_requirements(tx: &mut Tx<'_>, rules: &Rules, bill: &Bill, today: Day
     let list = if bill.is_unplanned_works() { lists::list_by_payee_or_purpose } else { lists::list_by_payee };
     let mut others = list(tx, bill.place, &bill.says)?;
     others.retain(|other| bill.is_summed_with_for_approval(other, &spending));
-    let resolved = match bill.resolution {
-        Some(id) => is_in_effect(&tx.get(id)?, today) && !resolution::is_overturned(tx, id)?,
-        None => false,
-    };
+    let cited = bill.resolution.map(|id| resolution::get_for_citation(tx, id)).transpose()?;
+    let resolved = cited.is_some_and(|(one, is_overturned)| is_in_effect(&one, today) && !is_overturned);
     let overrun = find_contract_overrun(tx, bill, today)?;
     let mut review = bill.required_review(&spending, &others);
     // No smaller body needs to agree to what all members decided.

@@ -16,11 +16,14 @@ use civic::time::Day;
 
 /// A matter's resolutions share one sum, as they do for its projects. `None` if nothing names or implies a sum.
 pub(super) fn load_resolution_left(tx: &mut Tx<'_>, bill: &Bill) -> Result<Option<Fen>> {
-    let Some(resolution) = bill.resolution.map(|id| tx.get(id)).transpose()? else { return Ok(None) };
+    let Some((resolution, _)) =
+        bill.resolution.map(|id| crate::decide::resolution::get_for_citation(tx, id)).transpose()?
+    else {
+        return Ok(None);
+    };
     let about = matter::get_following_merge(tx, resolution.matter)?.id;
-    if crate::decide::competence::load_context(tx, about)?.current_answers().affair
-        == civic::rules::DecisionSubject::Distribution
-    {
+    let rounds = crate::decide::competence::list_by_matter(tx, about)?;
+    if rounds.last().is_some_and(|last| last.answers.affair == civic::rules::DecisionSubject::Distribution) {
         return Ok(Some(Fen::default()));
     }
     let steps = procedure::load_project_procedure(tx, about, None)?;

@@ -5,6 +5,7 @@ pub mod receipt;
 pub mod relief;
 
 use crate::entity::{Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::people::place::shorten_names;
 use crate::{Result, RowReader, Tx, args, sql};
 use civic::build::closing::ProjectClosingRefusal;
@@ -122,13 +123,10 @@ pub(crate) fn load_pending_task_parent(tx: &mut Tx<'_>, id: LevyId) -> Result<Pe
 
 /// Lists the levies of a matter and of matters merged into it, oldest first, including drafts.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Levy>> {
-    tx.fetch_all(
-        sql!(
-            Levy,
-            "SELECT {l} FROM levy l JOIN matter m ON m.county_id = l.county_id AND m.id = l.matter_id
-             WHERE l.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY l.id LIMIT 200"
-        ),
-        args![matter],
+    tx.fetch_by_matter(
+        matter_sql!(Levy, "SELECT {} FROM levy WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 200"),
+        matter,
+        |has| has.levies,
     )
 }
 

@@ -5,6 +5,7 @@ pub mod source;
 pub(crate) mod waits;
 
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::decide::promise::Promise;
 use civic::decide::promise::source::PromiseSource;
@@ -80,13 +81,13 @@ impl Entity for Promise {
 
 /// Lists the promises of a matter and of the matters merged into it, oldest first, including void ones.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Promise>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Promise,
-            "SELECT {p} FROM promise p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
-             WHERE p.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) ORDER BY p.made_on, p.id LIMIT 500"
+            "SELECT {} FROM promise WHERE county_id = $1 AND matter_id = $2 ORDER BY made_on, id LIMIT 500"
         ),
-        args![matter],
+        matter,
+        |has| has.promises,
     )
 }
 

@@ -9,6 +9,7 @@ pub use judging::*;
 pub use respondents::*;
 
 use crate::entity::{self, Entity, codec, entity_table};
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::evaluate::survey::{parse_rating_counts, serialise_rating_counts};
 use civic::id::{MatterId, PlaceId, SurveyId};
@@ -171,13 +172,13 @@ fn save_children(tx: &mut Tx<'_>, survey: &Survey) -> Result<()> {
 
 /// Lists the surveys of a matter and of matters merged into it, oldest first, without drafts, subjects and themes.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Survey>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             Survey,
-            "SELECT {s} FROM survey s JOIN matter m ON m.county_id = s.county_id AND m.id = s.matter_id
-             WHERE s.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) AND s.state <> 'draft' ORDER BY s.id LIMIT 50"
+            "SELECT {} FROM survey WHERE county_id = $1 AND matter_id = $2 AND state <> 'draft' ORDER BY id LIMIT 50"
         ),
-        args![matter],
+        matter,
+        |has| has.surveys,
     )
 }
 

@@ -4,6 +4,7 @@ use app::Result;
 use civic::id::MatterId;
 use civic::wait::{PendingTaskKind, PendingTaskVisibility};
 use store::Tx;
+use store::lifecycle::matter_parts::find_parts;
 use store::wait::ListedPendingTask;
 use web::agenda::{self, PendingTaskView};
 use web::{RequestContext, pending_task};
@@ -17,6 +18,10 @@ pub(super) fn load_pending_tasks(
 ) -> Result<Vec<ListedPendingTask>> {
     let mut waits = store::wait::list_by_matter(tx, matter, ctx.today)?;
     let Some(home) = ctx.signed.as_ref().and_then(|signed| signed.home_place_ids().first()) else { return Ok(waits) };
+    // The resident's own list is the dearest statement of the page, and mostly adds nothing.
+    if !find_parts(tx, matter)?.personal_tasks && !waits.iter().any(|one| store::wait::tracks_participation(one.kind)) {
+        return Ok(waits);
+    }
     for own in agenda::load_place_pending_tasks(tx, ctx, *home)? {
         if let Some(public) = waits.iter_mut().find(|one| (one.id, one.kind) == (own.id, own.kind)) {
             public.took_part = own.took_part;

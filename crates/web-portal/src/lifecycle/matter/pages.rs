@@ -264,7 +264,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         .filter(|from| loaded.under.iter().any(|merged| merged.number.as_ref() == Some(from)))
         .map(|from| w.t1("matter-merged-note", "number", from.to_string()));
     let (reader, id, own) = (ctx.clone(), loaded.matter.id, number.clone());
-    let has_photos = loaded.has.projects
+    let has_photos = loaded.has.diary_notes
         || loaded.after.promises.iter().any(|one| one.photo.is_some())
         || loaded.matter.before.or(loaded.matter.after).is_some();
     let shown = Vec::from_iter(has_photos.then(|| loaded.matter.clone()));
@@ -323,10 +323,10 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         pictures: pictured.first().map(|pair| pair.render_html(&w, ctx.today)).transpose()?,
         map,
         has_point: point.is_some(),
-        ideas: web_intake::idea::render_matter_ideas(&ctx, &loaded.matter, &loaded.line).await?,
+        ideas: web_intake::idea::render_matter_ideas(&ctx, &loaded).await?,
         chat: crate::chat_list::render_informal_poll_totals(&ctx, &loaded.matter, &loaded.options, &path).await?,
         steps: NextStepsView::from_pending_tasks(&waits, &number, &ctx),
-        history: revision::build_history_link(&ctx, RevisablePageKind::Matter, &number, &path, loaded.revised),
+        history: revision::build_history_link(&ctx, RevisablePageKind::Matter, &number, &path, loaded.has.revisions),
         title: loaded.matter.title.clone().unwrap_or_default(),
         place: format_full_place_name(&loaded.line),
         stages,

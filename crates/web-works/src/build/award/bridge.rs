@@ -130,6 +130,7 @@ async fn load_form_context(ctx: &RequestContext, id: &str) -> Result<BridgeLoanF
     let (id, rules) = (parse_project_id(id)?, ctx.app.rules(ctx.county.id).await?);
     let force = rules.clone();
     let read = ctx.read_transaction(move |tx| {
+        web::parts::project::cache_empty_project_lists(tx, id)?;
         let loaded = load_project_data(tx, id)?;
         let figures = load_award_calculation_data(tx, &loaded, &force, None)?;
         Ok((

@@ -80,17 +80,18 @@ struct ReportPage {
 pub(super) async fn show_report(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (loaded, own) = load_report(&ctx, &id).await?;
-    let (one, w, app) = (loaded.noun.clone(), ctx.locale(), ctx.app.clone());
-    let (document, mut other_editions, url) = ctx
+    let (one, w) = (loaded.noun.clone(), ctx.locale());
+    let (document, mut other_editions) = ctx
         .read_transaction(move |tx| {
             Ok((
                 ReportDocument::compose(tx, &one, &w)?,
                 annual_report::list_editions(tx, (one.place, one.organisation), one.until.year())?,
-                app.absolute_url_for_tx_county(tx, &format!("/annual-reports/{}", one.id))?,
             ))
         })
         .await?;
     if wants_pdf_or_docx(&asked) {
+        let (app, path) = (ctx.app.clone(), format!("/annual-reports/{}", loaded.noun.id));
+        let url = ctx.read_transaction(move |tx| Ok(app.absolute_url_for_tx_county(tx, &path)?)).await?;
         return render_pdf_or_docx(
             &ctx,
             &asked,
