@@ -196,6 +196,11 @@ pub fn read_or_create_key_file(path: &Path, fresh: &[u8]) -> Result<Vec<u8>> {
     }
 }
 
+/// A secret cannot be checked against a county whose Citus node is away. It works with any schema.
+pub fn has_unreachable_county(db: &Db) -> Result<bool> {
+    Ok(db.run_on_shared_tables_blocking(false, county::list_ids)?.into_iter().any(|id| !db.is_county_reachable(id)))
+}
+
 /// Leaves out the counties whose Citus node is away.
 pub fn list_reachable_counties(db: &Db) -> Result<Vec<County>> {
     Ok(list_counties(db)?.into_iter().filter(|county| db.is_county_reachable(county.id)).collect())

@@ -495,6 +495,7 @@ pub fn format_json(findings: &[DoctorFinding]) -> String {
 pub fn fail_on_errors(findings: &[DoctorFinding]) -> Result<(), CommandFailure> {
     match findings.iter().filter(|finding| finding.grade == Severity::Wrong).count() {
         0 => Ok(()),
+        1 => Err(CommandFailure::from(anyhow::anyhow!("1 thing is wrong"))),
         n => Err(CommandFailure::from(anyhow::anyhow!("{n} things are wrong"))),
     }
 }

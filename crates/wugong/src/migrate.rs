@@ -52,12 +52,25 @@ pub(crate) fn migrate_database(settings: &Settings) -> Result<(), CommandFailure
     let pending = store::migrate::list_pending(&db)?.len();
     let has_counties = pending < store::migrate::migration_count()
         && !db.run_on_shared_tables_blocking(false, store::people::county::list_ids)?.is_empty();
-    let is_in_clear = has_counties && check_secret_fits(settings, None).is_ok();
+    let is_node_away = has_counties && installation::has_unreachable_county(&db)?;
+    let is_in_clear = has_counties && !is_node_away && check_secret_fits(settings, None).is_ok();
     let secret =
         if is_in_clear { choose_first_secret(settings, pending > 0) } else { read_secret(&settings.secret_file) };
     let applied = run_with_progress_spinner("Applying migrations", || apply_migrations(settings, &db, secret))?;
     if secret.is_some() {
         run_with_progress_spinner("Encrypting private columns", || installation::encrypt_older_rows(&db))?;
+    } else if has_counties && !is_in_clear {
+        let _ = writeln!(
+            std::io::stderr(),
+            "Note: {} holds no secret, and no server starts without it.",
+            settings.secret_file.display()
+        );
+    }
+    if is_node_away {
+        let _ = writeln!(
+            std::io::stderr(),
+            "Note: a node is away, so the secret was not checked for its counties. Run this again when it is back."
+        );
     }
     run_with_progress_spinner("Updating the database's statistics", || store::refresh_planner_statistics(&db));
     say(&match (applied, pending) {

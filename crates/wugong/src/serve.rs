@@ -57,6 +57,11 @@ pub fn build_app(settings: &Settings, db: &Db, days: Option<Arc<DemoClock>>, bas
     installation::unlock_database(db, &settings.secret_file);
     installation::encrypt_older_rows(db)?;
     let is_secret_new = !settings.secret_file.exists();
+    anyhow::ensure!(
+        !(is_secret_new && installation::has_unreachable_county(db)?),
+        "the secret {} is missing, and no new one is made while a node is away. Name the servers' secret with --secret-file",
+        settings.secret_file.display()
+    );
     let secret = installation::load_or_create_secret(&settings.secret_file)?;
     if is_secret_new && days.is_none() {
         tracing::warn!(

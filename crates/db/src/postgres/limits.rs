@@ -6,12 +6,14 @@
 /// Our statements are short. Starting parallel workers or compiling a plan takes longer than running them.
 ///
 /// Some releases of Citus keep one more plan for each run of a generic plan, until the node runs out of memory
-/// (<https://github.com/citusdata/citus/pull/8824>). So Citus gets custom plans, unless the database has its own setting.
+/// (<https://github.com/citusdata/citus/pull/8824>). So Citus gets custom plans.
+/// The database's own setting counts only on a release that is not known for this.
 pub const SESSION_SETTINGS_SQL: &str = "SET lock_timeout = '10s'; SET idle_in_transaction_session_timeout = '20s';
     SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3; SET tcp_user_timeout = 10000;
     SET max_parallel_workers_per_gather = 0; SET jit = off;
     SELECT set_config(name, 'force_custom_plan', FALSE) FROM pg_settings
-    WHERE to_regclass('pg_dist_node') IS NOT NULL AND name = 'plan_cache_mode' AND source <> 'database'";
+    WHERE to_regclass('pg_dist_node') IS NOT NULL AND name = 'plan_cache_mode'
+        AND (source <> 'database' OR current_setting('citus.version', TRUE) IN ('13.2.1', '13.2.2', '14.0.0', '14.0.1'))";
 
 /// Makes the server notice a dropped connection during a long statement. Servers on Windows refuse this setting.
 pub const CLIENT_CONNECTION_CHECK_SQL: &str = "SET client_connection_check_interval = '2s'";

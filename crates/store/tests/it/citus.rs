@@ -274,4 +274,6 @@ fn citus_gets_custom_plans_unless_the_database_has_its_own_setting() {
     let name = texts(&mut client, "SELECT current_database()::TEXT").remove(0);
     client.batch_execute(&format!("ALTER DATABASE {name} SET plan_cache_mode = auto")).unwrap();
     assert_eq!(mode(), "auto");
+    client.batch_execute(&format!("ALTER DATABASE {name} SET citus.version = '13.2.2'")).unwrap();
+    assert_eq!(mode(), "force_custom_plan", "this release is known to leak");
 }
