@@ -97,6 +97,14 @@ fn has_overturned_project(tx: &mut Tx<'_>, projects: &[Project]) -> store::Resul
     live.filter_map(|one| one.resolution).try_fold(false, |found, id| Ok(found || resolution::is_overturned(tx, id)?))
 }
 
+/// Only the current edition's budget is loaded, so the event of an earlier edition names no sum.
+fn build_budget_figure(project: &Project, edition: i64, w: &Locale) -> EventHighlightNumber {
+    if edition != project.edition {
+        return EventHighlightNumber::default();
+    }
+    EventHighlightNumber { n: project.budget.total_money().to_string(), unit: w.t("project-yuan") }
+}
+
 /// Builds the timeline events. Draft projects are omitted.
 pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<TimelineEvent> {
     let mut events = Vec::new();
@@ -124,12 +132,12 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
                     });
                 }
             };
-        let money = EventHighlightNumber { n: one.budget.total_money().to_string(), unit: w.t("project-yuan") };
+
         say(
             "plan",
             one.published_on,
             "project-say-published",
-            money,
+            build_budget_figure(one, 1, w),
             vec![EventDetail::Text(one.plan.what.clone()), link()],
         );
         say("begin", one.begun_on, "project-say-begun", EventHighlightNumber::default(), Vec::new());
@@ -258,6 +266,7 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
         events.push(TimelineEvent {
             id: format!("order-{}", order.id),
             say: w.t1("project-say-changed", "title", &of.plan.title),
+            figure: build_budget_figure(of, order.edition, w),
             details: vec![
                 EventDetail::Text(order.reason.clone()),
                 EventDetail::Text(w.t1("project-order-by", "who", &order.approved_by)),

@@ -5,7 +5,7 @@ use crate::Locale;
 use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent, append_days_overdue};
 use civic::evaluate::rectification::{Rectification, RectificationState};
 use civic::id::MatterId;
-use civic::time::Day;
+use civic::time::{CountyTimeZone, Day};
 use store::Tx;
 use store::evaluate::{rectification, survey};
 use store::lifecycle::matter_parts::{MatterParts, load_if};
@@ -27,7 +27,11 @@ pub fn load_evaluation(tx: &mut Tx<'_>, matter: MatterId, has: MatterParts) -> s
 }
 
 /// Builds the timeline events of the surveys and rectifications.
-pub fn build_events(judged: &SurveysAndRectifications, w: &Locale, today: Day) -> Vec<TimelineEvent> {
+pub fn build_events(
+    judged: &SurveysAndRectifications,
+    w: &Locale,
+    (today, zone): (Day, &CountyTimeZone),
+) -> Vec<TimelineEvent> {
     let mut events = Vec::new();
     for one in &judged.surveys {
         let href = format!("/surveys/{}", one.id);
@@ -73,7 +77,8 @@ pub fn build_events(judged: &SurveysAndRectifications, w: &Locale, today: Day) -
     }
     for one in &judged.rectifications {
         let waits = one.state != RectificationState::Closed;
-        let day = one.rechecked_on.filter(|_| !waits).or(one.done_on).unwrap_or(one.due);
+        let day =
+            one.rechecked_on.filter(|_| !waits).or(one.done_on).unwrap_or_else(|| zone.local_day_of(one.created_at));
         events.push(TimelineEvent {
             id: format!("rectification-{}", one.id),
             say: append_days_overdue(

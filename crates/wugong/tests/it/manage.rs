@@ -559,18 +559,20 @@ fn a_matter_is_on_the_map_where_its_facility_stands() {
 }
 
 #[test]
-fn the_records_of_a_merged_matter_stay_in_the_history() {
+fn a_history_has_the_same_events_on_its_tabs_and_after_a_merge() {
     on_both(|town| {
         let (_, number, _) = road(town);
         let other = town.public_matter(town.hamlet, "西巷排水");
-        let list_events = |number: &str| {
-            let html = town.visitor().get(&format!("/m/{number}?all=1")).ok().html();
+        let list_events = |page: String| {
+            let html = town.visitor().get(&page).ok().html();
             let ids = html.split(" id=\"").filter_map(|rest| rest.split('"').next());
             let kinds =
                 ["call-", "motion-", "resolution-", "posting-", "promise-", "project-", "acceptance-", "facility-"];
             ids.filter(|id| kinds.iter().any(|kind| id.starts_with(kind))).map(str::to_owned).collect::<Vec<_>>()
         };
-        let before = list_events(&number);
+        let before = list_events(format!("/m/{number}?all=1"));
+        let tabs = ["decide", "build", "manage"].map(|stage| list_events(format!("/m/{number}/stages/{stage}")));
+        assert_eq!(tabs.concat(), before, "collapsing keeps the order");
         assert!(before.len() > 5, "{before:?}");
         // The rules merge only early matters, which have few of these records.
         let sql = "UPDATE matter SET merged_into = (SELECT id FROM matter WHERE county_id = $1 AND number = $3) WHERE county_id = $1 AND number = $2";
@@ -579,6 +581,6 @@ fn the_records_of_a_merged_matter_stay_in_the_history() {
             tx.execute_one(sql, &numbers)?;
             Ok(tx.commit_unaudited(store::UnauditedWriteReason::Nothing, ()))
         });
-        assert_eq!(list_events(&other), before);
+        assert_eq!(list_events(format!("/m/{other}?all=1")), before);
     });
 }

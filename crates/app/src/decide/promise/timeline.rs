@@ -2,7 +2,7 @@
 
 use super::format_status_line;
 use crate::Locale;
-use crate::lifecycle::matter::timeline::{EventDetail, TimelineEvent};
+use crate::lifecycle::matter::timeline::{EventDetail, TimelineEvent, append_days_overdue};
 use civic::decide::promise::Promise;
 use civic::time::Day;
 use store::decide::promise::list::PromiseListSection;
@@ -17,7 +17,12 @@ pub(crate) fn build_events(promises: &[Promise], w: &Locale, today: Day) -> Vec<
         details.push(EventDetail::Link { href: format!("/promises/{}", one.id), text: w.t("promise-see") });
         TimelineEvent {
             id: format!("promise-{}", one.id),
-            say: w.t2("promise-event", "state", state, "what", one.title()),
+            say: append_days_overdue(
+                w.t2("promise-event", "state", state, "what", one.title()),
+                one.due.filter(|due| late && *due < today),
+                w,
+                today,
+            ),
             turn: if late { "wait" } else { "" },
             details,
             ..TimelineEvent::on_day(day, w, today)

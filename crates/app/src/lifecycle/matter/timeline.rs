@@ -165,7 +165,7 @@ pub fn build_stage_events(
                         said.today,
                     ));
                 }
-                Stage::Evaluate => events.extend(judged::build_events(&loaded.judged, w, said.today)),
+                Stage::Evaluate => events.extend(judged::build_events(&loaded.judged, w, (said.today, said.zone))),
                 Stage::Share => events.extend(shared::build_events(&loaded.shared, w, said.today)),
                 Stage::Manage => events.extend(managed::build_events(&loaded.managed, w, said.today)),
                 Stage::Decide => {}

@@ -1,12 +1,12 @@
 //! The five seals of a matter. Each is a tab that opens its stage's page.
 
-use super::timeline::take_collapsed_events;
+use super::timeline::{EventGroup, group_events};
 use crate::stage::timeline as stages;
 use app::Result;
 use app::cash::sharing_timeline::describe_payout;
 use app::decide::meeting::timeline::TimelineFormatContext;
 use app::lifecycle::matter::page_data::{MatterPageData, StageSelection};
-use app::lifecycle::matter::timeline::{TimelineEvent, build_stage_events};
+use app::lifecycle::matter::timeline::build_stage_events;
 use civic::decide::resolution::Resolution;
 use civic::lifecycle::matter::DecisionStageState;
 use civic::stage::{Stage, StageState};
@@ -22,10 +22,7 @@ pub struct StageView {
     pub state: &'static str,
     pub href: String,
     pub span: String,
-    /// The summary shown in place of the collapsed events.
-    pub summary: String,
-    pub folded: Vec<TimelineEvent>,
-    pub events: Vec<TimelineEvent>,
+    pub groups: Vec<EventGroup>,
 }
 
 /// The whole history collapses nothing. A stage's own tab keeps its last events in view even if it is finished.
@@ -48,7 +45,7 @@ fn build_stage_view(
     said: TimelineFormatContext<'_>,
 ) -> StageView {
     let w = said.w;
-    let mut events = build_stage_events(loaded, stage, said);
+    let events = build_stage_events(loaded, stage, said);
     let span = match (events.first(), events.last()) {
         (Some(first), Some(last)) if first.day != last.day => {
             w.t2("matter-span", "from", &first.when, "until", &last.when)
@@ -79,20 +76,16 @@ fn build_stage_view(
     };
     let key = stage.as_str();
     let href = stages::entry_conditions_href(number, stage);
-    let finished = matches!(selection, StageSelection::Current(_)) && present.is_some_and(|present| present != stage);
-    let folded = if matches!(selection, StageSelection::All) {
-        Vec::new()
-    } else {
-        take_collapsed_events(&mut events, finished)
+    let latest = match selection {
+        StageSelection::All => usize::MAX,
+        StageSelection::Current(_) if present.is_some_and(|present| present != stage) => 0,
+        _ => 2,
     };
-    let summary = match folded.last().filter(|_| finished) {
-        None => w.t1("matter-fold-earlier", "n", folded.len()),
-        Some(_) if stage == Stage::Decide && loaded.matter.plan == DecisionStageState::Disclosed => {
-            w.t1("matter-fold-decided", "n", folded.len())
-        }
-        Some(last) => last.say.clone(),
-    };
-    StageView { key, name: w.enum_label(stage), text, state, href, span, summary, folded, events }
+    let groups = group_events(events, latest, |events, is_first| match events.last() {
+        Some(last) if latest == 0 && stage != Stage::Decide => last.say.clone(),
+        _ => w.t1(if is_first { "matter-fold-earlier" } else { "matter-fold-further" }, "n", events.len()),
+    });
+    StageView { key, name: w.enum_label(stage), text, state, href, span, groups }
 }
 
 /// The words of the resolutions in force.

@@ -2,12 +2,28 @@
 
 use app::lifecycle::matter::timeline::TimelineEvent;
 
-/// Removes and returns the events to collapse: all of a `finished` stage, otherwise all but the last two. Events
-/// that are pinned or await action stay visible, and a single event is never collapsed.
-pub fn take_collapsed_events(events: &mut Vec<TimelineEvent>, finished: bool) -> Vec<TimelineEvent> {
-    const LATEST: usize = 2;
-    let old = events.len().saturating_sub(if finished { 0 } else { LATEST });
-    let may_collapse = |event: &TimelineEvent| event.turn.is_empty() && !event.is_pinned;
-    let calm = events.iter().take(old).filter(|event| may_collapse(event)).count();
-    if calm < 2 { Vec::new() } else { events.extract_if(..old, |event| may_collapse(event)).collect() }
+/// Events that follow each other.
+pub struct EventGroup {
+    /// The line that stands for the events while they are collapsed. `None` if they are always in view.
+    pub summary: Option<String>,
+    pub events: Vec<TimelineEvent>,
+}
+
+/// Collapses all but the `latest` events, and keeps their order. Events that are pinned or await action stay visible,
+/// and a single event is never collapsed. `summarise` also learns whether a group begins the stage.
+pub fn group_events(
+    events: Vec<TimelineEvent>,
+    latest: usize,
+    summarise: impl Fn(&[TimelineEvent], bool) -> String,
+) -> Vec<EventGroup> {
+    let old = events.len().saturating_sub(latest);
+    let may_collapse: Vec<bool> =
+        events.iter().enumerate().map(|(at, one)| at < old && one.turn.is_empty() && !one.is_pinned).collect();
+    let (mut rest, mut groups) = (events.into_iter(), Vec::new());
+    for run in may_collapse.chunk_by(bool::eq) {
+        let events: Vec<_> = rest.by_ref().take(run.len()).collect();
+        let summary = matches!(run, [true, true, ..]).then(|| summarise(&events, groups.is_empty()));
+        groups.push(EventGroup { summary, events });
+    }
+    groups
 }
