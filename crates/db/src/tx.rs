@@ -37,8 +37,8 @@ pub trait Transaction {
     fn prefetch_noted_queries(&mut self) -> Result<bool>;
     /// Ends the dry run, asks in one statement which noted queries have no rows, and caches that.
     fn cache_empty_noted_queries(&mut self) -> Result<()>;
-    /// Whether the query would cost no statement. Never in a write.
-    fn is_cached(&self, sql: &'static str, args: &[Value]) -> bool;
+    /// The query's first row, if it is in the query cache. A write has no such cache.
+    fn find_cached_row(&self, sql: &'static str, args: &[Value]) -> Option<Row<'_>>;
     /// Gives a read an empty query cache. Otherwise only a request's read has one.
     fn reset_query_cache(&mut self);
 }
@@ -305,8 +305,8 @@ impl Transaction for Tx<'_> {
         Ok(())
     }
 
-    fn is_cached(&self, sql: &'static str, args: &[Value]) -> bool {
-        self.cache.as_ref().is_some_and(|cache| cache.find_rows(sql, args).is_some())
+    fn find_cached_row(&self, sql: &'static str, args: &[Value]) -> Option<Row<'_>> {
+        self.cache.as_ref()?.find_rows(sql, args)?.first().map(CachedRow::as_row)
     }
 
     fn reset_query_cache(&mut self) {

@@ -194,8 +194,12 @@ impl<'c> Tx<'c> {
     }
 
     /// The first row, if this request has fetched it already.
-    pub(crate) fn find_cached<T: FromRow>(&mut self, sql: &'static str, args: &[Value]) -> Result<Option<T>> {
-        if self.driver.is_cached(sql, args) { self.fetch_optional(sql, args) } else { Ok(None) }
+    pub(crate) fn find_cached<T: FromRow>(&self, sql: &'static str, args: &[Value]) -> Result<Option<T>> {
+        let key = self.key.as_ref().map(|key| CodeHashingKey(key.0));
+        self.driver
+            .find_cached_row(sql, args)
+            .map(|row| T::from_row(&mut RowReader::new(row, T::TABLE, key)))
+            .transpose()
     }
 
     /// The first row, if there is one.

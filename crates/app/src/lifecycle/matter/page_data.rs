@@ -23,7 +23,6 @@ use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::people::place::Place;
 use civic::public::filter_public_entities;
-
 use civic::stage::{Stage, StageConditionWaiver, StageState};
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -48,7 +47,6 @@ pub struct MatterPageData {
     pub stages: Vec<Stage>,
     pub trail: ReferralHistory,
     pub has: MatterParts,
-
     pub matter: Matter,
     pub line: Vec<Place>,
     pub under: Vec<Matter>,
@@ -135,7 +133,6 @@ fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter, selection: Stage
     Ok(MatterPageData {
         trail: load_if(decide || !is_tab, || ReferralHistory::load_for_matter(tx, matter, &needs))?,
         has: parts,
-
         matter: matter.clone(),
         line,
         under,
