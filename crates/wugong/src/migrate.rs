@@ -53,9 +53,13 @@ pub(crate) fn migrate_database(settings: &Settings) -> Result<(), CommandFailure
     let has_counties = pending < store::migrate::migration_count()
         && !db.run_on_shared_tables_blocking(false, store::people::county::list_ids)?.is_empty();
     let is_node_away = has_counties && installation::has_unreachable_county(&db)?;
-    let is_in_clear = has_counties && !is_node_away && check_secret_fits(settings, None).is_ok();
-    let secret =
-        if is_in_clear { choose_first_secret(settings, pending > 0) } else { read_secret(&settings.secret_file) };
+    let is_in_clear = has_counties && check_secret_fits(settings, None).is_ok();
+    let secret = match (is_in_clear, is_node_away) {
+        // The absent counties may be encrypted under another secret, so none may bind the rest.
+        (true, true) => None,
+        (true, false) => choose_first_secret(settings, pending > 0),
+        (false, _) => read_secret(&settings.secret_file),
+    };
     let applied = run_with_progress_spinner("Applying migrations", || apply_migrations(settings, &db, secret))?;
     if secret.is_some() {
         run_with_progress_spinner("Encrypting private columns", || installation::encrypt_older_rows(&db))?;
