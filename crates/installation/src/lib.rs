@@ -145,7 +145,23 @@ pub fn check_secret_fits(settings: &Settings, secret: Option<[u8; 32]>) -> Resul
     }
     let counties = db.run_on_shared_tables_blocking(false, store::people::county::list_ids).unwrap_or_default();
     let mut faults = counties.into_iter().filter_map(|id| db.read_blocking(id, store::encrypted::check_secret).err());
-    faults.find(store::encrypted::is_missing_secret).map_or(Ok(()), |error| Err(error.into()))
+    faults
+        .find(store::encrypted::is_missing_secret)
+        .map_or(Ok(()), |error| Err(explain_secret_error(error.into(), &settings.secret_file)))
+}
+
+/// The store knows only that it lacks the right secret. This says what is wrong with the file, and leaves other errors alone.
+pub fn explain_secret_error(error: anyhow::Error, secret_file: &Path) -> anyhow::Error {
+    if !error.downcast_ref().is_some_and(store::encrypted::is_missing_secret) {
+        return error;
+    }
+    let cause = match std::fs::read(secret_file) {
+        Ok(bytes) if bytes.len() == 32 => "holds another secret".to_owned(),
+        Ok(bytes) => format!("is no secret: it must hold 32 bytes, not {}", bytes.len()),
+        Err(fault) if fault.kind() == std::io::ErrorKind::NotFound => "does not exist".to_owned(),
+        Err(fault) => format!("cannot be read ({fault})"),
+    };
+    anyhow!("private columns are encrypted, and {} {cause}. {}", secret_file.display(), store::encrypted::SECRET_ADVICE)
 }
 
 /// Encrypts the private columns that an older release stored. Fails if they are encrypted under another secret.

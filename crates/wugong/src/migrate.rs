@@ -62,7 +62,8 @@ pub(crate) fn migrate_database(settings: &Settings) -> Result<(), CommandFailure
     };
     let applied = run_with_progress_spinner("Applying migrations", || apply_migrations(settings, &db, secret))?;
     if secret.is_some() {
-        run_with_progress_spinner("Encrypting private columns", || installation::encrypt_older_rows(&db))?;
+        run_with_progress_spinner("Encrypting private columns", || installation::encrypt_older_rows(&db))
+            .map_err(|error| installation::explain_secret_error(error, &settings.secret_file))?;
     } else if has_counties && !is_in_clear {
         let _ = writeln!(
             std::io::stderr(),

@@ -55,7 +55,8 @@ pub fn build_app(settings: &Settings, db: &Db, days: Option<Arc<DemoClock>>, bas
     let packs = packs::load_all_rule_packs(settings.rules.as_deref(), today)?;
     // The first call fails if the secret is lost, before a new one could take its place.
     installation::unlock_database(db, &settings.secret_file);
-    installation::encrypt_older_rows(db)?;
+    installation::encrypt_older_rows(db)
+        .map_err(|error| installation::explain_secret_error(error, &settings.secret_file))?;
     let is_secret_new = !settings.secret_file.exists();
     anyhow::ensure!(
         !(is_secret_new && installation::has_unreachable_county(db)?),

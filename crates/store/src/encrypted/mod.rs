@@ -74,10 +74,12 @@ pub fn check_secret(tx: &mut Tx<'_>) -> Result<()> {
     if tx.key.is_none() && find_key_check(tx)?.is_some() { Err(missing_secret_error()) } else { Ok(()) }
 }
 
+pub const SECRET_ADVICE: &str =
+    "Name the servers' secret with --secret-file; if it is lost, take beside/secret from a backup";
+
 pub(crate) fn missing_secret_error() -> Error {
-    let message = "private columns are encrypted, and the secret is missing or does not fit. Name the servers' secret with \
-        --secret-file; if it is lost, take beside/secret from a backup";
-    Error::Engine { code: ERROR_CODE.to_owned(), message: message.to_owned() }
+    let message = format!("private columns are encrypted, and the secret is missing or does not fit. {SECRET_ADVICE}");
+    Error::Engine { code: ERROR_CODE.to_owned(), message }
 }
 
 pub fn is_missing_secret(error: &Error) -> bool {

@@ -203,12 +203,7 @@ fn a_county_on_a_lost_node_is_refused_and_left_out_of_every_statement_over_all_c
     let other = uuid::Uuid::max();
     let cluster = format!(
         "INSERT INTO county (id, name, division_code, zone, demo, created_at) VALUES ('{other}', 'b', '1', 'UTC', FALSE, 0);
-         CREATE VIEW pg_dist_partition AS SELECT 'entry'::regclass AS logicalrelid, 'h' AS partmethod;
-         CREATE VIEW pg_dist_placement (shardid, groupid) AS VALUES (1, 1), (2, 2);
-         CREATE VIEW pg_dist_node (groupid, nodename, nodeport, hasmetadata, metadatasynced, isactive, noderole) AS
-             VALUES (1, 'lost.invalid', 1, FALSE, FALSE, TRUE, 'primary'), (2, 'hidden.invalid', 2, FALSE, FALSE, TRUE, 'primary');
-         CREATE FUNCTION get_shard_id_for_distribution_column(regclass, uuid) RETURNS int RETURN CASE $2 WHEN '{other}' THEN 2 ELSE 1 END;
-         CREATE FUNCTION master_run_on_worker(text[], int[], text[], bool, OUT success bool, OUT result text) LANGUAGE sql AS 'SELECT $2[1] = 2, $1[1]'"
+         {}", include_str!("lost_worker.sql").replace(":county", &ground.county.to_string())
     );
     client(&ground).batch_execute(&cluster).unwrap();
     let db = store::Db::open(&store::DbOptions { url: ground.db.url().to_owned(), threads: 1 }).unwrap();

@@ -103,3 +103,27 @@ fn an_analysis_reaches_the_shards() {
     let known = "SELECT MAX(result::BIGINT) FROM run_command_on_shards('county', 'SELECT reltuples FROM pg_class WHERE oid = %L::regclass')";
     assert_eq!(client.query_one(known, &[]).unwrap().get::<_, i64>(0), 5000);
 }
+
+/// Plain PostgreSQL plays a coordinator here, with a second county on a worker that does not answer.
+#[test]
+fn no_secret_is_made_or_bound_while_a_node_is_away() {
+    use crate::public_log::ends;
+    let Some(town) = crate::town::Town::on_postgres() else { return };
+    let (mut client, other) = (Client::connect(&town.url, NoTls).unwrap(), uuid::Uuid::max());
+    let cluster = format!(
+        "DELETE FROM key_check;
+         INSERT INTO county (id, name, division_code, zone, demo, created_at) VALUES ('{other}', 'b', '1', 'UTC', FALSE, 0);
+         {}", include_str!("../../../store/tests/it/lost_worker.sql").replace(":county", &other.to_string())
+    );
+    client.batch_execute(&cluster).unwrap();
+    let place = crate::program::Place::new();
+    ends(place.run(&["work", "--database", &town.url]), 1, "no new one is made while a node is away");
+    assert!(!place.0.join("data/secret").exists());
+
+    std::fs::write(place.0.join("data/secret"), [7; 32]).unwrap();
+    ends(place.run(&["migrate", "--database", &town.url]), 0, "a node is away");
+    assert_eq!(client.query("SELECT 1 FROM key_check", &[]).unwrap().len(), 0);
+    client.batch_execute("DROP VIEW pg_dist_node, pg_dist_partition").unwrap();
+    ends(place.run(&["migrate", "--database", &town.url]), 0, "Private columns depend on the secret");
+    assert_eq!(client.query("SELECT 1 FROM key_check", &[]).unwrap().len(), 2);
+}

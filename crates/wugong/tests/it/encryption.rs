@@ -64,8 +64,20 @@ fn a_dump_holds_no_private_number_no_slip_code_and_no_complaint() {
         // Without the secret nothing starts, and no new one takes its place.
         store::encrypted::encrypt_older_rows(&town.db, town.county).unwrap();
         let elsewhere = Place::new();
-        ends(elsewhere.run(&["work", "--database", &town.url]), 1, "--secret-file");
+        ends(
+            elsewhere.run(&["work", "--database", &town.url]),
+            1,
+            "does not exist. Name the servers' secret with --secret-file",
+        );
         assert!(!elsewhere.0.join("data/secret").exists());
+        for (length, cause) in [(31, "32 bytes, not 31"), (32, "holds another secret")] {
+            std::fs::write(elsewhere.0.join("other"), vec![0xa5; length]).unwrap();
+            ends(
+                elsewhere.run(&["work", "--database", &town.url, "--secret-file", &elsewhere.file("other")]),
+                1,
+                cause,
+            );
+        }
         ends(elsewhere.run(&["backup", &elsewhere.file("a.zip"), "--database", &town.url]), 1, "none is made");
         ends(elsewhere.run(&["verify", "--database", &town.url]), 0, "were not compared");
 
