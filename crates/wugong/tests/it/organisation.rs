@@ -139,7 +139,7 @@ fn coverage_is_two_shares_with_their_definitions_beside_its_own_past_and_the_cou
         judge("chamber", "no", "店都搬到镇上去了").is(303);
         judge("worthies", "yes", "在外的人多").is(303);
         let visitor = town.visitor();
-        let page = visitor.get("/coverage?at=429990101201").ok().says("2个里有1个").says("还没建");
+        let page = visitor.get("/coverage?at=429990101201").ok().says("2个里有1个").says("现在没有");
         page.says("不用建：店都搬到镇上去了").says("怎么数的").says("不排名次").says("嘉禾县");
         // Four activities, one of which carried a matter on to its answer.
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
