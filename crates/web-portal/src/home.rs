@@ -23,6 +23,7 @@ use store::wait::ListedPendingTask;
 use web::agenda::{self, Agenda, AgendaDayView, PendingTaskView};
 use web::parts::photo_pair::{PhotoPair, load_photo_pairs};
 use web::{MenuEntry, Page, PageLayout, RequestContext, Route};
+use web_works::evaluate::load_place_brands;
 use web_works::programme::announcement::{AnnouncementItemView as News, list_home_announcements as announced};
 
 pub fn routes() -> Vec<Route> {
@@ -93,27 +94,37 @@ struct HomeData {
     featured: Option<(ListedMatter, Option<PhotoPair>)>,
     news: Vec<ListedAnnouncement>,
     places: Vec<Place>,
+    /// The HTML of the brands and features.
+    brands: String,
 }
 
 fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, line: Vec<Place>) -> Result<HomeData> {
-    let id = line.first().ok_or(Error::NotFound)?.id;
+    let own = line.first().ok_or(Error::NotFound)?;
+    let (id, w) = (own.id, ctx.locale());
     let within = PlaceListScope::from_ancestors(&line);
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-    let (counts, waits, news, places) = tx.pipeline_reads(|tx| {
+    let (counts, waits, news, places, candidates, brands) = tx.pipeline_reads(|tx| {
         Ok::<_, Error>((
             matter::count_by_state(tx, within)?,
             agenda::load_place_pending_tasks(tx, ctx, id)?,
             announced(tx, &path, ctx.today)?,
             place::list_children(tx, id, ctx.today, "", CHILD_PLACES_MAX)?,
+            list_feature_candidates(tx, within)?,
+            (own.kind.level() != PlaceLevel::Hamlet).then(|| load_place_brands(tx, own, &w, ctx.today)).transpose()?,
         ))
     })?;
-    // Its lists depend on the counts. In the same pipeline, a dry run would fetch photos for half of the candidates.
-    let featured = tx.pipeline_reads(|tx| load_featured_matter(tx, within))?;
-    Ok(HomeData { counts, waits, featured, news, places, line })
+    let matters = candidates.iter().map(|one| &one.matter).chain(brands.iter().flat_map(|all| &all.matters));
+    let matters: Vec<_> = matters.cloned().collect();
+    let pairs = tx.pipeline_reads(|tx| load_photo_pairs(tx, &matters))?;
+    let brands = brands.map(|all| all.render_html(&pairs, &w)).transpose()?.unwrap_or_default();
+    // The candidate with the newest photos is featured, or else the first one.
+    let pair = pairs.into_iter().find(|pair| candidates.iter().any(|one| one.matter.id == pair.matter));
+    let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));
+    Ok(HomeData { counts, waits, featured: featured.map(|one| (one, pair)), news, places, brands, line })
 }
 
-/// Loads the matter with the newest photos, or else the first one that is in progress or decided.
-fn load_featured_matter(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<Option<(ListedMatter, Option<PhotoPair>)>> {
+/// Lists matters that have a picture, are in progress or are decided.
+fn list_feature_candidates(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<Vec<ListedMatter>> {
     // A small repair has photos but is never in progress.
     let mut candidates = picture::list_matters_with_pictures(tx, within, 1)?;
     let is_few =
@@ -128,10 +139,7 @@ fn load_featured_matter(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<Optio
         }
     }
     app::list_limits::truncate_to_page(&mut candidates, FEATURE_CANDIDATES_MAX);
-    let matters: Vec<_> = candidates.iter().map(|one| one.matter.clone()).collect();
-    let pair = load_photo_pairs(tx, &matters)?.into_iter().next();
-    let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));
-    Ok(featured.map(|one| (one, pair)))
+    Ok(candidates)
 }
 
 /// A link to a child place.
@@ -243,13 +251,9 @@ async fn render_place(ctx: &RequestContext, line: Vec<Place>) -> Result<Response
     let v = PageLayout::for_place(ctx, &loaded.line);
     let charts =
         if near { PlaceCharts::default() } else { PlaceCharts::load(ctx, &loaded.line, &loaded.places).await? };
-    let (place, words, day) = (own.clone(), ctx.locale(), ctx.today);
-    let brands = match place.kind.level() {
-        PlaceLevel::Hamlet => String::new(),
-        _ => ctx.read_pipelined(move |tx| web_works::evaluate::render_brands(tx, &place, &words, day)).await?,
-    };
+    let day = ctx.today;
     Page(HomePage {
-        brands,
+        brands: loaded.brands,
         tags: crate::share_card::render_og_tags(
             ctx,
             &own_page,

@@ -212,7 +212,7 @@ pub fn is_plan_stale(tx: &mut Tx<'_>, one: &Distribution) -> Result<bool> {
 /// These are motions, because the committee could leave an unwelcome one without its resolution.
 pub fn list_other_passed_motions(tx: &mut Tx<'_>, one: &Distribution) -> Result<Vec<String>> {
     let living = matter::get_following_merge(tx, one.matter)?.id;
-    let all = store::decide::motion::list_by_matter(tx, living)?;
+    let all = store::decide::motion::list_by_matter_without_recusals(tx, living)?;
     let passed = all.iter().filter(|it| it.needs_resolution()).map(|it| it.current_wording().to_owned());
     Ok(passed.filter(|text| super::sharing_motion::check_motion_adopts_plan(one, text).is_err()).collect())
 }

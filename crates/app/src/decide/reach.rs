@@ -88,7 +88,7 @@ pub fn list_unvoted_proposals(tx: &mut Tx<'_>, matters: &[Matter], day: Day) -> 
             .filter(|(_, one)| one.kind == ProposalKind::Option && one.backed.is_some_and(|on| on <= day))
         {
             let Some(option) = idea.option.map(|id| tx.get(id)).transpose()? else { continue };
-            let motions = store::decide::motion::list_by_matter(tx, about.id)?;
+            let motions = store::decide::motion::list_by_matter_without_recusals(tx, about.id)?;
             if option.is_active()
                 && option.created <= day
                 && !motions.iter().any(|put| put.option == idea.option && put.outcome.is_some())

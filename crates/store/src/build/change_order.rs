@@ -1,11 +1,12 @@
 //! Stores change orders, which change the budget of a published plan.
 
-use super::project::load_budget;
+use super::project::load_budgets_by_edition;
 use crate::entity::{Entity, entity_table};
-use crate::lifecycle::matter_parts::matter_sql;
+use crate::lifecycle::matter_parts::{load_if, matter_sql};
 use crate::{Result, Tx, args, sql};
 use civic::build::project::{Budget, ChangeOrder};
 use civic::id::{ChangeOrderId, MatterId, ProjectId};
+use std::collections::BTreeMap;
 
 entity_table! {
     ChangeOrder in "change_order", |row, one| {
@@ -16,7 +17,7 @@ entity_table! {
         reason: fixed,
         approved_by: fixed,
         approved_on: fixed,
-        // The old and new budgets are stored in separate tables; `load_budgets` loads them.
+        // The old and new budgets are stored in separate tables; `attach_budgets` fills them in.
         before: {} => Budget::default(),
         after: {} => Budget::default(),
         until_before: fixed "until_before_on",
@@ -29,14 +30,14 @@ impl Entity for ChangeOrder {
     type Id = ChangeOrderId;
 
     fn load_children(self, tx: &mut Tx<'_>) -> Result<Self> {
-        load_budgets(tx, self)
+        Ok(attach_budgets(&load_budgets_by_edition(tx, self.project)?, self))
     }
 }
 
-fn load_budgets(tx: &mut Tx<'_>, read: ChangeOrder) -> Result<ChangeOrder> {
-    let before = load_budget(tx, read.project, read.edition - 1)?;
-    let after = load_budget(tx, read.project, read.edition)?;
-    Ok(ChangeOrder { before, after, ..read })
+fn attach_budgets(budgets: &BTreeMap<i64, Budget>, order: ChangeOrder) -> ChangeOrder {
+    let [before, after] =
+        [order.edition - 1, order.edition].map(|edition| budgets.get(&edition).cloned().unwrap_or_default());
+    ChangeOrder { before, after, ..order }
 }
 
 /// Lists a project's change orders by edition, each with the budget before and after it.
@@ -48,7 +49,8 @@ pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Change
         ),
         args![project],
     )?;
-    read.into_iter().map(|one| load_budgets(tx, one)).collect()
+    let budgets = load_if(!read.is_empty(), || load_budgets_by_edition(tx, project))?;
+    Ok(read.into_iter().map(|one| attach_budgets(&budgets, one)).collect())
 }
 
 /// Lists the change orders of a matter and of the matters merged into it, without their budgets, for the timeline.

@@ -14,6 +14,7 @@ use civic::people::place::shorten_place_name;
 use civic::record::AuditVerb;
 use civic::time::Timestamp;
 use civic::token::StrEnum;
+use std::collections::BTreeMap;
 use uuid::Uuid;
 
 entity_table! {
@@ -209,20 +210,25 @@ pub fn update_with_new_budget_edition(uow: &mut UnitOfWork<'_, '_>, project: &Pr
 
 /// Loads the lines and funding sources of one budget edition.
 pub(super) fn load_budget(tx: &mut Tx<'_>, project: ProjectId, edition: i64) -> Result<Budget> {
-    let rows: Vec<BudgetRow> = tx.fetch_all(
+    Ok(load_budgets_by_edition(tx, project)?.remove(&edition).unwrap_or_default())
+}
+
+/// A project has few editions, and a page that reads an earlier one also reads the current one.
+pub(super) fn load_budgets_by_edition(tx: &mut Tx<'_>, project: ProjectId) -> Result<BTreeMap<i64, Budget>> {
+    let rows: Vec<crate::RowWithExtraColumn<BudgetRow, i64>> = tx.fetch_all(
         sql!(
-            "SELECT TRUE, position, NULL, name, quantity, cover, amount_fen, quarters FROM project_line
-             WHERE county_id = $1 AND project_id = $2 AND edition = $3
-             UNION ALL SELECT FALSE, position, document, whose, things, kind, amount_fen, quarters FROM project_source
-             WHERE county_id = $1 AND project_id = $2 AND edition = $3 ORDER BY 2 LIMIT 80"
+            "SELECT TRUE, position, NULL, name, quantity, cover, amount_fen, quarters, edition FROM project_line
+             WHERE county_id = $1 AND project_id = $2
+             UNION ALL SELECT FALSE, position, document, whose, things, kind, amount_fen, quarters, edition FROM project_source
+             WHERE county_id = $1 AND project_id = $2 ORDER BY 9 DESC, 2 LIMIT 100000"
         ),
-        args![project, edition],
+        args![project],
     )?;
-    let mut budget = Budget::default();
-    for row in rows {
-        row.add_to(&mut budget);
+    let mut budgets = BTreeMap::new();
+    for crate::RowWithExtraColumn(row, edition) in rows {
+        row.add_to(budgets.entry(edition).or_default());
     }
-    Ok(budget)
+    Ok(budgets)
 }
 
 /// Lists the projects of a matter and of the matters merged into it, oldest first, including drafts. Runs at most two

@@ -2,7 +2,7 @@
 
 use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter_parts::matter_sql;
-use crate::{Result, Tx, args, sql};
+use crate::{Result, RowWithExtraColumn, Tx, args, sql};
 use civic::build::works::WorksDiaryNote;
 use civic::id::{FileId, MatterId, ProjectId, WorksId};
 use civic::time::Timestamp;
@@ -100,21 +100,22 @@ pub fn list_by_project(
     Ok(notes)
 }
 
-/// The first and the latest note with a photo for each of up to six matters, oldest first. `photos` stays empty.
+/// The first and the latest note with a photo for each of up to twelve matters, oldest first. Each has only its first photo.
 pub fn list_first_and_last_photo_notes(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Vec<WorksDiaryNote>> {
-    let nth = |n: usize| matters.get(n).copied();
-    tx.fetch_all(
-        sql!(WorksDiaryNote, "SELECT {w} FROM works w WHERE w.county_id = $1 AND w.id IN (
+    let rows: Vec<RowWithExtraColumn<WorksDiaryNote, FileId>> = tx.fetch_all(
+        sql!(WorksDiaryNote, "SELECT {w}, (SELECT f.file_id FROM works_photo f WHERE f.county_id = $1 AND f.works_id = w.id ORDER BY f.position LIMIT 1)
+             FROM works w WHERE w.county_id = $1 AND w.id IN (
                  SELECT (SELECT x.id FROM works x WHERE x.county_id = $1 AND x.matter_id = m.id
                      AND EXISTS (SELECT 1 FROM works_photo p WHERE p.county_id = $1 AND p.works_id = x.id) ORDER BY x.worked_on, x.id LIMIT 1)
-                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7)
+                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
                  UNION ALL SELECT (SELECT x.id FROM works x WHERE x.county_id = $1 AND x.matter_id = m.id
                      AND EXISTS (SELECT 1 FROM works_photo p WHERE p.county_id = $1 AND p.works_id = x.id) ORDER BY x.worked_on DESC, x.id DESC LIMIT 1)
-                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7))
-             ORDER BY w.worked_on, w.id LIMIT 12"
+                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13))
+             ORDER BY w.worked_on, w.id LIMIT 24"
         ),
-        args![nth(0), nth(1), nth(2), nth(3), nth(4), nth(5)],
-    )
+        &crate::lifecycle::picture::pad_matter_ids(matters),
+    )?;
+    Ok(rows.into_iter().map(|RowWithExtraColumn(note, file)| WorksDiaryNote { photos: vec![file], ..note }).collect())
 }
 
 /// Counts the notes per project, with the day of the last one, for the timeline of a matter and of the matters merged

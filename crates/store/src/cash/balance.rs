@@ -4,8 +4,9 @@ use crate::{Result, Tx, args, sql};
 use civic::cash::Month;
 use civic::cash::balance::Balances;
 use civic::cash::movement::{AccountFundPair, Movement};
-use civic::id::{CashbookId, PurseId, TillId};
+use civic::id::{CashbookId, ProjectId, PurseId, TillId};
 use civic::money::Fen;
+use civic::time::Day;
 use std::collections::BTreeMap;
 
 /// Loads a cash book's current balances and reserved money.
@@ -16,6 +17,20 @@ pub fn load_current_balances(tx: &mut Tx<'_>, book: CashbookId) -> Result<Balanc
 /// Loads a cash book's balances at the end of a month, ignoring reserved money.
 pub fn load_at_month_end(tx: &mut Tx<'_>, book: CashbookId, month: Month) -> Result<Balances> {
     load_through_month(tx, book, Some(&month.to_string()))
+}
+
+/// The money in a project's funds, reserved or not, and the day of its last movement.
+pub fn load_by_project(tx: &mut Tx<'_>, book: CashbookId, project: ProjectId) -> Result<(Fen, Option<Day>)> {
+    // A dry run sees no row, and must go on to note its other queries.
+    tx.fetch_optional(
+        sql!(
+            "SELECT COALESCE(CAST(SUM(c.change_fen) AS BIGINT), 0),
+                 (SELECT m.moved_on FROM movement m WHERE m.county_id = $1 AND m.cashbook_id = $2 AND m.project_id = $3 ORDER BY m.number DESC LIMIT 1)
+             FROM purse u CROSS JOIN cash_cell c
+             WHERE u.county_id = $1 AND u.subject = $3 AND c.county_id = $1 AND c.cashbook_id = $2 AND c.purse_id = u.id"
+        ),
+        args![book, project],
+    ).map(Option::unwrap_or_default)
 }
 
 /// Without a month, it loads all months and the reserved amounts.

@@ -98,9 +98,8 @@ pub fn list_by_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<Motion
 }
 
 /// Lists the motions about a matter or the matters merged into it, oldest first.
-///
-/// It leaves out the recusals, so get a motion by its id before you count or store it.
-pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Motion>> {
+/// Get a motion by its id before you count or store it.
+pub fn list_by_matter_without_recusals(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Motion>> {
     tx.fetch_by_matter(
         matter_sql!(Motion, "SELECT {} FROM motion WHERE county_id = $1 AND matter_id = $2 ORDER BY id LIMIT 500"),
         matter,

@@ -122,14 +122,14 @@ pub fn fill_text_from_need(uow: &mut crate::UnitOfWork<'_, '_>, need: &civic::in
 
 /// Lists the advice of the panels of a matter and of those merged into it.
 pub fn list_advice(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<DiscussionPoint>> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             DiscussionPoint,
-            "SELECT {} FROM point WHERE county_id = $1 AND advice IS NOT NULL AND matter_id IN (
-               SELECT id FROM matter WHERE county_id = $1 AND id = $2 UNION ALL SELECT id FROM matter WHERE county_id = $1 AND merged_into = $2)
+            "SELECT {} FROM point WHERE county_id = $1 AND advice IS NOT NULL AND matter_id = $2
              ORDER BY raised_at, id LIMIT 200"
         ),
-        args![matter],
+        matter,
+        |has| has.points,
     )
 }
 

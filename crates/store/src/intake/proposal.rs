@@ -1,6 +1,7 @@
 //! Queries for proposals and their support. Support writes no record entry, because its time could identify the resident.
 
 use crate::lifecycle::matter;
+use crate::lifecycle::matter_parts::matter_sql;
 use crate::wait::LoadWaitContext;
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::decide::meeting::{Meeting, MeetingState};
@@ -103,15 +104,16 @@ pub fn count_unshown(tx: &mut Tx<'_>, place: PlaceId, today: Day) -> Result<(i64
 
 /// Lists the shown proposals for a matter and for those merged into it, by day.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<ProposalRows> {
-    tx.fetch_all(
-        sql!(
+    tx.fetch_by_matter(
+        matter_sql!(
             IdeaLinks,
-            "SELECT {} FROM idea WHERE county_id = $1 AND state = 'shown' AND matter_id IN (
-               SELECT id FROM matter WHERE county_id = $1 AND id = $2 UNION ALL SELECT id FROM matter WHERE county_id = $1 AND merged_into = $2)
+            "SELECT {} FROM idea WHERE county_id = $1 AND state = 'shown' AND matter_id = $2
              ORDER BY since, id LIMIT 100"
         ),
-        args![matter],
-    ).map(pair_with_proposals)
+        matter,
+        |has| has.ideas,
+    )
+    .map(pair_with_proposals)
 }
 
 pub fn list_variants(tx: &mut Tx<'_>, place: PlaceId, of: IdeaId) -> Result<ProposalRows> {

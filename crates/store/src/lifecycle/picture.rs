@@ -60,16 +60,15 @@ pub fn list_matters_with_pictures(tx: &mut Tx<'_>, within: PlaceListScope, rows_
     }
 }
 
-/// Lists the promises of up to six matters that were reported done with a photo, newest first.
+/// Lists the promises of up to twelve matters that were reported done with a photo, newest first.
 pub fn list_promises_with_photos(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Vec<Promise>> {
-    let nth = |n: usize| matters.get(n).copied();
     tx.fetch_all(
         sql!(
             Promise,
-            "SELECT {} FROM promise WHERE county_id = $1 AND matter_id IN ($2, $3, $4, $5, $6, $7)
-             AND photo_id IS NOT NULL AND state IN ('done', 'confirmed') ORDER BY ended_on DESC, id DESC LIMIT 100"
+            "SELECT {} FROM promise WHERE county_id = $1 AND matter_id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+             AND photo_id IS NOT NULL AND state IN ('done', 'confirmed') ORDER BY ended_on DESC, id DESC LIMIT 200"
         ),
-        args![nth(0), nth(1), nth(2), nth(3), nth(4), nth(5)],
+        &pad_matter_ids(matters),
     )
 }
 
@@ -96,4 +95,11 @@ pub fn erase_picture_and_point_from_need(uow: &mut UnitOfWork<'_, '_>, need: &Ne
         }
     }
     Ok(())
+}
+
+/// How many matters one statement searches for photos: a home page's featured matters and its brands.
+pub const MATTERS_PER_PHOTO_QUERY: usize = 12;
+
+pub(crate) fn pad_matter_ids(matters: &[MatterId]) -> [crate::Value; MATTERS_PER_PHOTO_QUERY] {
+    std::array::from_fn(|at| matters.get(at).copied().into())
 }

@@ -29,7 +29,9 @@ impl StartDayOrTimestamp {
 
 impl Column for StartDayOrTimestamp {
     fn read(reader: &RowReader<'_>, at: usize) -> Option<Self> {
-        Day::read(reader, at).map(Self::On).or_else(|| Timestamp::read(reader, at).map(Self::At))
+        // A column has one type, so an instant comes as the text of its milliseconds.
+        let read_instant = || String::read(reader, at)?.parse().ok().map(Timestamp::from_millis);
+        Day::read(reader, at).map(Self::On).or_else(|| read_instant().map(Self::At))
     }
 }
 
@@ -54,17 +56,23 @@ impl FromRow for PersonalRowSummary {
     }
 }
 
+/// The translation key of a stored value of `T`.
+pub(super) fn find_state_key<T: StrEnum>(row: &PersonalRowSummary, stored: &str) -> Result<String> {
+    T::parse(stored).map(|state| state.key()).ok_or_else(|| Error::Corrupt {
+        table: PersonalRowSummary::TABLE,
+        column: T::NAME.to_owned(),
+        id: row.id.to_string(),
+    })
+}
+
 /// Runs a query whose fifth column is a stored value of the enum `T`.
 pub(super) fn query_summaries_with_state<T: StrEnum>(
     tx: &mut Tx<'_>,
     sql: &'static str,
     args: &[Value],
 ) -> Result<Vec<PersonalRowSummary>> {
-    let read = |RowWithExtraColumn(one, word): RowWithExtraColumn<PersonalRowSummary, String>| match T::parse(&word) {
-        Some(state) => Ok(PersonalRowSummary { state: Some(state.key()), ..one }),
-        None => {
-            Err(Error::Corrupt { table: PersonalRowSummary::TABLE, column: T::NAME.to_owned(), id: one.id.to_string() })
-        }
+    let read = |RowWithExtraColumn(one, word): RowWithExtraColumn<PersonalRowSummary, String>| {
+        Ok(PersonalRowSummary { state: Some(find_state_key::<T>(&one, &word)?), ..one })
     };
     tx.fetch_all(sql, args)?.into_iter().map(read).collect()
 }

@@ -4,6 +4,7 @@
 mod erase;
 mod find;
 mod found;
+mod summaries;
 
 pub(crate) use erase::erase_by_policy;
 pub use find::PersonalDataRows;

@@ -103,8 +103,11 @@ fn list_matter_items(tx: &mut Tx<'_>, id: MatterId) -> Result<Vec<RevisableItem>
             .filter(|one| one.shown() != DossierTextVisibility::Nothing)
             .flat_map(|one| collect_entity_items(one, false)),
     );
-    let (motions, resolutions, options) =
-        (motion::list_by_matter(tx, id)?, resolution::list_by_matter(tx, id)?, option::list_by_matter(tx, id)?);
+    let (motions, resolutions, options) = (
+        motion::list_by_matter_without_recusals(tx, id)?,
+        resolution::list_by_matter(tx, id)?,
+        option::list_by_matter(tx, id)?,
+    );
     for one in topic::list_by_matter(tx, id)?.into_iter().filter(Topic::is_public) {
         all.extend(collect_entity_items(one.clone(), law::is_topic_locked(&one, &motions, &resolutions)));
         let own = options.iter().filter(|option| option.topic == one.id);
@@ -117,5 +120,9 @@ fn list_matter_items(tx: &mut Tx<'_>, id: MatterId) -> Result<Vec<RevisableItem>
 
 /// Whether a vote locks the topic's wording. `matter` is the surviving matter, in case of a merge.
 pub fn is_topic_locked(tx: &mut Tx<'_>, matter: MatterId, one: &Topic) -> Result<bool> {
-    Ok(law::is_topic_locked(one, &motion::list_by_matter(tx, matter)?, &resolution::list_by_matter(tx, matter)?))
+    Ok(law::is_topic_locked(
+        one,
+        &motion::list_by_matter_without_recusals(tx, matter)?,
+        &resolution::list_by_matter(tx, matter)?,
+    ))
 }

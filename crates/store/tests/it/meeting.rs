@@ -277,7 +277,9 @@ fn a_meeting_is_kept_from_its_call_to_its_count_and_read_as_it_was() {
         assert_eq!(read(&ground, |tx| motion_count::list_by_meeting(tx, id(10))), std::slice::from_ref(&made));
         assert_eq!(read(&ground, |tx| motion_count::list_by_matter(tx, id(MATTER))), [made]);
         assert_eq!(
-            read(&ground, |tx| motion::list_by_matter(tx, id(MATTER)).and_then(|all| tx.get(all[0].id))).recused,
+            read(&ground, |tx| motion::list_by_matter_without_recusals(tx, id(MATTER))
+                .and_then(|all| tx.get(all[0].id)))
+            .recused,
             [Uuid::from_u128(100)]
         );
         // A second first count of the same motion loses, by the motion's version and by the count's turn.

@@ -181,6 +181,9 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let checked = checked || literal.file == "moderation/tables.rs";
         // So do the lists of waits and the figures of the year's report.
         let checked = checked || literal.file == "wait/text.rs" || literal.file == "programme/report_figures.rs";
+        // These pieces only join marked statements, and name no table.
+        let checked =
+            checked || (literal.file == "persons/summaries.rs" && literal.before.trim_end().ends_with("format!("));
         // The driver asks its own server what it is and in which line it stands, outside of any unit of work.
         let driver = literal.file == "db/postgres/address.rs"
             && [".query_one(", ".simple_query(", "client.execute(", "client.prepare("]

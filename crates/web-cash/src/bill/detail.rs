@@ -16,7 +16,7 @@ use store::cash::bill::{self, BillReviewRequirements};
 use store::cash::purse::{self, FundWithTitle};
 use store::cash::till;
 use store::messages::TextMessage;
-use store::{Tx, UnitOfWork, files};
+use store::{Tx, UnitOfWork};
 use web::RequestContext;
 use web::parts::cashbook::fund_movement_href;
 
@@ -50,7 +50,7 @@ pub(super) struct BillAttachmentView {
 
 /// Whether each attachment is a photo.
 pub(super) fn list_photo_flags(tx: &mut Tx<'_>, bill: &Bill) -> Result<Vec<bool>> {
-    bill.papers.iter().map(|one| Ok(files::get(tx, one.file)?.media_type.starts_with("image/"))).collect()
+    Ok(bill::list_attachments(tx, bill.id)?.iter().map(|row| row.1.starts_with("image/")).collect())
 }
 
 pub(super) fn build_attachment_views(bill: &Bill, photos: &[bool], w: &Locale) -> Vec<BillAttachmentView> {
@@ -270,16 +270,12 @@ pub(super) struct BillWithCashbook {
 
 /// Loads the bill with the id from the URL and authorises the request. An unapproved bill is for staff only.
 pub(super) async fn load_authorised_bill(ctx: &RequestContext, id: &str) -> Result<BillWithCashbook> {
-    let (id, today) = (BillId::parse(id).ok_or(Error::NotFound)?, ctx.today);
-    let rules = ctx.app.rules(ctx.county.id).await?;
-    let (detail, names, loaded) = ctx
-        .read_transaction(move |tx| {
-            let detail = BillDetail::load_by_id(tx, &rules, id, today)?;
-            let loaded = load_cashbook_with_place(tx, detail.bill.cashbook)?;
-            Ok((detail, FundsAndAccounts::load_for_book(tx, &loaded)?, loaded))
-        })
-        .await?;
-    let post = authorise_bill(ctx, &detail.bill, &loaded)?;
+    let (bill, loaded, post) = load_authorised_bill_without_detail(ctx, id).await?;
+    let (rules, today, book) = (ctx.app.rules(ctx.county.id).await?, ctx.today, loaded.clone());
+    let read = ctx.read_pipelined(move |tx| {
+        Ok((FundsAndAccounts::load_for_book(tx, &book)?, BillDetail::load_by_id(tx, &rules, bill.id, today)?))
+    });
+    let (names, detail) = read.await?;
     Ok(BillWithCashbook { detail, loaded, names, post })
 }
 

@@ -69,7 +69,7 @@ fn load_passed_motions(tx: &mut Tx<'_>, rules: &Rules, number: &PublicNumber) ->
     let line = place::ancestors(tx, matter.place)?;
     let made = resolution::list_by_matter(tx, matter.id)?;
     let mut ready = Vec::new();
-    for put in motion::list_by_matter(tx, matter.id)? {
+    for put in motion::list_by_matter_without_recusals(tx, matter.id)? {
         let Some(last) = put.count.filter(|_| put.needs_resolution()) else { continue };
         if made.iter().any(|resolution| resolution.motion == put.id) {
             continue;

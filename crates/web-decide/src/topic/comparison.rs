@@ -41,8 +41,10 @@ fn list_current_options(tx: &mut Tx<'_>, matter: MatterId) -> Result<(Vec<TopicO
         return Ok((Vec::new(), false));
     };
     // A topic stays open between its vote and the writing of the resolution.
-    let (motions, written) =
-        (store::decide::motion::list_by_matter(tx, matter)?, store::decide::resolution::list_by_matter(tx, matter)?);
+    let (motions, written) = (
+        store::decide::motion::list_by_matter_without_recusals(tx, matter)?,
+        store::decide::resolution::list_by_matter(tx, matter)?,
+    );
     let is_voted = motions.iter().any(|one| one.needs_resolution() && written.iter().all(|made| made.motion != one.id));
     Ok((
         option::list_by_topic(tx, last.id)?.into_iter().filter(TopicOption::is_active).collect(),

@@ -12,7 +12,7 @@ use store::UnitOfWork;
 use web::Route;
 
 pub(crate) use survey::list_counted_opinions;
-pub use survey::{load_questionnaire_scan_target, render_brands};
+pub use survey::{load_place_brands, load_questionnaire_scan_target};
 
 pub fn routes() -> Vec<Route> {
     let mut routes = survey::routes();

@@ -5,7 +5,7 @@ use crate::parts::caster;
 use crate::parts::levy_signer::may_open_signature;
 use crate::parts::sign_in_age::{SignInMethodLinkedSince, retain_contributions_of_sign_in};
 use app::{Error, Result};
-use civic::id::{AccountId, DueId, ResidentId};
+use civic::id::{AccountId, ResidentId};
 use civic::people::notification::ActionOnBehalfKind;
 use civic::persons::{MyDataPageVisibility, PersonalDataColumns, PersonalDataKind};
 use store::Tx;
@@ -46,12 +46,13 @@ pub fn load_own_visible_rows(
 
     rows.found.retain(|(_, row)| !hidden.iter().any(|need| need.uuid() == row.id));
     hide_notices_of_hidden_complaints(tx, &age, who, &mut rows.told)?;
-    let mut foreign = Vec::new();
-    for (_, row) in rows.found.iter().filter(|(kind, _)| kind.holding == PersonalDataKind::HouseholdLevy) {
-        let due = tx.get(DueId::from(row.id))?;
-        foreign.extend((!may_open_signature(tx, ctx, &due, who)?).then_some(row.id));
+    if rows.found.iter().any(|(kind, _)| kind.holding == PersonalDataKind::HouseholdLevy) {
+        let mut visible = Vec::new();
+        for due in store::cash::levy::due::list_signed_without_members(tx, who)? {
+            visible.extend(may_open_signature(tx, ctx, &due, who)?.then_some(due.id.uuid()));
+        }
+        rows.found.retain(|(kind, row)| kind.holding != PersonalDataKind::HouseholdLevy || visible.contains(&row.id));
     }
-    rows.found.retain(|(kind, row)| kind.holding != PersonalDataKind::HouseholdLevy || !foreign.contains(&row.id));
     let mut cast_here = Vec::new();
     for (subject, mark) in &rows.cast {
         if caster::compute_login_fingerprint(ctx, *subject)?.as_slice() == mark.as_slice() {

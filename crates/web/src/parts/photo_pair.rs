@@ -35,11 +35,11 @@ pub struct PhotoPair {
 /// Loads the before/after photo pairs of the matters that have a public photo, newest photo first.
 pub fn load_photo_pairs(tx: &mut Tx<'_>, matters: &[Matter]) -> Result<Vec<PhotoPair>> {
     let mut all: Vec<PhotoPair> = Vec::new();
-    for six in matters.chunks(6) {
-        let ids: Vec<MatterId> = six.iter().map(|one| one.id).collect();
+    for chunk in matters.chunks(picture::MATTERS_PER_PHOTO_QUERY) {
+        let ids: Vec<MatterId> = chunk.iter().map(|one| one.id).collect();
         let (notes, promises) =
             (works::list_first_and_last_photo_notes(tx, &ids)?, picture::list_promises_with_photos(tx, &ids)?);
-        all.extend(six.iter().filter_map(|one| PhotoPair::select(one, &notes, &promises)));
+        all.extend(chunk.iter().filter_map(|one| PhotoPair::select(one, &notes, &promises)));
     }
     all.sort_by_key(|pair| std::cmp::Reverse(pair.after.as_ref().or(pair.before.as_ref()).map(|shot| shot.on)));
     Ok(all)

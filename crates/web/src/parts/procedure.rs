@@ -40,7 +40,6 @@ fn as_split_candidate(one: &Project, today: Day) -> SplitDetectionFields<'_> {
 fn detect_project_splitting(
     tx: &mut Tx<'_>,
     loaded: &ProjectData,
-    procedure: &ProjectProcedureContext,
     rule: &ProjectCostThresholds,
     today: Day,
 ) -> Result<Option<SuspectedProjectSplitting>> {
@@ -53,6 +52,12 @@ fn detect_project_splitting(
             && one.project.state != ProjectState::Stopped
             && mine.is_similar_to(&as_split_candidate(&one.project, today), rule)
     });
+    if parts.is_empty() {
+        return Ok(None);
+    }
+    let mut others = project::list_by_matter(tx, loaded.matter.id)?;
+    others.retain(|one| one.is_public() && one.id != own.id);
+    let procedure = ProjectProcedureContext { others, ..ProjectProcedureContext::default() };
     let alone = procedure.sum_with_projects_near_date(own.budget.total_money(), mine.on, rule);
     let all = sum_amounts(parts.iter().filter_map(|one| one.money).chain([alone]));
     Ok((rule.required_steps_for_amount(all) != rule.required_steps_for_amount(alone)
@@ -67,11 +72,8 @@ pub async fn load_procedure_data(ctx: &RequestContext, id: ProjectId) -> Result<
         let loaded = load_project_data(tx, id)?;
         let procedure = procedure::load_project_procedure(tx, loaded.matter.id, Some(id))?;
         let rule = rules.rules_in_force_at(&loaded.place_path(), today).works_thresholds();
-        let split = rule
-            .as_ref()
-            .map(|rule| detect_project_splitting(tx, &loaded, &procedure, &rule.value, today))
-            .transpose()?
-            .flatten();
+        let split =
+            rule.as_ref().map(|rule| detect_project_splitting(tx, &loaded, &rule.value, today)).transpose()?.flatten();
         Ok(ApprovalProcedureData { loaded, procedure, rule, split })
     })
     .await
@@ -84,13 +86,11 @@ pub async fn load_steps_and_splitting(
 ) -> Result<(ProjectProcedureContext, Option<SuspectedProjectSplitting>)> {
     let (rules, today) = (ctx.app.rules(ctx.county.id).await?, ctx.today);
     ctx.read_pipelined(move |tx| {
-        let (loaded, mut steps) = (load_project_data(tx, id)?, procedure::load_appraisals_and_tender(tx, id)?);
+        let (loaded, steps) = (load_project_data(tx, id)?, procedure::load_appraisals_and_tender(tx, id)?);
         let Some(rule) = rules.rules_in_force_at(&loaded.place_path(), today).works_thresholds() else {
             return Ok((steps, None));
         };
-        steps.others = project::list_by_matter(tx, loaded.matter.id)?;
-        steps.others.retain(|one| one.is_public() && one.id != id);
-        let split = detect_project_splitting(tx, &loaded, &steps, &rule.value, today)?;
+        let split = detect_project_splitting(tx, &loaded, &rule.value, today)?;
         Ok((steps, split))
     })
     .await

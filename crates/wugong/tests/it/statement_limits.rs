@@ -12,17 +12,15 @@ const OWN_LIMITS: &[(&str, u64)] = &[("/", 16), ("/m/{number}", 12), ("/p/{code}
 
 /// The pages that miss their goal in the demo. Only lower these numbers.
 const DEMO_LIMITS: &[(&str, u64)] = &[
-    ("/", 20),
+    ("/", 18),
     ("/api/v1/matters/{number}", 45),
-    ("/bills/{id}", 28),
+    ("/bills/{id}", 26),
     ("/m/{number}", 34),
     ("/m/{number}/feed.atom", 45),
     ("/m/{number}/stages/{stage}", 34),
     ("/m/{number}?all=1", 50),
     ("/m/{number}?map=1", 37),
-    ("/mine/data", 30),
-    ("/p/{code}", 22),
-    ("/projects/{id}", 24),
+    ("/p/{code}", 20),
 ];
 
 /// The export streams its file. The others check their code in a write, so that parallel guesses cannot outrun the limit.
@@ -75,6 +73,10 @@ fn the_demos_pages_keep_their_statement_counts() {
     }
     for (sql, paths) in [
         ("SELECT id FROM project WHERE county_id = $1 ORDER BY id", ["/projects/{}", "/projects/{}/bridge"]),
+        (
+            "SELECT id FROM bill WHERE county_id = $1 AND approver IS NULL ORDER BY id",
+            ["/bills/{}", "/bills/{}/correct"],
+        ),
         ("SELECT id FROM month_end WHERE county_id = $1 ORDER BY id", ["/month-ends/{}", "/month-ends/{}/print"]),
         (
             "SELECT id FROM posting WHERE county_id = $1 AND state = 'up' ORDER BY id",

@@ -77,6 +77,8 @@ fn a_photo_of_the_works_is_kept_without_place_and_time_and_everybody_sees_it() {
     on_both(|town| {
         let (who, passed, project) = building(town);
         town.at("2026-05-08 18:00");
+        let fetch_card = || town.visitor().get(&format!("/m/{}/card.jpg", passed.number)).ok().bytes;
+        let bare_card = fetch_card();
         let taken = photo_with_place();
         assert!(holds(&taken, b"113 54 37") && holds(&taken, b"Exif"));
         let form = who.get(&format!("{project}/works")).ok().click("记一天的施工").ok().form_ending("/works/new");
@@ -117,6 +119,7 @@ fn a_photo_of_the_works_is_kept_without_place_and_time_and_everybody_sees_it() {
             }
         }
         assert_eq!(files, 2);
+        assert!(fetch_card() != bare_card, "the share card shows the photo");
         anybody.get(&format!("/m/{}", passed.number)).ok().click("看施工日志").ok().says("路基挖了40米");
         anybody.get(&project).ok().click("施工日志").ok();
         assert!(town.verify().problems.is_empty());

@@ -8,8 +8,7 @@ use civic::id::{CashbookId, ProjectId};
 use civic::money::Fen;
 use civic::time::Day;
 use store::Tx;
-use store::cash::movement::{self, MovementFilter};
-use store::cash::{balance, cashbook, purse, sums};
+use store::cash::{balance, cashbook, sums};
 
 /// The money totals of a project whose finances are kept in a cash book.
 #[derive(Clone, Copy, Debug)]
@@ -45,18 +44,12 @@ impl ProjectFinances {
 /// The money of a project; `None` if it is in no cash book.
 pub fn load_project_finances(tx: &mut Tx<'_>, project: &Project) -> store::Result<Option<ProjectFinances>> {
     let Some(book) = cashbook::find_by_project(tx, project)?.map(|book| book.id) else { return Ok(None) };
-    let balances = balance::load_current_balances(tx, book)?;
-    let left = purse::list_by_project(tx, project.id)?
-        .iter()
-        .map(|one| balances.fund_balance(one.id).as_i64())
-        .fold(0, i64::saturating_add);
+    let (left, moved_on) = balance::load_by_project(tx, book, project.id)?;
     Ok(Some(ProjectFinances {
         book,
         project: project.id,
         spent: sums::sum_by_project(tx, project.id)?.category_group_total(CategoryGroup::Spending),
-        left: Fen::new(left),
-        moved_on: movement::list_latest(tx, book, MovementFilter::Project(project.id), None, 1)?
-            .first()
-            .map(|one| one.day),
+        left,
+        moved_on,
     }))
 }

@@ -414,7 +414,7 @@ pub fn confirm_receipt(uow: &mut UnitOfWork<'_, '_>, id: ReceiptId) -> Result<()
 pub fn find_passed_vote_day(tx: &mut store::Tx<'_>, levy: &Levy) -> Result<Option<civic::time::Day>> {
     let mut last = levy.adopted.map(|(_, day)| day);
     let Some((_, posted_until)) = levy.posted.filter(|_| levy.state == LevyState::Posted) else { return Ok(last) };
-    for motion in store::decide::motion::list_by_matter(tx, levy.matter)? {
+    for motion in store::decide::motion::list_by_matter_without_recusals(tx, levy.matter)? {
         if let Some(count) = motion.count.filter(|_| motion.needs_resolution()) {
             last = last.max(Some(tx.get(count)?.counted_on));
         }

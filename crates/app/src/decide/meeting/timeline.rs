@@ -28,7 +28,7 @@ pub struct MeetingHistory {
 pub fn load_meeting_history(tx: &mut Tx<'_>, matter: MatterId, has: MatterParts) -> store::Result<MeetingHistory> {
     Ok(MeetingHistory {
         calls: convocation::list_by_matter(tx, matter)?,
-        motions: load_if(has.motions, || motion::list_by_matter(tx, matter))?,
+        motions: load_if(has.motions, || motion::list_by_matter_without_recusals(tx, matter))?,
         counts: load_if(has.motions, || motion_count::list_by_matter(tx, matter))?,
         came: attendance::count_per_meeting(tx, matter)?,
     })

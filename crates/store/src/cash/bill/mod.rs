@@ -151,13 +151,7 @@ impl Entity for Bill {
     }
 
     fn load_children(self, tx: &mut Tx<'_>) -> Result<Self> {
-        let papers = tx.fetch_all(
-            sql!(
-                "SELECT p.file_id, f.digest FROM bill_paper p JOIN file f ON f.county_id = $1 AND f.id = p.file_id
-                 WHERE p.county_id = $1 AND p.bill_id = $2 ORDER BY p.position LIMIT 50"
-            ),
-            args![self.id],
-        )?;
+        let papers = list_attachments(tx, self.id)?.into_iter().map(|row| row.0).collect();
         let notes = tx.fetch_all(
             sql!(
                 "SELECT kind, body, noted_on, post, words FROM bill_note WHERE county_id = $1 AND bill_id = $2
@@ -167,6 +161,20 @@ impl Entity for Bill {
         )?;
         Ok(Self { papers, notes, ..self })
     }
+}
+
+/// Lists a bill's attachments, each with its media type.
+pub fn list_attachments(
+    tx: &mut Tx<'_>,
+    bill: BillId,
+) -> Result<Vec<crate::RowWithExtraColumn<BillAttachment, String>>> {
+    tx.fetch_all(
+        sql!(
+            "SELECT p.file_id, f.digest, f.media_type FROM bill_paper p JOIN file f ON f.county_id = $1 AND f.id = p.file_id
+             WHERE p.county_id = $1 AND p.bill_id = $2 ORDER BY p.position LIMIT 50"
+        ),
+        args![bill],
+    )
 }
 
 /// Writes all of a bill's attachments, and its new notes.

@@ -124,6 +124,18 @@ pub fn list_levies_by_resident(tx: &mut Tx<'_>, who: ResidentId) -> Result<Vec<R
     )
 }
 
+/// Lists the signed dues that cover a resident.
+pub fn list_signed_without_members(tx: &mut Tx<'_>, who: ResidentId) -> Result<Vec<HouseholdLevyDue>> {
+    tx.fetch_all(
+        sql!(
+            HouseholdLevyDue,
+            "SELECT {d} FROM due_head h JOIN due d ON d.county_id = $1 AND d.id = h.due_id
+             WHERE h.county_id = $1 AND h.resident_id = $2 AND d.opinion IS NOT NULL ORDER BY d.signed_on DESC, d.id LIMIT 1000"
+        ),
+        args![who],
+    )
+}
+
 struct MemberRateRow(HouseholdMember, LevyRate);
 
 impl FromRow for MemberRateRow {

@@ -35,7 +35,11 @@ pub(super) async fn load_own_data(ctx: &RequestContext) -> Result<OwnPersonalDat
         let kinds = distinct_data_kinds();
         // A dry run would end at the resident's row.
         who.map(|who| tx.get(who)).transpose()?;
-        tx.cache_empty_results(|tx| PersonalDataRows::load(tx, &kinds, id, who))?;
+        tx.cache_empty_results(|tx| {
+            PersonalDataRows::load_separate_lists(tx, &kinds, id, who)?;
+            quiet_hours::get(tx, id)?;
+            who.map(|who| list_mentions(tx, who)).transpose()
+        })?;
         let rows = load_own_visible_rows(tx, &own, &kinds)?;
         let mut memberships = Vec::new();
         for one in &rows.memberships {

@@ -4,6 +4,7 @@ use super::begin::ChoicePage;
 use app::{Locale, Result};
 use askama::Template;
 use axum::response::Response;
+use civic::lifecycle::matter::Matter;
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Visibility;
 use civic::time::Day;
@@ -11,7 +12,7 @@ use store::Tx;
 use store::evaluate::survey;
 use store::evaluate::survey::Brand;
 use surveys::survey::SurveyTemplate;
-use web::parts::photo_pair::load_photo_pairs;
+use web::parts::photo_pair::PhotoPair;
 use web::parts::place::read_at_requested_place;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext};
 
@@ -36,8 +37,27 @@ fn build_link(one: &Brand, w: &Locale) -> ListItemLinkView {
     }
 }
 
-/// Renders the brands at and below a place, and its running selection. A picture is a public photo of the entry's first matter.
-pub fn render_brands(tx: &mut Tx<'_>, own: &Place, w: &Locale, today: Day) -> Result<String> {
+/// The brands that a place's page shows today, and its running selection.
+pub struct PlaceBrands {
+    shown: Vec<Brand>,
+    /// A brand's picture is a public photo of its first matter.
+    pub matters: Vec<Matter>,
+    links: Vec<(String, String)>,
+    is_region: bool,
+}
+
+impl PlaceBrands {
+    /// `pairs` holds the photos of `self.matters`.
+    pub fn render_html(self, pairs: &[PhotoPair], w: &Locale) -> Result<String> {
+        let find_picture = |one: &Brand| {
+            Some(pairs.iter().find(|pair| one.evidence.first() == Some(&pair.matter))?.newest_src()?.to_owned())
+        };
+        let brands = self.shown.iter().map(|one| (build_link(one, w), find_picture(one))).collect();
+        Ok(BrandsSection { w: w.clone(), brands, links: self.links, is_region: self.is_region }.render()?)
+    }
+}
+
+pub fn load_place_brands(tx: &mut Tx<'_>, own: &Place, w: &Locale, today: Day) -> Result<PlaceBrands> {
     let (all, is_region) =
         (survey::list_brands(tx, own.id)?, matches!(own.kind.level(), PlaceLevel::County | PlaceLevel::Township));
     let (turn, mut shown) = (usize::try_from(own.valid_from.days_until(today)).unwrap_or(0), Vec::new());
@@ -51,10 +71,6 @@ pub fn render_brands(tx: &mut Tx<'_>, own: &Place, w: &Locale, today: Day) -> Re
         tx,
         &shown.iter().filter_map(|one| one.evidence.first().copied()).collect::<Vec<_>>(),
     )?;
-    let pairs = load_photo_pairs(tx, &matters)?;
-    let find_picture = |one: &Brand| {
-        Some(pairs.iter().find(|pair| one.evidence.first() == Some(&pair.matter))?.newest_src()?.to_owned())
-    };
     let rounds = if is_region { survey::list_by_template(tx, own.id, SurveyTemplate::Selection)? } else { Vec::new() };
     let running =
         rounds.into_iter().filter(|one| today <= one.objection_period().map_or(one.until, |it| it.until)).take(2);
@@ -62,13 +78,7 @@ pub fn render_brands(tx: &mut Tx<'_>, own: &Place, w: &Locale, today: Day) -> Re
         .map(|one| (format!("/surveys/{}", one.id), w.t1("brands-running", "title", one.title.unwrap_or_default())))
         .collect();
     links.extend((is_region && !all.is_empty()).then(|| (format!("/brands?at={}", own.code), w.t("brands-all"))));
-    Ok(BrandsSection {
-        w: w.clone(),
-        brands: shown.into_iter().map(|one| (build_link(one, w), find_picture(one))).collect(),
-        links,
-        is_region,
-    }
-    .render()?)
+    Ok(PlaceBrands { shown: shown.into_iter().cloned().collect(), matters, links, is_region })
 }
 
 pub(super) async fn list_brands(ctx: RequestContext, asked: FormState) -> Result<Response> {

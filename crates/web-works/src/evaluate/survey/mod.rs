@@ -21,7 +21,7 @@ mod verdicts;
 mod visit;
 mod words;
 
-pub use brands::render_brands;
+pub use brands::load_place_brands;
 pub use print::load_questionnaire_scan_target;
 pub(crate) use results::list_counted_opinions;
 
