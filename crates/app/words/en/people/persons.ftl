@@ -58,6 +58,7 @@ data-earlier = Some earlier things are not shown here
 data-earlier-text = Officers issue cards and attach phones. To stop anybody looking you up that way, complaints and the things below show only if they began after this sign-in was set up. Your earlier phone shows earlier ones, and a slip opens its complaint. Everybody reads this same note.
 erase-stays = What stays after erasing everything
 erase-stays-text = Your name leaves the roll and only a serial number stays. Your household keeps what is its own. The things below, if there are any, stay until their own time is up.
+data-began-on = begun on { $day }
 data-voice = with a recording
 data-photo = with a photo
 kept-until-stopped = Kept until somebody stops it, or the member who agreed leaves the household

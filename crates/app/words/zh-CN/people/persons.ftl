@@ -58,6 +58,7 @@ data-earlier = 更早的事，有些不在这里显示
 data-earlier-text = 登录卡和手机号是干部给办的。为了防止别人冒您的名来查，投诉和下面这几样，只显示办好这个登录以后才开始的。更早的，用原来的手机号登录能看到；投诉也可以凭查询条查。这段话人人都一样。
 erase-stays = 全部删掉以后，还留下什么
 erase-stays-text = 户册上的名字删掉，只剩一个编号。您家的事还记在您家名下。下面这几样如果有，会留到各自的期限。
+data-began-on = { $day }开始
 data-voice = 有录音
 data-photo = 有照片
 kept-until-stopped = 留到停掉，或者同意的人不在这一户了

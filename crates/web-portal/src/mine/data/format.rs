@@ -56,6 +56,12 @@ pub(super) struct MyDataSections {
     pub earlier: Vec<PersonalDataKindView>,
 }
 
+/// These rows carry the day on which the vote or survey began, not the day on which the person took part.
+const KINDS_DATED_BY_START: [PersonalDataKind; 7] = {
+    use PersonalDataKind::{Answers, Ballot, Lot, Statement, Survey, SurveyNumber, Volunteer};
+    [Ballot, Answers, Statement, Volunteer, Lot, Survey, SurveyNumber]
+};
+
 impl MyDataSections {
     pub(super) fn build(ctx: &RequestContext, kept: &OwnPersonalData) -> Self {
         let w = ctx.locale();
@@ -63,7 +69,10 @@ impl MyDataSections {
         for one in &mut listed {
             one.lines = format_entity_data_lines(ctx, kept, one.holding);
             for (_, row) in kept.rows.found.iter().filter(|(kind, _)| kind.holding == one.holding) {
-                let day = w.format_full_day(&row.begun.day(&ctx.zone));
+                let mut day = w.format_full_day(&row.begun.day(&ctx.zone));
+                if KINDS_DATED_BY_START.contains(&one.holding) {
+                    day = w.t1("data-began-on", "day", day);
+                }
                 let state = row.state.as_deref().map(|key| w.t(key));
                 let words = row.words.clone().filter(|words| !words.is_empty());
                 let voice = kept.rows.spoken.contains(&row.id).then(|| w.t("data-voice"));
