@@ -155,13 +155,22 @@ pub fn explain_secret_error(error: anyhow::Error, secret_file: &Path) -> anyhow:
     if !error.downcast_ref().is_some_and(store::encrypted::is_missing_secret) {
         return error;
     }
+    anyhow!(
+        "private columns are encrypted, and {}. {}",
+        describe_unusable_secret(secret_file),
+        store::encrypted::SECRET_ADVICE
+    )
+}
+
+/// Call it only for a file that did not unlock the database.
+pub fn describe_unusable_secret(secret_file: &Path) -> String {
     let cause = match std::fs::read(secret_file) {
         Ok(bytes) if bytes.len() == 32 => "holds another secret".to_owned(),
         Ok(bytes) => format!("is no secret: it must hold 32 bytes, not {}", bytes.len()),
         Err(fault) if fault.kind() == std::io::ErrorKind::NotFound => "does not exist".to_owned(),
         Err(fault) => format!("cannot be read ({fault})"),
     };
-    anyhow!("private columns are encrypted, and {} {cause}. {}", secret_file.display(), store::encrypted::SECRET_ADVICE)
+    format!("{} {cause}", secret_file.display())
 }
 
 /// Encrypts the private columns that an older release stored. Fails if they are encrypted under another secret.

@@ -22,17 +22,17 @@ pub fn routes() -> Vec<Route> {
 pub(super) async fn answer_health_check(app: &App, path: &str, request_id: &str) -> Option<Response> {
     let (status, said) = match path {
         "/healthz" => (StatusCode::OK, "ok\n"),
-        "/readyz" => {
-            match app.db().read_shared_tables(|tx| store::people::county::list_all(tx).map(|all| all.is_empty())).await
-            {
-                Ok(false) => (StatusCode::OK, "ok\n"),
-                Ok(true) => (StatusCode::SERVICE_UNAVAILABLE, "no county yet\n"),
-                Err(error) => {
-                    tracing::warn!(request = request_id, %error, "not ready");
-                    (StatusCode::SERVICE_UNAVAILABLE, "the database does not answer\n")
-                }
+        "/readyz" => match app.db().read_shared_tables(store::people::county::list_ids).await {
+            Ok(all) if all.is_empty() => (StatusCode::SERVICE_UNAVAILABLE, "no county yet\n"),
+            Ok(all) if store::encrypted::is_secret_wrong(app.db(), &all).await => {
+                (StatusCode::SERVICE_UNAVAILABLE, "the secret does not fit\n")
             }
-        }
+            Ok(_) => (StatusCode::OK, "ok\n"),
+            Err(error) => {
+                tracing::warn!(request = request_id, %error, "not ready");
+                (StatusCode::SERVICE_UNAVAILABLE, "the database does not answer\n")
+            }
+        },
         _ => return None,
     };
     Some((status, said).into_response())

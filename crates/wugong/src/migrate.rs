@@ -64,12 +64,9 @@ pub(crate) fn migrate_database(settings: &Settings) -> Result<(), CommandFailure
     if secret.is_some() {
         run_with_progress_spinner("Encrypting private columns", || installation::encrypt_older_rows(&db))
             .map_err(|error| installation::explain_secret_error(error, &settings.secret_file))?;
-    } else if has_counties && !is_in_clear {
-        let _ = writeln!(
-            std::io::stderr(),
-            "Note: {} holds no secret, and no server starts without it.",
-            settings.secret_file.display()
-        );
+    } else if has_counties && (is_node_away || !is_in_clear) && read_secret(&settings.secret_file).is_none() {
+        let cause = installation::describe_unusable_secret(&settings.secret_file);
+        let _ = writeln!(std::io::stderr(), "Note: {cause}. No server starts without the secret.");
     }
     if is_node_away {
         let _ = writeln!(

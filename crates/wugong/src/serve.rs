@@ -70,6 +70,9 @@ pub fn build_app(settings: &Settings, db: &Db, days: Option<Arc<DemoClock>>, bas
             settings.secret_file.display()
         );
     }
+    if installation::has_unreachable_county(db)? {
+        tracing::warn!("a node is away, so the secret was not checked for its counties");
+    }
     db.set_secret(secret);
     installation::encrypt_older_rows(db)?;
     crate::keys::create_signing_key(settings)?;

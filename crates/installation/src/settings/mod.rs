@@ -612,7 +612,7 @@ pub fn render_documentation() -> String {
          | path | response | used by |\n\
          |---|---|---|\n\
          | `/healthz` | 200 while the process runs | the supervisor, to restart the process |\n\
-         | `/readyz` | 200 if the database responds and holds a county, otherwise 503 | the reverse proxy, to route requests |\n\n\
+         | `/readyz` | 200 if the database responds and holds a county; otherwise, or with a wrong secret, 503 | the reverse proxy, to route requests |\n\n\
          Both paths work under any host name and need no sign-in. They respond even before a county exists.\n\n\
          ## HTTPS\n\n\
          With an https `base_url`, every response carries `Strict-Transport-Security`. Browsers then refuse plain HTTP for a year.\n\

@@ -39,6 +39,10 @@ impl CountyKeys {
         }
     }
 
+    fn has_any_key(&self) -> bool {
+        !self.0.read().unwrap_or_else(PoisonError::into_inner).1.is_empty()
+    }
+
     /// `None` without a secret, or with one that does not fit. A county's key never changes, so it is read once.
     pub(crate) fn load(&self, tx: &mut Tx<'_>) -> Result<Option<CodeHashingKey>> {
         let county = tx.county();
@@ -72,6 +76,23 @@ fn find_key_check(tx: &mut Tx<'_>) -> Result<Option<Vec<u8>>> {
 /// Fails if the county is encrypted under another secret than this process has.
 pub fn check_secret(tx: &mut Tx<'_>) -> Result<()> {
     if tx.key.is_none() && find_key_check(tx)?.is_some() { Err(missing_secret_error()) } else { Ok(()) }
+}
+
+/// Whether a county refuses this process's secret and none accepts it. A server can start so while all counties' nodes are away.
+///
+/// Once a county has accepted the secret, this asks no node.
+pub async fn is_secret_wrong(db: &crate::Db, counties: &[CountyId]) -> bool {
+    if db.1.has_any_key() {
+        return false;
+    }
+    let mut is_refused = false;
+    for county in counties {
+        match db.read(*county, check_secret).await {
+            Ok(()) => return false,
+            Err(error) => is_refused |= is_missing_secret(&error),
+        }
+    }
+    is_refused
 }
 
 pub const SECRET_ADVICE: &str =

@@ -57,10 +57,13 @@ pub(super) fn check_log(f: &mut DoctorFindings, settings: &Settings, db: &Db, co
         .read_blocking(county.id, store::encrypted::check_secret)
         .is_err_and(|error| store::encrypted::is_missing_secret(&error))
     {
+        // That the file exists, or that a first start would make one, is no good news then.
+        f.0.retain(|one| one.what != "secret" || one.grade == super::Severity::Wrong);
+        let cause = installation::describe_unusable_secret(&settings.secret_file);
         f.add_error(
             "secret",
-            format!("{name} is encrypted under a secret that is not here"),
-            "take beside/secret from a backup",
+            format!("{name} is encrypted under a secret that is not here: {cause}"),
+            store::encrypted::SECRET_ADVICE,
         );
     }
     let loaded = db.read_blocking(county.id, PublicLog::load).and_then(|log| {

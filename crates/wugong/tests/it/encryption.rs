@@ -72,12 +72,19 @@ fn a_dump_holds_no_private_number_no_slip_code_and_no_complaint() {
         assert!(!elsewhere.0.join("data/secret").exists());
         for (length, cause) in [(31, "32 bytes, not 31"), (32, "holds another secret")] {
             std::fs::write(elsewhere.0.join("other"), vec![0xa5; length]).unwrap();
-            ends(
-                elsewhere.run(&["work", "--database", &town.url, "--secret-file", &elsewhere.file("other")]),
-                1,
-                cause,
-            );
+            for (command, code) in [("work", 1), ("doctor", 1), ("migrate", i32::from(length == 32))] {
+                ends(
+                    elsewhere.run(&[command, "--database", &town.url, "--secret-file", &elsewhere.file("other")]),
+                    code,
+                    cause,
+                );
+            }
         }
+        // A server can get this far with a wrong secret while the county's node is away.
+        let db = store::Db::open(&store::DbOptions { url: town.url.clone(), threads: 1 }).unwrap();
+        let router = site::build_router(town.app_with(|setup| setup.db = db.clone()));
+        db.set_secret([0xa5; 32]);
+        crate::page::Visitor::new(router, town.runtime.clone(), "probe.test").get("/readyz").is(503).says("secret");
         ends(elsewhere.run(&["backup", &elsewhere.file("a.zip"), "--database", &town.url]), 1, "none is made");
         ends(elsewhere.run(&["verify", "--database", &town.url]), 0, "were not compared");
 
