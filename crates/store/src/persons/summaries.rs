@@ -43,7 +43,7 @@ fn build_union_sql(queries: &[(PersonalDataColumns, SummaryQuery)]) -> &'static 
             branches.push(format!("SELECT id, CAST(begun AS TEXT) AS begun, title, words, {state} AS state, CAST({at} AS BIGINT) AS nth FROM q{at}"));
         }
         // The driver takes a statement for a read only if it begins with `SELECT`.
-format!("SELECT * FROM (WITH {} {}) u ORDER BY begun DESC, id", tables.join(", "), branches.join(" UNION ALL ")).leak()
+        format!("SELECT * FROM (WITH {} {}) u ORDER BY begun DESC, id", tables.join(", "), branches.join(" UNION ALL ")).leak()
     })
 }
 

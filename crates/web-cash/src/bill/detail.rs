@@ -270,12 +270,14 @@ pub(super) struct BillWithCashbook {
 
 /// Loads the bill with the id from the URL and authorises the request. An unapproved bill is for staff only.
 pub(super) async fn load_authorised_bill(ctx: &RequestContext, id: &str) -> Result<BillWithCashbook> {
-    let (bill, loaded, post) = load_authorised_bill_without_detail(ctx, id).await?;
+    let (bill, loaded, _) = load_authorised_bill_without_detail(ctx, id).await?;
     let (rules, today, book) = (ctx.app.rules(ctx.county.id).await?, ctx.today, loaded.clone());
     let read = ctx.read_pipelined(move |tx| {
         Ok((FundsAndAccounts::load_for_book(tx, &book)?, BillDetail::load_by_id(tx, &rules, bill.id, today)?))
     });
     let (names, detail) = read.await?;
+    // A write between the two reads ends their shared snapshot, so the bill that is shown decides.
+    let post = authorise_bill(ctx, &detail.bill, &loaded)?;
     Ok(BillWithCashbook { detail, loaded, names, post })
 }
 
