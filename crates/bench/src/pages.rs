@@ -13,8 +13,6 @@ use std::path::Path;
 use std::sync::mpsc;
 use std::time::Duration;
 
-/// Maximum number of matters inspected to find one with a project and a list of contributions.
-const MATTERS_INSPECTED_MAX: usize = 60;
 /// Maximum number of matters whose pages are measured together.
 const MEASURED_MATTERS_MAX: usize = 12;
 
@@ -58,43 +56,32 @@ fn extract_link_segments<'h>(html: &'h str, begins: &str) -> Vec<&'h str> {
     html.split(begins.as_str()).skip(1).filter_map(|rest| rest.split(['"', '?', '#', '/']).next()).collect()
 }
 
+/// Returns the code of the first village whose matter links a project's book, and the paths of list, matter and book.
+fn find_matter_with_book(address: SocketAddr, home: &str) -> Result<[String; 4]> {
+    for township in extract_link_segments(home, "/p/") {
+        let township = fetch_page(address, &format!("/p/{township}"))?;
+        let places = extract_link_segments(&township, "/p/");
+        for village in places.into_iter().filter(|code| code.len() == 12 && !code.ends_with("000")) {
+            let list = format!("/p/{village}/matters");
+            for matter in extract_link_segments(&fetch_page(address, &list)?, "/m/") {
+                let path = format!("/m/{matter}");
+                let shown = fetch_page(address, &path)?;
+                let mut books =
+                    extract_link_segments(&shown, "/projects/").into_iter().map(|id| format!("/projects/{id}/book"));
+                if let Some(book) = books.find(|book| shown.contains(book.as_str())) {
+                    return Ok([village.to_owned(), list, path, book]);
+                }
+            }
+        }
+    }
+    bail!("no village lists a matter that links a project's book")
+}
+
 impl BenchPages {
     /// Crawls from the county to a village with public matters, and to a matter with a project.
     pub fn discover(address: SocketAddr) -> Result<Self> {
         let home = fetch_page(address, "/")?;
-        let mut found = None;
-        let mut looks = 0;
-        for township in extract_link_segments(&home, "/p/") {
-            let township = fetch_page(address, &format!("/p/{township}"))?;
-            for village in extract_link_segments(&township, "/p/")
-                .into_iter()
-                .filter(|code| code.len() == 12 && !code.ends_with("000"))
-            {
-                let list = format!("/p/{village}/matters");
-                for matter in extract_link_segments(&fetch_page(address, &list)?, "/m/") {
-                    looks += 1;
-                    if looks > MATTERS_INSPECTED_MAX {
-                        bail!("of {MATTERS_INSPECTED_MAX} matters none has a project with a book");
-                    }
-                    let path = format!("/m/{matter}");
-                    let shown = fetch_page(address, &path)?;
-                    let books = extract_link_segments(&shown, "/projects/")
-                        .into_iter()
-                        .map(|id| format!("/projects/{id}/book"));
-                    if let Some(book) = books.into_iter().find(|book| shown.contains(book.as_str())) {
-                        found = Some((village.to_owned(), list, path, book));
-                        break;
-                    }
-                }
-                if found.is_some() {
-                    break;
-                }
-            }
-            if found.is_some() {
-                break;
-            }
-        }
-        let (village, list, matter, book) = found.context("no village has a public matter with a project")?;
+        let [village, list, matter, book] = find_matter_with_book(address, &home)?;
         let all = vec![
             ("first page", "/".to_owned()),
             ("list of matters", list),
