@@ -83,7 +83,7 @@ impl DoctorFindings {
 pub fn run_checks(settings: &Settings, now: Timestamp) -> Vec<DoctorFinding> {
     let mut f = DoctorFindings::default();
     check_data_folder(&mut f, settings);
-    check_secret(&mut f, settings);
+
     trust::check_keys(&mut f, settings);
     check_disk_space(&mut f, settings);
     check_addresses(&mut f, settings);
@@ -94,8 +94,10 @@ pub fn run_checks(settings: &Settings, now: Timestamp) -> Vec<DoctorFinding> {
     check_rule_packs(&mut f, settings, now);
     check_fonts(&mut f, settings);
     standby::check_standby(&mut f, settings);
-    if let Some(db) = check_database(&mut f, settings, now) {
-        installation::unlock_database(&db, &settings.secret_file);
+    let db =
+        check_database(&mut f, settings, now).inspect(|db| installation::unlock_database(db, &settings.secret_file));
+    check_secret(&mut f, settings, db.as_ref());
+    if let Some(db) = db {
         counties::check_counties(&mut f, settings, &db);
         for county in installation::list_reachable_counties(&db).unwrap_or_default() {
             if let Some(state) = crate::custody::read_county_hosting_state(&db, county.id)
@@ -163,29 +165,43 @@ fn is_accessible_to_other_users(_: &Path) -> bool {
     false
 }
 
-fn check_secret(f: &mut DoctorFindings, settings: &Settings) {
+fn check_secret(f: &mut DoctorFindings, settings: &Settings, db: Option<&Db>) {
     let path = &settings.secret_file;
+    let refusing = db.map(list_counties_refusing_secret).unwrap_or_default();
+    let cause = || installation::describe_unusable_secret(path);
     match std::fs::read(path) {
-        Ok(bytes) if bytes.len() != 32 => {
-            f.add_error(
-                "secret",
-                format!("{} holds {} bytes, not 32", path.display(), bytes.len()),
-                "bring it back from a backup",
-            );
-        }
+        _ if !refusing.is_empty() => f.add_error(
+            "secret",
+            format!("the secret that encrypts {} is not here: {}", refusing.join(", "), cause()),
+            store::encrypted::SECRET_ADVICE,
+        ),
+        Ok(bytes) if bytes.len() != 32 => f.add_error("secret", cause(), "bring it back from a backup"),
         Ok(_) if is_accessible_to_other_users(path) => {
             f.add_error("secret", format!("others of this machine can read {}", path.display()), "chmod 600");
         }
+        Ok(_) if db.is_some_and(|db| installation::has_unreachable_county(db).unwrap_or(true)) => f.add_warning(
+            "secret",
+            format!("{} was not checked for the counties whose node is away", path.display()),
+            "run `wugong doctor` again once the node is back",
+        ),
         Ok(_) => f.add_ok("secret", format!("{} is there", path.display())),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => f.add_warning(
             "secret",
             format!("{} is not there", path.display()),
             "the first start makes one; where a server ran already, bring it back from a backup",
         ),
-        Err(error) => {
-            f.add_error("secret", format!("{}: {error}", path.display()), "let the user of the program read it")
-        }
+        Err(_) => f.add_error("secret", cause(), "let the user of the program read it"),
     }
+}
+
+/// Returns their names.
+fn list_counties_refusing_secret(db: &Db) -> Vec<String> {
+    let mut counties = installation::list_reachable_counties(db).unwrap_or_default();
+    counties.retain(|county| {
+        db.read_blocking(county.id, store::encrypted::check_secret)
+            .is_err_and(|error| store::encrypted::is_missing_secret(&error))
+    });
+    counties.into_iter().map(|county| county.name).collect()
 }
 
 fn check_disk_space(f: &mut DoctorFindings, settings: &Settings) {

@@ -58,8 +58,9 @@ pub fn build_app(settings: &Settings, db: &Db, days: Option<Arc<DemoClock>>, bas
     installation::encrypt_older_rows(db)
         .map_err(|error| installation::explain_secret_error(error, &settings.secret_file))?;
     let is_secret_new = !settings.secret_file.exists();
+    let is_node_away = installation::has_unreachable_county(db)?;
     anyhow::ensure!(
-        !(is_secret_new && installation::has_unreachable_county(db)?),
+        !(is_secret_new && is_node_away),
         "the secret {} is missing, and no new one is made while a node is away. Name the servers' secret with --secret-file",
         settings.secret_file.display()
     );
@@ -70,7 +71,7 @@ pub fn build_app(settings: &Settings, db: &Db, days: Option<Arc<DemoClock>>, bas
             settings.secret_file.display()
         );
     }
-    if installation::has_unreachable_county(db)? {
+    if is_node_away {
         tracing::warn!("a node is away, so the secret was not checked for its counties");
     }
     db.set_secret(secret);

@@ -90,7 +90,7 @@ fn check_cluster_nodes(f: &mut DoctorFindings, db: &Db, counties: &[County]) {
             NodeAccess::Away => f.add_error(
                 "node",
                 format!("{name} is away; it holds {held}"),
-                "start it or promote its standby (docs/operating/growing.md); its counties and their secret were not checked",
+                "start it or promote its standby (docs/operating/growing.md); its counties were not checked",
             ),
         }
     }

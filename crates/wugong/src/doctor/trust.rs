@@ -53,19 +53,7 @@ pub(super) fn check_keys(f: &mut DoctorFindings, settings: &Settings) {
 pub(super) fn check_log(f: &mut DoctorFindings, settings: &Settings, db: &Db, county: &County, now: Timestamp) {
     let (name, own, today) =
         (&county.name, build_log_settings(settings), App::county_time_zone(county).local_day_of(now));
-    if db
-        .read_blocking(county.id, store::encrypted::check_secret)
-        .is_err_and(|error| store::encrypted::is_missing_secret(&error))
-    {
-        // That the file exists, or that a first start would make one, is no good news then.
-        f.0.retain(|one| one.what != "secret" || one.grade == super::Severity::Wrong);
-        let cause = installation::describe_unusable_secret(&settings.secret_file);
-        f.add_error(
-            "secret",
-            format!("{name} is encrypted under a secret that is not here: {cause}"),
-            store::encrypted::SECRET_ADVICE,
-        );
-    }
+
     let loaded = db.read_blocking(county.id, PublicLog::load).and_then(|log| {
         if !log.state.key.is_empty() && settings.signing_key_file.exists() {
             own.load_signers(&log.state.origin)?;

@@ -120,8 +120,9 @@ fn no_secret_is_made_or_bound_while_a_node_is_away() {
     ends(place.run(&["work", "--database", &town.url]), 1, "no new one is made while a node is away");
     assert!(!place.0.join("data/secret").exists());
 
-    std::fs::write(place.0.join("data/secret"), [7; 32]).unwrap();
+    installation::read_or_create_key_file(&place.0.join("data/secret"), &[7; 32]).unwrap();
     ends(place.run(&["migrate", "--database", &town.url]), 0, "a node is away");
+    ends(place.run(&["doctor", "--database", &town.url]), 1, "not checked for the counties whose node is away");
     assert_eq!(client.query("SELECT 1 FROM key_check", &[]).unwrap().len(), 0);
     client.batch_execute("DROP VIEW pg_dist_node, pg_dist_partition").unwrap();
     ends(place.run(&["migrate", "--database", &town.url]), 0, "Private columns depend on the secret");
