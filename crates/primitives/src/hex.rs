@@ -6,8 +6,7 @@ pub fn encode_hex(bytes: &[u8]) -> String {
 
 /// Decodes two digits per byte; `None` for invalid input.
 pub fn decode_hex(text: &str) -> Option<Vec<u8>> {
-    let byte = |at: usize| u8::from_str_radix(text.get(at..at.checked_add(2)?)?, 16).ok();
-    (0..text.len()).step_by(2).map(byte).collect()
+    data_encoding::HEXLOWER_PERMISSIVE.decode(text.as_bytes()).ok()
 }
 
 /// Like `decode_hex`, for exactly `N` bytes.
@@ -26,6 +25,7 @@ mod tests {
         assert_eq!(decode_hex("000fa0FF"), Some(bytes.to_vec()));
         assert_eq!(decode_hex_exact("000fa0ff"), Some(bytes));
         assert_eq!(decode_hex_exact::<3>("000fa0ff"), None);
+        assert_eq!(decode_hex("+f"), None);
         assert_eq!(
             (decode_hex("0"), decode_hex("0g"), decode_hex("é"), decode_hex("")),
             (None, None, None, Some(Vec::new()))

@@ -2,11 +2,16 @@
 //! up a word.
 
 use crate::text::is_invisible;
-use std::ops::Range;
+use std::collections::BTreeMap;
+use std::ops::{Range, RangeInclusive};
+use std::sync::LazyLock;
 use unicode_normalization::UnicodeNormalization;
 
 /// The punctuation that ends a sentence.
 pub(super) const SENTENCE_END_CHARS: [char; 8] = ['。', '！', '？', '；', '!', '?', ';', '\n'];
+
+/// Most of any text. They are letters with one form and no case, so they need no lookup in Unicode's tables.
+const COMMON_IDEOGRAPHS: RangeInclusive<char> = '\u{4e00}'..='\u{9fff}';
 
 /// The traditional Chinese characters that occur in moderation patterns and common names. The next constant lists their
 /// simplified forms in the same order.
@@ -30,7 +35,29 @@ pub fn split_sentences(text: &str) -> impl Iterator<Item = &str> {
 
 /// The normalised letters and digits of a text. Different spellings of the same words give the same result.
 pub fn normalise_letters(text: &str) -> String {
-    NormalisedText::from_text(text, false).text
+    let mut letters = String::with_capacity(text.len());
+    text.chars().for_each(|typed| push_normalised_char(&mut letters, typed, false));
+    letters
+}
+
+fn push_normalised_char(text: &mut String, typed: char, pauses: bool) {
+    if COMMON_IDEOGRAPHS.contains(&typed) {
+        text.push(simplify_char(typed));
+    } else if !is_invisible(typed) {
+        for c in std::iter::once(typed).nfkc().flat_map(char::to_lowercase) {
+            if c.is_alphanumeric() {
+                text.push(simplify_char(c));
+            } else if pauses && matches!(c, ',' | ':' | '、') {
+                text.push(',');
+            }
+        }
+    }
+}
+
+fn simplify_char(c: char) -> char {
+    static SIMPLIFIED: LazyLock<BTreeMap<char, char>> =
+        LazyLock::new(|| TRADITIONAL_CHARS.chars().zip(SIMPLIFIED_CHARS.chars()).collect());
+    SIMPLIFIED.get(&c).copied().unwrap_or(c)
 }
 
 /// Normalised letters and digits, with a map back to the original text.
@@ -44,16 +71,9 @@ impl NormalisedText {
     /// Normalises the text `typed`. If `pauses` is set, every comma and colon is kept as `,`.
     pub(super) fn from_text(typed: &str, pauses: bool) -> Self {
         let mut bare = Self { text: String::new(), from: Vec::new() };
-        for (at, own) in typed.char_indices().filter(|(_, c)| !is_invisible(*c)) {
-            for c in std::iter::once(own).nfkc().flat_map(char::to_lowercase) {
-                if c.is_alphanumeric() {
-                    let simple = TRADITIONAL_CHARS.find(c).and_then(|at| SIMPLIFIED_CHARS.get(at..)?.chars().next());
-                    bare.text.push(simple.unwrap_or(c));
-                } else if pauses && matches!(c, ',' | ':' | '、') {
-                    bare.text.push(',');
-                }
-                bare.from.resize(bare.text.len(), at..at + own.len_utf8());
-            }
+        for (at, own) in typed.char_indices() {
+            push_normalised_char(&mut bare.text, own, pauses);
+            bare.from.resize(bare.text.len(), at..at + own.len_utf8());
         }
         bare
     }
@@ -76,4 +96,20 @@ pub(super) fn replace_ranges(text: &str, mut parts: Vec<(Range<usize>, String)>)
         done = done.max(span.end);
     }
     out + text.get(done..).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn unicode_leaves_the_common_ideographs_as_they_are() {
+        assert!(
+            COMMON_IDEOGRAPHS
+                .nfkc()
+                .flat_map(char::to_lowercase)
+                .filter(|c| c.is_alphanumeric() && !is_invisible(*c))
+                .eq(COMMON_IDEOGRAPHS)
+        );
+    }
 }

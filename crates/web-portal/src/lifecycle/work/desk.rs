@@ -11,6 +11,7 @@ use civic::time::Day;
 use civic::token::StrEnum;
 use civic::wait::PendingTaskKind;
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use store::intake::danger;
 use store::lifecycle::work::TaskListRow;
 use store::wait::ListedPendingTask;
@@ -71,11 +72,11 @@ fn compute_priority(task: &ListedPendingTask, today: Day) -> (u8, bool, Option<D
 /// Groups tasks by their matter, or by their page if they have no public matter. Keeps their order.
 fn group_by_matter(lines: &[TaskListRow]) -> Vec<Vec<&TaskListRow>> {
     let mut groups: Vec<Vec<&TaskListRow>> = Vec::new();
+    let mut positions = BTreeMap::new();
     for line in lines {
-        let is_same = |other: &&TaskListRow| {
-            other.wait.number == line.wait.number && (line.wait.number.is_some() || other.wait.of == line.wait.of)
-        };
-        match groups.iter_mut().find(|group| group.first().is_some_and(is_same)) {
+        let number = line.wait.number.as_deref();
+        let at = *positions.entry((number, number.is_none().then_some(line.wait.of))).or_insert(groups.len());
+        match groups.get_mut(at) {
             Some(group) => group.push(line),
             None => groups.push(vec![line]),
         }
@@ -96,8 +97,11 @@ const fn find_batch_path(kind: PendingTaskKind) -> Option<&'static str> {
 
 /// Links to the kinds of task that can be done in one go, and then to those that occur most often.
 fn list_similar_work(lines: &[TaskListRow], ctx: &RequestContext) -> Vec<ListItemLinkView> {
-    let count = |kind: &PendingTaskKind| (*kind, lines.iter().filter(|line| line.wait.kind == *kind).count());
-    let mut counts: Vec<_> = PendingTaskKind::ALL.iter().map(count).filter(|(_, n)| *n > 1).collect();
+    let mut counts = BTreeMap::<PendingTaskKind, usize>::new();
+    for line in lines {
+        *counts.entry(line.wait.kind).or_default() += 1;
+    }
+    let mut counts: Vec<_> = counts.into_iter().filter(|(_, n)| *n > 1).collect();
     counts.sort_by_key(|(kind, n)| (find_batch_path(*kind).is_none(), Reverse(*n)));
     let w = ctx.locale();
     let link = |(kind, n): (PendingTaskKind, usize)| ListItemLinkView {
