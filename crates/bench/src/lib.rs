@@ -14,7 +14,7 @@ pub mod http;
 pub mod load;
 mod log;
 pub mod look_alikes;
-mod need;
+pub mod need;
 mod nights;
 mod pages;
 mod postgres_processes;

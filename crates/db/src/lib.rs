@@ -218,6 +218,7 @@ pub type DbFuture<T, E> = Pin<Box<dyn Future<Output = std::result::Result<T, E>>
 #[derive(Default)]
 struct DbCounters {
     statements: AtomicU64,
+    sqlite_steps: AtomicU64,
     /// Statements that a single read ran repeatedly (N+1 queries).
     repeated: Mutex<BTreeSet<&'static str>>,
     commits: AtomicU64,
@@ -236,6 +237,7 @@ impl DbCounters {
     /// Adds a unit's statements to the counters.
     fn add_statement_counts(&self, tx: &Tx<'_>) {
         self.statements.fetch_add(tx.statements, Ordering::SeqCst);
+        self.sqlite_steps.fetch_add(tx.sqlite_steps, Ordering::Relaxed);
         for sql in tx.repeated_statements() {
             if let Ok(mut all) = self.repeated.lock() {
                 all.insert(sql);
@@ -328,6 +330,12 @@ impl Db {
     /// Statements run so far, over all threads. A page's cost is the difference before and after.
     pub fn statement_count(&self) -> u64 {
         self.0.counters.statements.load(Ordering::SeqCst)
+    }
+
+    /// The instructions that SQLite has run for queries. Unlike a time, this cost is the same on every machine.
+    #[doc(hidden)]
+    pub fn sqlite_step_count(&self) -> u64 {
+        self.0.counters.sqlite_steps.load(Ordering::Relaxed)
     }
 
     #[doc(hidden)]

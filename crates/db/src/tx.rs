@@ -66,6 +66,7 @@ pub(crate) struct Tx<'c> {
     county: Option<Uuid>,
     writes: bool,
     pub(crate) statements: u64,
+    pub(crate) sqlite_steps: u64,
     /// Whether a statement ran that may have written something.
     pub(crate) changed: bool,
     pub(crate) written: WrittenRanges,
@@ -91,6 +92,7 @@ impl<'c> Tx<'c> {
             county,
             writes,
             statements: 0,
+            sqlite_steps: 0,
             changed: false,
             written: WrittenRanges::default(),
             left: PendingWakeUpHints::default(),
@@ -129,6 +131,9 @@ impl<'c> Tx<'c> {
                             return Ok(Err(error));
                         }
                     }
+                    drop(rows);
+                    self.sqlite_steps +=
+                        u64::from(statement.reset_status(rusqlite::StatementStatus::VmStep).unsigned_abs());
                     Ok(Ok(()))
                 };
                 read().map_err(|e| remember_first_error(&mut self.broken, Error::from_sqlite(&e)))?
@@ -192,6 +197,7 @@ impl<'c> Tx<'c> {
         // A panic can leave a dry run open.
         self.dry_run = None;
         self.statements = 0;
+        self.sqlite_steps = 0;
         self.ran.clear();
     }
 

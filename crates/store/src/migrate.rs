@@ -162,6 +162,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     465 "0465_late_duties"
     466 "0466_advice_duties"
     467 "0467_overturned_project_duty"
+    468 "0468_tasks_without_needs"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

@@ -1,7 +1,7 @@
 //! Queries for work lists: the staff tasks at a place, read from the table `wait`. The current user's own tasks come
 //! first.
 
-use crate::wait::text::{self, TaskListSql};
+use crate::wait::text::{self, PlaceTaskListSql, TaskListSql};
 use crate::wait::{ListedPendingTask, MAX_DATE_SENTINEL, MIN_DATE_SENTINEL};
 use crate::{FromRow, Result, RowReader, Tx, Value, args, sql};
 use civic::id::{AccountId, PlaceId};
@@ -121,18 +121,37 @@ enum AssigneeFilter {
 }
 
 impl TaskListQuery {
+    /// Village staff also see as their own a task addressed to another village role, if they may do it too.
+    /// Township and county staff do not; they only handle escalations.
+    fn is_kind_shared(&self, kind: PendingTaskKind) -> bool {
+        roles_permitted_for_action(kind.required_permission())
+            .iter()
+            .any(|post| self.posts.contains(post) && !matches!(post, StaffRole::Township | StaffRole::County))
+    }
+
+    /// Chooses the smaller index if the filters let through no need that a committee must sort or answer.
+    fn choose_place_sql(&self, sql: PlaceTaskListSql, whose: AssigneeFilter) -> TaskListSql {
+        let lists_needs = [PendingTaskKind::NeedSort, PendingTaskKind::NeedAnswer].into_iter().any(|kind| {
+            let is_own = self.posts.contains(&StaffRole::Committee) || self.is_kind_shared(kind);
+            let excluding_filter = if is_own { AssigneeFilter::Others } else { AssigneeFilter::Mine };
+            whose != excluding_filter && (self.kinds.is_empty() || self.kinds.contains(&kind))
+        });
+        if lists_needs { sql.all } else { sql.without_needs }
+    }
+
     /// Chooses the SQL statements that use the narrowest index, and the value of the parameter `$3`.
     fn choose_sql_for_narrowest_index(&self, whose: AssigneeFilter) -> (TaskListSql, Value) {
+        let choose = |sql| self.choose_place_sql(sql, whose);
         match (self.place.kind.level(), self.posts.as_slice()) {
-            (PlaceLevel::Hamlet, _) => (text::VILLAGE_TASK_LIST_SQL, self.place.parent.into()),
-            (PlaceLevel::Village, _) => (text::VILLAGE_TASK_LIST_SQL, self.place.id.into()),
+            (PlaceLevel::Hamlet, _) => (choose(text::VILLAGE_TASK_LIST_SQL), self.place.parent.into()),
+            (PlaceLevel::Village, _) => (choose(text::VILLAGE_TASK_LIST_SQL), self.place.id.into()),
             (_, [post @ (StaffRole::Township | StaffRole::County | StaffRole::Auditor)])
                 if whose == AssigneeFilter::Mine =>
             {
                 (text::OFFICE_TASK_LIST_SQL, post.as_str().into())
             }
-            (PlaceLevel::Township, _) => (text::TOWNSHIP_TASK_LIST_SQL, self.place.id.into()),
-            (PlaceLevel::County, _) => (text::COUNTY_TASK_LIST_SQL, true.into()),
+            (PlaceLevel::Township, _) => (choose(text::TOWNSHIP_TASK_LIST_SQL), self.place.id.into()),
+            (PlaceLevel::County, _) => (choose(text::COUNTY_TASK_LIST_SQL), true.into()),
         }
     }
 
@@ -148,15 +167,8 @@ impl TaskListQuery {
         };
         let near = if tab == TaskListTab::Soon { day(UPCOMING_WINDOW_DAYS) } else { MAX_DATE_SENTINEL.to_owned() };
         let within = self.place.parent.map(|_| self.place.id);
-        // Village staff also see as their own a task addressed to another village role, if they may do it too.
-        // Township and county staff do not; they only handle escalations.
-        let shares =
-            |post: &StaffRole| self.posts.contains(post) && !matches!(post, StaffRole::Township | StaffRole::County);
-        let shared: Vec<PendingTaskKind> = PendingTaskKind::ALL
-            .iter()
-            .copied()
-            .filter(|kind| roles_permitted_for_action(kind.required_permission()).iter().any(shares))
-            .collect();
+        let shared: Vec<PendingTaskKind> =
+            PendingTaskKind::ALL.iter().copied().filter(|kind| self.is_kind_shared(*kind)).collect();
         let whose = match whose {
             AssigneeFilter::Mine => "mine",
             AssigneeFilter::Others => "others",
@@ -215,10 +227,11 @@ impl TaskListQuery {
             ),
             _ => (Vec::new(), after),
         };
+
         let usual = self.fetch_page(
             tx,
             AssigneeFilter::Mine,
-            Some(text::NON_URGENT_TASK_LIST_SQL),
+            Some(self.choose_place_sql(text::NON_URGENT_TASK_LIST_SQL, AssigneeFilter::Mine)),
             after,
             self.rows_left_in_page(&lines),
         )?;

@@ -191,7 +191,7 @@ macro_rules! may_know {
 /// The filters are wrapped in one CASE. Otherwise PostgreSQL would multiply their selectivities, expect one row, and
 /// sort everything instead of scanning the index.
 macro_rules! duties {
-    ($scope:literal) => {
+    ($scope:expr) => {
         concat!(
             " FROM wait w WHERE ", $scope, " AND", current!(), "AND w.due_on >= $7 AND w.due_on <= $8
             AND CASE WHEN COALESCE($4, w.place_id) IN (w.place_id, w.village_id, w.township_id) AND (w.due_on <= $9 OR w.due_on = '9999-12-31' OR w.urgent)
@@ -234,7 +234,7 @@ pub(crate) struct TaskListSql {
 }
 
 macro_rules! scope {
-    ($scope:literal) => {
+    ($scope:expr) => {
         TaskListSql {
             by_day: page!(
                 "SELECT w.*, CAST('' AS TEXT) AS group_key", duties!($scope),
@@ -254,14 +254,32 @@ macro_rules! scope {
     };
 }
 
+/// Each level of place has a second index, which leaves out the needs that committees must sort or answer.
+pub(crate) struct PlaceTaskListSql {
+    pub(crate) all: TaskListSql,
+    pub(crate) without_needs: TaskListSql,
+}
+
+macro_rules! place_scope {
+    ($scope:literal) => {
+        PlaceTaskListSql {
+            all: scope!($scope),
+            without_needs: scope!(concat!(
+                $scope,
+                " AND (w.post <> 'committee' OR w.kind NOT IN ('need_sort', 'need_answer'))"
+            )),
+        }
+    };
+}
+
 /// The work list of a whole county. `$3` must be bound to TRUE.
-pub(crate) const COUNTY_TASK_LIST_SQL: TaskListSql = scope!("$3 AND w.post IS NOT NULL");
-pub(crate) const TOWNSHIP_TASK_LIST_SQL: TaskListSql = scope!("w.township_id = $3 AND w.post IS NOT NULL");
-pub(crate) const VILLAGE_TASK_LIST_SQL: TaskListSql = scope!("w.village_id = $3 AND w.post IS NOT NULL");
+pub(crate) const COUNTY_TASK_LIST_SQL: PlaceTaskListSql = place_scope!("$3 AND w.post IS NOT NULL");
+pub(crate) const TOWNSHIP_TASK_LIST_SQL: PlaceTaskListSql = place_scope!("w.township_id = $3 AND w.post IS NOT NULL");
+pub(crate) const VILLAGE_TASK_LIST_SQL: PlaceTaskListSql = place_scope!("w.village_id = $3 AND w.post IS NOT NULL");
 /// The SQL for the urgent tasks in a committee's own work list. `NON_URGENT_TASK_LIST_SQL` selects the rest.
 pub(crate) const URGENT_TASK_LIST_SQL: TaskListSql = scope!("w.village_id = $3 AND w.urgent = TRUE");
-pub(crate) const NON_URGENT_TASK_LIST_SQL: TaskListSql =
-    scope!("w.village_id = $3 AND w.post IS NOT NULL AND NOT w.urgent");
+pub(crate) const NON_URGENT_TASK_LIST_SQL: PlaceTaskListSql =
+    place_scope!("w.village_id = $3 AND w.post IS NOT NULL AND NOT w.urgent");
 /// The work list of a township or county office itself, without the many tasks of its villages.
 pub(crate) const OFFICE_TASK_LIST_SQL: TaskListSql = scope!("w.post = $3 AND w.post <> 'committee'");
 
@@ -277,16 +295,11 @@ pub(super) const PENDING_TASK_COUNTS_SQL: &str = concat!(
 /// Every statement of this file, for the tests that prepare and explain them.
 #[doc(hidden)]
 pub fn list_all_sql_statements() -> Vec<&'static str> {
-    let lists = [
-        COUNTY_TASK_LIST_SQL,
-        TOWNSHIP_TASK_LIST_SQL,
-        VILLAGE_TASK_LIST_SQL,
-        URGENT_TASK_LIST_SQL,
-        NON_URGENT_TASK_LIST_SQL,
-        OFFICE_TASK_LIST_SQL,
-    ]
-    .into_iter()
-    .flat_map(|scope| [scope.by_day, scope.by_group, scope.count]);
+    let lists = [COUNTY_TASK_LIST_SQL, TOWNSHIP_TASK_LIST_SQL, VILLAGE_TASK_LIST_SQL, NON_URGENT_TASK_LIST_SQL]
+        .into_iter()
+        .flat_map(|place| [place.all, place.without_needs])
+        .chain([URGENT_TASK_LIST_SQL, OFFICE_TASK_LIST_SQL])
+        .flat_map(|scope| [scope.by_day, scope.by_group, scope.count]);
     lists.chain([HOME_PAGE_TASKS_SQL, MATTER_TASKS_SQL, ORGANISATION_TASKS_SQL, PENDING_TASK_COUNTS_SQL]).collect()
 }
 

@@ -338,6 +338,7 @@ fn lists_of_waits_use_the_index_of_their_level_and_count_without_sorting() {
             let steps: Vec<String> = explained.raw_query().mapped(|step| step.get(3)).map(Result::unwrap).collect();
             let plan = steps.join("\n");
             assert!(plan.contains(index) && !plan.contains("(county_id=?)"), "{mark}:\n{plan}");
+            assert_eq!(plan.contains("_no_needs"), text.contains("w.kind NOT IN ('need_sort'"), "{mark}:\n{plan}");
             // A page by day sorts only the lines that it chose.
             let sorts = plan.matches("ORDER BY").count();
             assert!(!text.starts_with("SELECT COUNT") || sorts == 0, "{mark}: {plan}");

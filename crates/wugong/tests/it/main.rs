@@ -129,6 +129,7 @@ mod overlay;
 mod overview;
 #[allow(dead_code, reason = "what stories need; each uses a part")]
 mod page;
+mod page_growth;
 mod panel;
 mod papers;
 mod passed;

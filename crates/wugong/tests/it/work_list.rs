@@ -76,6 +76,17 @@ fn a_list_shows_its_own_place_and_nothing_beside_it() {
         township.get("/work?tab=all&at=429990101201-H02").ok().hides("西巷水泥路");
         township.get("/work?tab=all&kind=post").ok().hides("西巷水泥路");
         township.get("/work?tab=all&kind=resolve").ok().says("西巷水泥路");
+        // Each list that may hold a committee's need reads the index that has it.
+        let lists_need = |visitor: &crate::page::Visitor, query: &str| {
+            says(&visitor.get(&format!("/work?tab=all&{query}")).ok(), "答复")
+        };
+        let [own, supervision] =
+            [StaffRole::Committee, StaffRole::Supervision].map(|post| town.staff(post, town.village));
+        for (visitor, is_own) in [(&own, true), (&supervision, false), (&township, false)] {
+            let found =
+                ["section=matters", "section=money", "who=me", "who=others"].map(|query| lists_need(visitor, query));
+            assert_eq!(found, [true, false, is_own, !is_own]);
+        }
         // What is looked for stays in the filter, in the tabs and in the file.
         let found = township.get("/work?tab=all&q=%E6%B0%B4%E6%B3%A5%E8%B7%AF").ok().says("西巷水泥路");
         assert_eq!(found.form("/work").value("q"), Some("水泥路"));
