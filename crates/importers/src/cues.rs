@@ -3,7 +3,7 @@
 //! No list is complete, so a match only ever leads to a question or to the safer choice.
 
 use crate::compile_pattern;
-use civic::moderation::normalise_letters;
+use civic::moderation::normalise_for_matching;
 use civic::money::Fen;
 use civic::people::standing::StaffRole;
 use regex::Regex;
@@ -70,14 +70,14 @@ static TOWNSHIP_POST_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
 
 /// Returns the first of a township's `officers` or posts that `text` names.
 pub fn find_named_township_post(text: &str, officers: &[String]) -> Option<String> {
-    let letters = normalise_letters(text);
+    let letters = normalise_for_matching(text);
     let officer = officers.iter().find(|name| letters_contain_name(&letters, name)).cloned();
     officer.or_else(|| TOWNSHIP_POST_PATTERN.find(&letters).map(|found| found.as_str().to_owned()))
 }
 
 /// Returns the first holder, post or accusation that `text` names. `holders` are the names of the village's staff.
 pub fn find_named_post(text: &str, holders: &[String]) -> Option<String> {
-    let letters = normalise_letters(text);
+    let letters = normalise_for_matching(text);
     let named: Vec<&String> = holders.iter().filter(|name| letters_contain_name(&letters, name)).collect();
     let holder = named.iter().find(|name| text.contains(name.as_str())).or(named.first()).copied().cloned();
     let accusation = || ACCUSATION_PATTERN.find(&letters).map(|found| found.as_str().to_owned());
@@ -85,7 +85,7 @@ pub fn find_named_post(text: &str, holders: &[String]) -> Option<String> {
 }
 
 fn list_titles(text: &str) -> Vec<String> {
-    let text = normalise_letters(text);
+    let text = normalise_for_matching(text);
     // 班主任 is a teacher.
     POST_PATTERN.find_iter(&text).map(|found| found.as_str().to_owned()).filter(|title| title != "班主任").collect()
 }
@@ -102,12 +102,12 @@ pub fn names_title_of(text: &str, role: StaffRole) -> bool {
 
 /// Whether `text` contains a name of at least two letters, however it is spaced, or calls the person as neighbours do.
 pub fn contains_name(text: &str, name: &str) -> bool {
-    letters_contain_name(&normalise_letters(text), name)
+    letters_contain_name(&normalise_for_matching(text), name)
 }
 
 /// `text` is normalised already, so that a long list of names costs one pass over it.
 fn letters_contain_name(text: &str, name: &str) -> bool {
-    let name = normalise_letters(name);
+    let name = normalise_for_matching(name);
     if !name.chars().any(|c| text.contains(c)) {
         return false;
     }
@@ -124,12 +124,12 @@ fn letters_contain_name(text: &str, name: &str) -> bool {
 
 /// Returns the first words of `text` that suggest a danger to life or limb.
 pub fn find_danger_words(text: &str) -> Option<String> {
-    DANGER_PATTERN.find(&normalise_letters(text)).map(|found| found.as_str().to_owned())
+    DANGER_PATTERN.find(&normalise_for_matching(text)).map(|found| found.as_str().to_owned())
 }
 
 /// Whether `text` repeats two neighbouring characters of `title`. Most Chinese nouns have two.
 pub fn mentions_subject(text: &str, title: &str) -> bool {
-    let (text, title): (String, Vec<char>) = (normalise_letters(text), title.chars().collect());
+    let (text, title): (String, Vec<char>) = (normalise_for_matching(text), title.chars().collect());
     title
         .windows(2)
         .filter(|pair| pair.iter().all(|c| civic::text::is_chinese_char(*c)))
@@ -175,7 +175,7 @@ pub fn names_sum_or_duty(text: &str) -> bool {
         || !list_amounts(text).is_empty()
         // No name of a body speaks of cost or quantity.
 || ["费用", "摊", "加倍", "翻倍", "出钱", "掏钱", "另加", "改为", "改成"].iter().any(|word| text.contains(word))
-|| DUTY_PATTERN.is_match(&normalise_letters(text))
+|| DUTY_PATTERN.is_match(&normalise_for_matching(text))
 }
 
 /// Lists the numbers as typed, with their signs and any marks between their digits.
@@ -194,7 +194,7 @@ pub fn is_spelling_correction(voted: &str, text: &str) -> bool {
     if list_amounts(voted) != list_amounts(text) || list_typed_numbers(voted) != list_typed_numbers(text) {
         return false;
     }
-    let (voted, text) = (normalise_letters(voted), normalise_letters(text));
+    let (voted, text) = (normalise_for_matching(voted), normalise_for_matching(text));
     let weighty = |text: &str| -> String {
         text.chars()
             .filter(|c| {
@@ -245,12 +245,22 @@ mod tests {
             "后山有石头往下滚",
             "张爹两天没开门，喊不应",
             "野狗咬了两个娃",
+            "屋裡著火了",
+            "有人觸電",
+            "煤氣洩漏",
+            "圍牆開了縫",
+            "老人暈倒了",
         ] {
             assert!(find_danger_words(text).is_some(), "{text}");
         }
         for text in ["路灯不亮", "一下雨巷子就淹", "有人把垃圾倒在塘边"] {
             assert_eq!(find_danger_words(text), None, "{text}");
         }
+    }
+
+    #[test]
+    fn a_post_is_found_in_traditional_characters() {
+        assert_eq!(find_named_post("會計不給看賬", &[]).as_deref(), Some("会计"));
     }
 
     #[test]

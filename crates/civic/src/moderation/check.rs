@@ -1,6 +1,6 @@
 //! The moderation check for all public texts (limits E1, E3, E8, E9). Its patterns are in `patterns.toml`.
 
-use super::bare::{NormalisedText, normalise_letters, replace_ranges, sentence_spans};
+use super::bare::{NormalisedText, normalise_for_matching, replace_ranges, sentence_spans};
 use super::numbers::{self, PersonalNumberKind};
 use crate::id::ResidentId;
 use crate::people::resident::extract_surname;
@@ -82,8 +82,8 @@ impl KnownResidents {
     /// Keeps the names from the household register `roll` that occur in `text`. `phones` are residents' sign-in
     /// numbers.
     pub fn for_text(text: &str, roll: &[(ResidentId, String)], phones: Vec<String>) -> Self {
-        let text = normalise_letters(text);
-        let names: Vec<_> = roll.iter().map(|(id, name)| (*id, normalise_letters(name))).collect();
+        let text = normalise_for_matching(text);
+        let names: Vec<_> = roll.iter().map(|(id, name)| (*id, normalise_for_matching(name))).collect();
         let occurs = |name: &String| name.chars().count() > 1 && text.contains(name);
         let given = names.iter().filter_map(|(_, name)| name.strip_prefix(&extract_surname(name)).map(str::to_owned));
         Self {
@@ -280,7 +280,9 @@ pub fn mask_harmful_content(text: &str, alarms: &[ModerationFinding]) -> String 
         let Some(span) = own.first().map(|alarm| alarm.sentence.clone()) else { continue };
         let mask = |alarm: &ModerationFinding| {
             let with = match alarm.harm {
-                HarmKind::Name => format!("{}某", extract_surname(&normalise_letters(text.get(alarm.words.clone())?))),
+                HarmKind::Name => {
+                    format!("{}某", extract_surname(&normalise_for_matching(text.get(alarm.words.clone())?)))
+                }
                 HarmKind::Phone | HarmKind::Identity => "****".to_owned(),
                 _ => return None,
             };

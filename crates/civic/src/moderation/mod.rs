@@ -10,7 +10,7 @@ pub mod removal;
 #[cfg(test)]
 mod tests;
 
-pub use bare::{normalise_letters, split_sentences};
+pub use bare::{normalise_for_matching, normalise_letters, split_sentences};
 pub use check::{
     HarmKind, KnownResidents, ModerationFinding, find_harmful_content, mask_harmful_content, may_concern_collection,
 };

@@ -32,6 +32,17 @@ fn everyday_sentences_come_out_as_labelled() {
 }
 
 #[test]
+fn traditional_characters_change_no_verdict() {
+    let mut list = include_str!("sentences.txt").to_owned();
+    for pair in
+        include_str!("traditional.txt").lines().filter(|line| !line.starts_with('#')).flat_map(str::split_whitespace)
+    {
+        list = list.replace(&pair[3..], &pair[..3]);
+    }
+    assert_eq!(wrong(&list), (vec![], vec![]));
+}
+
+#[test]
 fn sentences_written_after_tuning_come_out_at_the_documented_rates() {
     let (missed, stopped) = wrong(include_str!("sentences-untuned.txt"));
     assert_eq!((missed.len(), stopped.len()), (6, 2), "{missed:#?} {stopped:#?}");
