@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 use store::intake::danger;
 use store::lifecycle::work::TaskListRow;
 use store::wait::ListedPendingTask;
+use web::parts::meeting::parse_time_of_day;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, pending_task, redirect_see_other};
 
 /// The desk chooses among this many tasks: the urgent ones and those that are due first.
@@ -138,9 +139,11 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     loaded.lines.sort_by_cached_key(|line| {
         (!(line.wait.urgent && has_danger_words(line)), compute_priority(&line.wait, ctx.today))
     });
-    let (meetings, mut lines): (Vec<_>, Vec<_>) = std::mem::take(&mut loaded.lines)
+    let (mut meetings, mut lines): (Vec<_>, Vec<_>) = std::mem::take(&mut loaded.lines)
         .into_iter()
         .partition(|line| line.wait.kind == PendingTaskKind::MeetingKeep && line.wait.due == Some(ctx.today));
+    // The detail of a meeting begins with its hour.
+    meetings.sort_by_key(|line| parse_time_of_day(line.wait.about.as_deref()?.split(' ').next()?));
     // A danger stands above the rows, and not among them again.
     let id = place.id.uuid();
     // The same statement as the banner's, so it runs once.
