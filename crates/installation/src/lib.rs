@@ -123,7 +123,7 @@ pub fn create_private_folder(folder: &Path) -> Result<()> {
 /// Reads the installation's secret, creating it at the first start. Private columns and printed cards depend on it.
 pub fn load_or_create_secret(path: &Path) -> Result<[u8; 32]> {
     <[u8; 32]>::try_from(read_or_create_key_file(path, &OsEntropy.token())?)
-        .map_err(|_| anyhow!("{} is no secret: it must hold 32 bytes", path.display()))
+        .map_err(|_| anyhow!("{}. {}", describe_unusable_secret(path), store::encrypted::SECRET_ADVICE))
 }
 
 pub fn read_secret(path: &Path) -> Option<[u8; 32]> {

@@ -168,6 +168,7 @@ fn is_accessible_to_other_users(_: &Path) -> bool {
 fn check_secret(f: &mut DoctorFindings, settings: &Settings, db: Option<&Db>) {
     let path = &settings.secret_file;
     let refusing = db.map(list_counties_refusing_secret).unwrap_or_default();
+    let is_node_away = db.is_some_and(|db| installation::has_unreachable_county(db).unwrap_or(true));
     let cause = || installation::describe_unusable_secret(path);
     match std::fs::read(path) {
         _ if !refusing.is_empty() => f.add_error(
@@ -179,12 +180,13 @@ fn check_secret(f: &mut DoctorFindings, settings: &Settings, db: Option<&Db>) {
         Ok(_) if is_accessible_to_other_users(path) => {
             f.add_error("secret", format!("others of this machine can read {}", path.display()), "chmod 600");
         }
-        Ok(_) if db.is_some_and(|db| installation::has_unreachable_county(db).unwrap_or(true)) => f.add_warning(
+        Ok(_) if is_node_away => f.add_warning(
             "secret",
             format!("{} was not checked for the counties whose node is away", path.display()),
             "run `wugong doctor` again once the node is back",
         ),
         Ok(_) => f.add_ok("secret", format!("{} is there", path.display())),
+        Err(_) if is_node_away => f.add_error("secret", cause(), store::encrypted::SECRET_ADVICE),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => f.add_warning(
             "secret",
             format!("{} is not there", path.display()),

@@ -96,7 +96,7 @@ pub async fn is_secret_wrong(db: &crate::Db, counties: &[CountyId]) -> bool {
 }
 
 pub const SECRET_ADVICE: &str =
-    "Name the servers' secret with --secret-file; if it is lost, take beside/secret from a backup";
+    "Name the servers' secret with --secret-file; if it is lost, a backup holds it as the part `beside/secret`";
 
 pub(crate) fn missing_secret_error() -> Error {
     let message = format!("private columns are encrypted, and the secret is missing or does not fit. {SECRET_ADVICE}");

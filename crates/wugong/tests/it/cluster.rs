@@ -119,6 +119,7 @@ fn no_secret_is_made_or_bound_while_a_node_is_away() {
     let place = crate::program::Place::new();
     ends(place.run(&["work", "--database", &town.url]), 1, "no new one is made while a node is away");
     assert!(!place.0.join("data/secret").exists());
+    ends(place.run(&["doctor", "--database", &town.url]), 1, "secret does not exist");
 
     installation::read_or_create_key_file(&place.0.join("data/secret"), &[7; 32]).unwrap();
     ends(place.run(&["migrate", "--database", &town.url]), 0, "a node is away");
