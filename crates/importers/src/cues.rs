@@ -34,10 +34,10 @@ static ACCUSATION_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
 
 static DANGER_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     compile_pattern(
-        "危险|危房|火花|[漏触]电|[着起失]火|冒烟|[煤燃]气.{0,4}[漏味]|(?:电线|电缆|高压线|电杆|线杆).{0,8}(?:断|掉|倒|垂|露|歪)\
+        "危险|危房|火花|[漏触]电|[着起失]火|冒烟|(?:[煤燃]气|瓦斯).{0,4}[漏泄味]|(?:电线|电缆|高压线|电杆|线杆).{0,8}(?:断|掉|倒|垂|露|歪)\
          |[要快](?:倒|塌|垮)|倒塌|塌[方了陷]|垮了|滑坡|落石|决[口堤]|管涌|井盖.{0,4}(?:没|丢|破|不见)|[没无]有?(?:井盖|护栏)|井.{0,4}(?:没有?盖|敞)\
-         |石头.{0,4}[滚掉落]|[墙坝堤桥山坡].{0,4}(?:裂|开了?缝)|泥石流|山洪|[喊叫]不[应醒]|[狗蛇猪].{0,2}[咬伤]|晕倒|昏倒|受伤\
-         |溺水|淹死|掉下去|中毒|疯狗|马蜂|danger|sparks|sparking|livewire|gasleak|collaps|landslide|onfire",
+         |石头.{0,4}[滚掉落]|[墙坝堤桥山坡].{0,4}(?:裂|开了?缝)|[泥土]石流|山洪|[喊叫]不[应醒]|[狗蛇猪].{0,2}[咬伤]|晕倒|昏倒|受伤\
+         |溺水|淹死|掉下去|中毒|[喝服吞]了?农药|疯狗|马蜂|danger|sparks|sparking|livewire|gasleak|collaps|landslide|onfire",
     )
 });
 
@@ -132,8 +132,8 @@ pub fn mentions_subject(text: &str, title: &str) -> bool {
     let (text, title): (String, Vec<char>) = (normalise_for_matching(text), title.chars().collect());
     title
         .windows(2)
-        .filter(|pair| pair.iter().all(|c| civic::text::is_chinese_char(*c)))
-        .any(|pair| text.contains(&String::from_iter(pair)))
+        .filter(|pair| pair.iter().all(|c| c.is_alphabetic() && civic::text::is_chinese_char(*c)))
+        .any(|pair| text.contains(&normalise_for_matching(&String::from_iter(pair))))
 }
 
 /// Lists the amounts of money that `text` names: `3000元`, `15万`, `五百块`.
@@ -250,16 +250,19 @@ mod tests {
             "煤氣洩漏",
             "圍牆開了縫",
             "老人暈倒了",
+            "有人喝农药了",
+            "廚房瓦斯外洩",
         ] {
             assert!(find_danger_words(text).is_some(), "{text}");
         }
-        for text in ["路灯不亮", "一下雨巷子就淹", "有人把垃圾倒在塘边"] {
+        for text in ["路灯不亮", "一下雨巷子就淹", "有人把垃圾倒在塘边", "农药瓶没人收"] {
             assert_eq!(find_danger_words(text), None, "{text}");
         }
     }
 
     #[test]
-    fn a_post_is_found_in_traditional_characters() {
+    fn posts_and_subjects_are_found_in_traditional_characters() {
+        assert!(mentions_subject("路燈不亮", "修路燈") && !mentions_subject("水溝堵了", "修路燈"));
         assert_eq!(find_named_post("會計不給看賬", &[]).as_deref(), Some("会计"));
     }
 
