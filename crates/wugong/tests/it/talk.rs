@@ -344,3 +344,16 @@ fn a_point_that_became_a_need_keeps_its_slip_and_has_one_answer() {
             .says("在那件事里答复");
     });
 }
+
+#[test]
+fn the_desk_lists_todays_meetings_by_their_hour() {
+    on_both(|town| {
+        town.at("2026-04-12 7:00");
+        let keeper = town.staff(StaffRole::Committee, town.village);
+        for hour in ["19:00", "9:05", "10:00"] {
+            call_form(&keeper, &format!("at={HAMLET}")).set("held_on", "2026-04-12").forge("hour", hour).send().is(303);
+        }
+        let desk = keeper.get("/work").ok();
+        assert!(["9:05 葛家", "10:00 葛家", "19:00 葛家"].map(|text| desk.html().find(text).unwrap()).is_sorted());
+    });
+}
