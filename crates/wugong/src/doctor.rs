@@ -83,7 +83,6 @@ impl DoctorFindings {
 pub fn run_checks(settings: &Settings, now: Timestamp) -> Vec<DoctorFinding> {
     let mut f = DoctorFindings::default();
     check_data_folder(&mut f, settings);
-
     trust::check_keys(&mut f, settings);
     check_disk_space(&mut f, settings);
     check_addresses(&mut f, settings);
@@ -170,16 +169,20 @@ fn check_secret(f: &mut DoctorFindings, settings: &Settings, db: Option<&Db>) {
     let refusing = db.map(list_counties_refusing_secret).unwrap_or_default();
     let is_node_away = db.is_some_and(|db| installation::has_unreachable_county(db).unwrap_or(true));
     let cause = || installation::describe_unusable_secret(path);
+    if !refusing.is_empty() {
+        let found = format!("the secret that encrypts {} is not here: {}", refusing.join(", "), cause());
+        f.add_error("secret", found, store::encrypted::SECRET_ADVICE);
+    }
     match std::fs::read(path) {
-        _ if !refusing.is_empty() => f.add_error(
-            "secret",
-            format!("the secret that encrypts {} is not here: {}", refusing.join(", "), cause()),
-            store::encrypted::SECRET_ADVICE,
-        ),
         Ok(bytes) if bytes.len() != 32 => f.add_error("secret", cause(), "bring it back from a backup"),
         Ok(_) if is_accessible_to_other_users(path) => {
             f.add_error("secret", format!("others of this machine can read {}", path.display()), "chmod 600");
         }
+        Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
+            f.add_error("secret", cause(), "let the user of the program read it")
+        }
+        // That the file exists, or that a first start would make one, is no good news then.
+        _ if !refusing.is_empty() => {}
         Ok(_) if is_node_away => f.add_warning(
             "secret",
             format!("{} was not checked for the counties whose node is away", path.display()),
@@ -187,12 +190,11 @@ fn check_secret(f: &mut DoctorFindings, settings: &Settings, db: Option<&Db>) {
         ),
         Ok(_) => f.add_ok("secret", format!("{} is there", path.display())),
         Err(_) if is_node_away => f.add_error("secret", cause(), store::encrypted::SECRET_ADVICE),
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => f.add_warning(
+        Err(_) => f.add_warning(
             "secret",
             format!("{} is not there", path.display()),
             "the first start makes one; where a server ran already, bring it back from a backup",
         ),
-        Err(_) => f.add_error("secret", cause(), "let the user of the program read it"),
     }
 }
 

@@ -80,6 +80,13 @@ fn a_dump_holds_no_private_number_no_slip_code_and_no_complaint() {
                 );
             }
         }
+        let other = elsewhere.file("other");
+        std::fs::set_permissions(&other, std::os::unix::fs::PermissionsExt::from_mode(0o644)).unwrap();
+        ends(
+            elsewhere.run(&["doctor", "--database", &town.url, "--secret-file", &other]),
+            1,
+            &format!("can read {other}"),
+        );
         // A server can get this far with a wrong secret while the county's node is away.
         let db = store::Db::open(&store::DbOptions { url: town.url.clone(), threads: 1 }).unwrap();
         let router = site::build_router(town.app_with(|setup| setup.db = db.clone()));
