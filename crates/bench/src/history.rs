@@ -327,6 +327,9 @@ fn list_history_pages(database: &str) -> Result<Vec<BenchmarkPageGroup>> {
         page("resolutions of the county", format!("/resolutions?at={code}")),
         page("projects of the county", format!("/projects?at={code}")),
         page("the record", "/record".to_owned()),
+        // 噪音 is rare and has many synonyms. 答复 is common, but in no title.
+        page("search for a rare word", "/search?q=%E5%99%AA%E9%9F%B3".to_owned()),
+        page("search for a word of no title", "/search?q=%E7%AD%94%E5%A4%8D".to_owned()),
     ])
 }
 

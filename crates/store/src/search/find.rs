@@ -21,6 +21,8 @@ use uuid::Uuid;
 pub const HITS_COUNTED_MAX: u32 = 1000;
 /// Documents considered per word when falling back to partial matches.
 const PARTIAL_MATCH_DOCUMENTS_PER_WORD_MAX: u32 = 200;
+/// For each wanted hit of a common word, PostgreSQL tests this many of the newest texts before it asks the index.
+const NEWEST_TEXTS_PER_HIT: u32 = 15;
 
 #[derive(Clone, Debug, Default)]
 pub struct SearchQuery {
@@ -194,10 +196,10 @@ pub fn find_hits(
             Ok(SearchResults::default())
         };
     }
-    let mut rows = Vec::new();
+    let (mut rows, is_common) = (Vec::new(), n > HITS_COUNTED_MAX.into());
     if after.is_none_or(|after| after.titled) {
         let from = after.map_or(i64::MAX, |after| after.seat);
-        rows = list_matches(tx, &asked.build_expr(tx, titled()), from, rows_max)?;
+        rows = list_matches(tx, &asked.build_expr(tx, titled()), from, rows_max, is_common)?;
         for row in &mut rows {
             row.after.titled = true;
         }
@@ -206,7 +208,7 @@ pub fn find_hits(
     if missing > 0 {
         let rest = FullTextMatchExpr::Not(Box::new(all()), Box::new(titled()));
         let from = after.filter(|after| !after.titled).map_or(i64::MAX, |after| after.seat);
-        rows.extend(list_matches(tx, &asked.build_expr(tx, rest), from, missing)?);
+        rows.extend(list_matches(tx, &asked.build_expr(tx, rest), from, missing, is_common)?);
     }
     Ok(SearchResults { rows, n, some: false })
 }
@@ -220,12 +222,9 @@ fn find_partial_matches(tx: &mut Tx<'_>, asked: &SearchQuery, rows_max: u32) -> 
         if word.chars().count() < 2 && asked.words.iter().any(|other| other.chars().count() > 1) {
             continue;
         }
-        for hit in list_matches(
-            tx,
-            &asked.build_expr(tx, FullTextMatchExpr::from_words(std::slice::from_ref(word), None)),
-            i64::MAX,
-            PARTIAL_MATCH_DOCUMENTS_PER_WORD_MAX,
-        )? {
+        let expr = asked.build_expr(tx, FullTextMatchExpr::from_words(std::slice::from_ref(word), None));
+        let is_common = tx.engine() == Engine::Postgres && count_matches(tx, &expr)? > HITS_COUNTED_MAX.into();
+        for hit in list_matches(tx, &expr, i64::MAX, PARTIAL_MATCH_DOCUMENTS_PER_WORD_MAX, is_common)? {
             found.entry(hit.after.seat).or_insert_with(|| (0, hit)).0 += 1;
         }
     }
@@ -247,10 +246,11 @@ fn count_matches(tx: &mut Tx<'_>, need: &FullTextMatchExpr) -> Result<i64> {
             ),
             args![need, max],
         ),
-        Engine::Postgres => tx.fetch_number(
+        // The subquery hides the words from the planner; see `list_matches_on_postgres`.
+Engine::Postgres => tx.fetch_number(
             sql!(
                 "SELECT COUNT(*) FROM (SELECT t.seat FROM search_text t WHERE t.county_id = $1
-                 AND array_to_tsvector(string_to_array(t.words, ' ')) @@ CAST(CAST($2 AS TEXT) AS tsquery) LIMIT $3) AS found"
+                 AND array_to_tsvector(string_to_array(t.words, ' ')) @@ (SELECT CAST(CAST($2 AS TEXT) AS tsquery)) LIMIT $3) AS found"
             ),
             args![need, max],
         ),
@@ -258,7 +258,13 @@ fn count_matches(tx: &mut Tx<'_>, need: &FullTextMatchExpr) -> Result<i64> {
 }
 
 /// The newest matching documents whose sort key (`seat`) is less than `below`.
-fn list_matches(tx: &mut Tx<'_>, need: &FullTextMatchExpr, below: i64, rows_max: u32) -> Result<Vec<SearchHit>> {
+fn list_matches(
+    tx: &mut Tx<'_>,
+    need: &FullTextMatchExpr,
+    below: i64,
+    rows_max: u32,
+    is_common: bool,
+) -> Result<Vec<SearchHit>> {
     let engine = tx.engine();
     let need = need.to_query_string(engine);
     match engine {
@@ -271,14 +277,43 @@ fn list_matches(tx: &mut Tx<'_>, need: &FullTextMatchExpr, below: i64, rows_max:
             ),
             args![need, below, rows_max],
         ),
-        Engine::Postgres => tx.fetch_all(
+        Engine::Postgres => list_matches_on_postgres(tx, &need, below, rows_max, is_common),
+}
+}
+
+/// The planner thinks that testing a text is cheap and that each synonym adds hits, so it would test all texts for a rare word.
+/// A subquery hides the words from it, and `+ 0` the index of `seat`.
+fn list_matches_on_postgres(
+    tx: &mut Tx<'_>,
+    query: &str,
+    below: i64,
+    rows_max: u32,
+    is_common: bool,
+) -> Result<Vec<SearchHit>> {
+    // The index of words has no order, so it must fetch every hit.
+    if is_common {
+        let newest = tx.fetch_all(
             sql!(
-                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id
-                 FROM search_text t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
-                 WHERE t.county_id = $1 AND array_to_tsvector(string_to_array(t.words, ' ')) @@ CAST(CAST($2 AS TEXT) AS tsquery)
-                     AND t.seat < $3 ORDER BY t.seat DESC LIMIT $4"
+                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id FROM (
+                     SELECT * FROM (SELECT * FROM search_text WHERE county_id = $1 AND seat < $3 ORDER BY seat DESC LIMIT $5) n
+                     WHERE array_to_tsvector(string_to_array(words, ' ')) @@ (SELECT CAST(CAST($2 AS TEXT) AS tsquery))
+                     ORDER BY seat DESC LIMIT $4) t
+                 JOIN place p ON p.county_id = $1 AND p.id = t.place_id ORDER BY t.seat DESC LIMIT $4"
             ),
-            args![need, below, rows_max],
-        ),
+            args![query, below, rows_max, rows_max.saturating_mul(NEWEST_TEXTS_PER_HIT)],
+        )?;
+        if u32::try_from(newest.len()) == Ok(rows_max) {
+            return Ok(newest);
+        }
     }
+    tx.fetch_all(
+        sql!(
+            "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id FROM (
+                 SELECT * FROM search_text WHERE county_id = $1 AND seat + 0 < $3
+                 AND array_to_tsvector(string_to_array(words, ' ')) @@ (SELECT CAST(CAST($2 AS TEXT) AS tsquery))
+                 ORDER BY seat + 0 DESC LIMIT $4) t
+             JOIN place p ON p.county_id = $1 AND p.id = t.place_id ORDER BY t.seat DESC LIMIT $4"
+        ),
+        args![query, below, rows_max],
+    )
 }

@@ -325,23 +325,50 @@ fn the_index_is_made_again_from_the_rows_alone() {
 }
 
 #[test]
-fn one_question_costs_few_statements_and_postgresql_asks_its_index() {
+fn one_question_costs_few_statements() {
     for ground in corpus() {
         let before = ground.db.statement_count();
         find(&ground, asked("村口路灯"), None, 20);
         assert!(ground.db.statement_count() - before <= 3, "{}", ground.name);
-        if let Some(url) = &ground.postgres {
-            let mut client = crate::ground::postgres(url);
-            client.batch_execute("SET enable_seqscan = off; SET enable_indexscan = off").unwrap();
-            let rows = client
-                .query(
-                    "EXPLAIN SELECT t.seat FROM search_text t
-                     WHERE array_to_tsvector(string_to_array(t.words, ' ')) @@ CAST(CAST('''路灯''' AS TEXT) AS tsquery)",
-                    &[],
-                )
-                .unwrap();
-            let plan: Vec<String> = rows.iter().map(|row| row.get(0)).collect();
-            assert!(plan.join("\n").contains("search_text_words"), "{plan:?}");
+    }
+}
+
+#[test]
+fn postgresql_reads_few_texts_for_a_rare_word_and_for_a_common_one() {
+    const ROWS_READ: &str = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables
+        WHERE relid = CAST('search_text' AS regclass) AND CAST($1 AS UUID) IS NOT NULL";
+    for ground in corpus() {
+        let Some(url) = &ground.postgres else { continue };
+        // Copies of a text about a railing are the newest rows. Those about a flood are the oldest.
+        let copy = |of: u128, n: u32, seat: &str| {
+            format!(
+            "INSERT INTO search_text SELECT c.* FROM search_text t, generate_series(1, {n}) n,
+             jsonb_populate_record(t, jsonb_build_object('row_id', gen_random_uuid(), 'seat', {seat})) c WHERE t.row_id = '{}'", Uuid::from_u128(of))
+        };
+        for sql in [
+            &copy(201, 5000, "(SELECT MAX(seat) FROM search_text) + n"),
+            &copy(103, 1100, "n"),
+            "VACUUM ANALYZE search_text",
+        ] {
+            crate::ground::postgres(url).batch_execute(sql).unwrap();
+        }
+        for mode in ["force_custom_plan", "force_generic_plan"] {
+            for (question, hits, rows_max) in
+                [("路灯", 5, 20), ("栏杆", 20, 1100), ("万元", 20, 1400), ("西巷", 20, 2500), ("路灯 栏杆", 20, 1300)]
+            {
+                let read = ground.db.read_blocking(ground.county, move |tx| {
+                    let sql = "SELECT set_config('plan_cache_mode', $2, TRUE) WHERE CAST($1 AS UUID) IS NOT NULL";
+                    tx.fetch_one::<(String,)>(sql, &[mode.into()])?;
+                    let before = tx.fetch_number(ROWS_READ, &[])?;
+                    let found = search::find_hits(tx, &asked(question), None, 20)?.rows;
+                    Ok::<_, Error>((found.len(), tx.fetch_number(ROWS_READ, &[])? - before))
+                });
+                let (found, rows) = read.unwrap();
+                assert!(
+                    found == hits && (1..=rows_max).contains(&rows),
+                    "{question}, {mode}: {found} hits from {rows} rows"
+                );
+            }
         }
     }
 }
