@@ -66,17 +66,18 @@ fn query_visible_complaints(
     // Look up a single case by date range too, so that the index of private cases is used. With a range of ids, SQLite
     // would scan every need to build the list.
     let (since, case) = only.map_or((String::new(), Uuid::nil()), |(day, id)| (day.to_string(), id.uuid()));
+    // `COALESCE` keeps PostgreSQL from turning the two checks into joins. It would then expect one row, and sort all cases.
     tx.fetch_all(
         sql!(Need, "SELECT {n}, v.name, a.name, v.id, v.township_id, v.root_id FROM need n JOIN place v ON v.county_id = n.county_id AND v.id = n.village_id
                  LEFT JOIN account a ON a.county_id = n.county_id AND a.id = n.owner_id
              WHERE n.county_id = $1 AND (n.desk <> 'village' OR n.sorting IN ('mediation', 'legal_channel'))
                  AND (n.raised_on, n.id) < ($4, $5) AND n.raised_on >= $6 AND ($9 OR n.id = $7)
-                 AND EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $2
+                 AND COALESCE(EXISTS (SELECT 1 FROM standing s WHERE s.county_id = $1 AND s.account_id = $2
                      AND s.from_day <= $3 AND (s.until_day IS NULL OR s.until_day >= $3) AND s.place_id IN (v.id, v.township_id, v.root_id)
                      AND (s.post = 'county' OR (s.post = 'township' AND n.desk <> 'county')))
                  AND NOT EXISTS (SELECT 1 FROM standing s JOIN place p ON p.county_id = s.county_id AND p.id = s.place_id
                      WHERE s.county_id = $1 AND s.account_id = $2 AND (p.village_id = v.id OR p.id = v.township_id)
-                     AND (s.post IN ('committee', 'supervision', 'facilitator') OR (s.post = 'township' AND n.desk = 'county')))
+                     AND (s.post IN ('committee', 'supervision', 'facilitator') OR (s.post = 'township' AND n.desk = 'county'))), FALSE)
              ORDER BY n.raised_on DESC, n.id DESC LIMIT $8"
         ),
         args![reader, today, day, id, since, case, rows_max, only.is_none()],
