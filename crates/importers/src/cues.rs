@@ -171,11 +171,13 @@ fn list_sums(text: &str, needs_cue: bool) -> Vec<Fen> {
 
 /// Whether `text` has a second sentence, or names a sum, a purchase or a duty. Only a motion may, not a field for a body or a place.
 pub fn names_sum_or_duty(text: &str) -> bool {
+    // No name of a body speaks of cost or quantity.
+    const COST_WORDS: [&str; 9] = ["费用", "摊", "加倍", "翻倍", "出钱", "掏钱", "另加", "改为", "改成"];
+    let letters = normalise_for_matching(text);
     text.trim_end_matches(['。', ' ']).contains('。')
         || !list_amounts(text).is_empty()
-        // No name of a body speaks of cost or quantity.
-|| ["费用", "摊", "加倍", "翻倍", "出钱", "掏钱", "另加", "改为", "改成"].iter().any(|word| text.contains(word))
-|| DUTY_PATTERN.is_match(&normalise_for_matching(text))
+        || COST_WORDS.iter().any(|word| letters.contains(word))
+        || DUTY_PATTERN.is_match(&letters)
 }
 
 /// Lists the numbers as typed, with their signs and any marks between their digits.
@@ -213,6 +215,11 @@ pub fn is_spelling_correction(voted: &str, text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_cost_is_found_in_either_script() {
+        assert_eq!(["理事会，费用另议", "理事會，費用另議", "理事會"].map(names_sum_or_duty), [true, true, false]);
+    }
 
     #[test]
     fn a_unit_price_is_no_sum() {

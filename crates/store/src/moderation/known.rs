@@ -3,7 +3,7 @@
 use crate::people::{account, place};
 use crate::{Result, Tx, args, sql};
 use civic::id::ResidentId;
-use civic::moderation::{KnownResidents, find_mobile_numbers, normalise_letters};
+use civic::moderation::{KnownResidents, find_mobile_numbers, normalise_for_matching, normalise_letters};
 use civic::people::place::{Place, PlaceLevel};
 
 /// Maximum phone numbers looked up per text. Any further number is treated as a resident's.
@@ -42,7 +42,10 @@ pub fn load_known_residents(tx: &mut Tx<'_>, at: &Place, text: &str) -> Result<K
 /// Finds the county's residents named in a text. Matches only names of three or four characters, because across a
 /// county very many two-character words are somebody's name.
 fn find_county_residents_named_in_text(tx: &mut Tx<'_>, text: &str) -> Result<Vec<(ResidentId, String)>> {
-    let letters: Vec<char> = normalise_letters(text).chars().collect();
+    // The roll keeps a name as it was typed, which is mostly in simplified characters.
+    let as_typed: String = text.chars().filter(|c| c.is_alphanumeric()).collect();
+    let spellings = std::collections::BTreeSet::from([normalise_for_matching(text), normalise_letters(text), as_typed]);
+    let letters: Vec<char> = Vec::from_iter(spellings).join(" ").chars().collect();
     let mut roll: Vec<(ResidentId, String)> = Vec::new();
     for start in (0..letters.len()).step_by(LETTERS_PER_QUERY) {
         let piece: String = letters.iter().skip(start).take(LETTERS_PER_QUERY + 3).collect();

@@ -217,7 +217,7 @@ pub(super) fn assign_host(tx: &mut Tx<'_>, draft: Meeting, host: Option<Informal
 /// A talk decides nothing, so it must not pass for a body that does.
 pub(super) fn reject_formal_name(f: &mut FormState, field: &'static str, w: &Locale) {
     const FORMAL_WORDS: [&str; 7] = ["会议", "大会", "代表", "代会", "村民会", "居民会", "表决"];
-    let letters = civic::moderation::normalise_letters(f.value(field));
+    let letters = civic::moderation::normalise_for_matching(f.value(field));
     if FORMAL_WORDS.iter().any(|word| letters.contains(word)) {
         f.add_error(field, w.t("talk-name-is-formal"));
     }

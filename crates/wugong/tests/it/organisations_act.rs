@@ -264,7 +264,9 @@ fn an_association_cannot_speak_as_the_village_and_reaches_an_invited_committee()
         let ((id, chamber), staff) = (chamber(town), committee(town));
         town.villager(town.village_2, town.household(town.village_2, "外村1号"), "石大山");
         let call = || chamber.get("/talks/call?at=429990101201").ok().form("/talks/call").set("venue", "晒谷场");
-        call().set("form_name", "村民代表会").send().is(422).says("像法定的会议");
+        for name in ["村民代表会", "村民大會", "小組會議"] {
+            call().set("form_name", name).send().is(422).says("像法定的会议");
+        }
         call().set("subject", "每户本周交200元").send().is(422).says("先看一遍");
         call().set("subject", "村民代表会议：水塘承包").send().is(422).says("像法定的会议");
         call().set("subject", "请石大山来").send().is(422);
