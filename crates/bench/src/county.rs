@@ -1,6 +1,6 @@
 //! Benchmarks a county of realistic size: page throughput, start-up time, memory, and a backup under write load.
 
-use super::child::ServerProcess;
+use super::child::{ServerProcess, wait_until_idle};
 use super::http::{Connection, build_compressed_get_request};
 use super::load::{block_on_runtime, count_to_f64, instant_now, run_fixed_rate_load, run_saturating_load};
 use super::pages::{BenchPages, compare_pages_with_baseline_server};
@@ -42,6 +42,8 @@ pub fn measure_large_county(table: &mut BenchReport, times: LoadDurationAndRound
     check_page_ok(&server, "/")?;
     table.report_informational_value("start to the first answer", began.elapsed().as_secs_f64(), "s", 1.0);
 
+    // The worker's first round would share the cores with the first page.
+    wait_until_idle(&server)?;
     let pages = BenchPages::discover(server.address)?;
     measure_cached_page_performance(table, &server, &pages, min_read_ratio_to_baseline(&database), times, folder)?;
 

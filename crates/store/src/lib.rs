@@ -92,3 +92,9 @@ macro_rules! sql {
 macro_rules! args {
     ($($value:expr),* $(,)?) => { &[$($crate::Value::from($value)),*] };
 }
+
+/// The arguments of an `IN` list of fixed length. Spare places repeat the last id, because with `NULL` in them PostgreSQL
+/// finds its kept plan too costly, and plans the statement anew for every run.
+fn pad_id_list<const N: usize>(ids: &[impl Copy + Into<Value>]) -> [Value; N] {
+    std::array::from_fn(|at| ids.get(at).or(ids.last()).copied().into())
+}

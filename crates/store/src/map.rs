@@ -135,15 +135,27 @@ pub fn list_geometry_in_bounds(
     )
 }
 
+/// The shapes of the places directly below `parent`, each from the newest layer that has it.
+pub fn list_child_outlines(tx: &mut Tx<'_>, parent: PlaceId, detail: i64) -> Result<Vec<(PlaceId, Vec<u8>)>> {
+    tx.fetch_all(
+        sql!(
+            "SELECT p.id, g.shape FROM place p CROSS JOIN layer_piece g
+             WHERE p.county_id = $1 AND p.parent_id = $2 AND g.county_id = $1 AND g.place_id = p.id AND g.detail = $3 AND NOT EXISTS (
+                 SELECT 1 FROM layer_piece n WHERE n.county_id = $1 AND n.place_id = g.place_id AND n.layer_id > g.layer_id)
+             ORDER BY g.weight DESC, g.nth LIMIT 2000"
+        ),
+        args![parent, detail],
+    )
+}
+
 /// The bounds of the outlines of up to four places, the newest and finest first.
 pub fn list_outline_bounds(tx: &mut Tx<'_>, path: &[PlaceId]) -> Result<Vec<(PlaceId, [i64; 4])>> {
-    let at = |nth: usize| path.get(nth).copied();
     let mut rows: Vec<(LayerId, i64, PlaceId, i64, i64, i64, i64)> = tx.fetch_all(
         sql!(
             "SELECT layer_id, detail, place_id, west, north, east, south FROM layer_piece
               WHERE county_id = $1 AND place_id IN ($2, $3, $4, $5) LIMIT 400"
         ),
-        args![at(0), at(1), at(2), at(3)],
+        &crate::pad_id_list::<4>(path),
     )?;
     rows.sort_by_key(|row| (std::cmp::Reverse(row.0), row.1));
     Ok(rows.into_iter().map(|(_, _, place, west, north, east, south)| (place, [west, north, east, south])).collect())

@@ -126,7 +126,7 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, line: Vec<Place>) -> Re
 /// Lists matters that have a picture, are in progress or are decided.
 fn list_feature_candidates(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<Vec<ListedMatter>> {
     // A small repair has photos but is never in progress.
-    let mut candidates = picture::list_matters_with_pictures(tx, within, 1)?;
+    let mut candidates = Vec::from_iter(picture::find_matter_with_picture(tx, within)?);
     let is_few =
         matter::count_by_state(tx, within)?.count_matching(ProgressFilter::AtWork) < FEATURE_CANDIDATES_MAX.into();
     for filter in

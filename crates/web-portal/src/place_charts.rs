@@ -2,12 +2,12 @@
 //! compares places (limit AF7), so all townships have one tint.
 
 use app::{Locale, Result};
+use atlas::{DrawStyle, DrawableGeometry};
 use civic::overview::{OverviewMetric, format_month_key};
 use civic::people::place::{Place, PlaceLevel};
 use civic::time::Day;
 use store::overview::{self, MonthlyTotals};
 use web::RequestContext;
-use web::map::figure::BaseMap;
 
 /// The template's `viewBox` repeats it.
 const MAP_SIZE_PIXELS: atlas::MapPoint = [360.0, 240.0];
@@ -62,15 +62,23 @@ impl PlaceCharts {
             let mut map = None;
             // A township's villages would be too small for a finger.
             let layers = if level == PlaceLevel::County { store::map::list_active_layers(tx)? } else { Vec::new() };
-            if !layers.is_empty() {
-                let window = web::map::viewport::find_viewport_for_place(tx, &line, &layers, MAP_SIZE_PIXELS)?;
-                map = window.map(|window| BaseMap::load(tx, &layers, window)).transpose()?;
+            if !layers.is_empty()
+                && let Some(window) = web::map::viewport::find_viewport_for_place(tx, &line, &layers, MAP_SIZE_PIXELS)?
+            {
+                map = Some((window, store::map::list_child_outlines(tx, id, window.visible_geometry_query().detail)?));
             }
             Ok((map, overview::load_place_totals(tx, id, &from)?))
         });
         let ((map, totals), w) = (read.await?, ctx.locale());
         let draw = |child: &Place| {
-            Some((child.code.to_string(), map.as_ref()?.render_outline(child, MAP_PATH_BYTES_MAX / children.len())?))
+            let (window, outlines) = map.as_ref()?;
+            let own = outlines.iter().filter(|(place, _)| *place == child.id);
+            let pieces: Vec<_> = own
+                .map(|(_, bytes)| DrawableGeometry { pen: DrawStyle::Own, name: Some(&child.name), bytes })
+                .collect();
+            // `atlas` gives this style a quarter of the budget.
+            let bytes_max = 4 * (MAP_PATH_BYTES_MAX / children.len());
+            (!pieces.is_empty()).then(|| (child.code.to_string(), atlas::render_svg(window, &pieces, &[], bytes_max)))
         };
         let metrics = [OverviewMetric::Raised, OverviewMetric::Reports, OverviewMetric::Mended];
         Ok(Self {

@@ -2,6 +2,7 @@
 
 use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter_parts::matter_sql;
+use crate::lifecycle::picture::MATTERS_PER_PHOTO_QUERY;
 use crate::{Result, RowWithExtraColumn, Tx, args, sql};
 use civic::build::works::WorksDiaryNote;
 use civic::id::{FileId, MatterId, ProjectId, WorksId};
@@ -113,7 +114,7 @@ pub fn list_first_and_last_photo_notes(tx: &mut Tx<'_>, matters: &[MatterId]) ->
                  FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13))
              ORDER BY w.worked_on, w.id LIMIT 24"
         ),
-        &crate::lifecycle::picture::pad_matter_ids(matters),
+        &crate::pad_id_list::<MATTERS_PER_PHOTO_QUERY>(matters),
     )?;
     Ok(rows.into_iter().map(|RowWithExtraColumn(note, file)| WorksDiaryNote { photos: vec![file], ..note }).collect())
 }

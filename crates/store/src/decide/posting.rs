@@ -219,12 +219,11 @@ pub fn list_matters_ready_to_disclose(
 pub fn list_overturned_ids(tx: &mut Tx<'_>, matters: &[Uuid]) -> Result<Vec<Uuid>> {
     let mut ids = Vec::new();
     for six in matters.chunks(6) {
-        let nth = |n: usize| six.get(n).copied();
         let rows: Vec<(Uuid, Uuid)> = tx.fetch_all(
             sql!("SELECT p.id, r.id FROM posting p CROSS JOIN resolution r
                  WHERE p.county_id = $1 AND p.matter_id IN ($2, $3, $4, $5, $6, $7) AND r.county_id = $1 AND r.id = p.resolution_id AND (r.state = 'void'
                      OR EXISTS (SELECT 1 FROM objection o WHERE o.county_id = $1 AND o.posting_id = p.id AND o.outcome = 'to_meeting')) LIMIT 600"),
-            args![nth(0), nth(1), nth(2), nth(3), nth(4), nth(5)],
+            &crate::pad_id_list::<6>(six),
         )?;
         ids.extend(rows.into_iter().flat_map(<[Uuid; 2]>::from));
     }

@@ -47,14 +47,13 @@ pub fn upsert(uow: &mut UnitOfWork<'_, '_>, body: Uuid, phone: Option<String>, p
 /// Lists the public numbers of the places in `path` and of the offices in their routing tables, as (body id, number,
 /// office name).
 pub fn list_public_phones_for_places(tx: &mut Tx<'_>, path: &[PlaceId]) -> Result<Vec<(Uuid, String, Option<String>)>> {
-    let at = |nth: usize| path.get(nth).copied();
     tx.fetch_all(
         sql!(
             "SELECT d.body_id, d.phone, o.name FROM duty_phone d LEFT JOIN organisation o ON o.county_id = $1 AND o.id = d.body_id
              WHERE d.county_id = $1 AND d.published AND d.body_id IN (SELECT id FROM place WHERE county_id = $1 AND id IN ($2, $3, $4, $5)
                  UNION ALL SELECT organisation_id FROM remit WHERE county_id = $1 AND place_id IN ($2, $3, $4, $5)) LIMIT 200"
         ),
-        args![at(0), at(1), at(2), at(3)],
+        &crate::pad_id_list::<4>(path),
     )?.into_iter().map(|(body, phone, office)| Ok((body, tx.decrypt("duty_phone", None, phone)?, office))).collect()
 }
 

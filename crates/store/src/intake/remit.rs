@@ -30,11 +30,10 @@ impl Entity for RoutingRule {
 
 /// Lists the active routing table rows of the places in `path`, except those of dissolved offices.
 pub fn list_routing_rules_for_places(tx: &mut Tx<'_>, path: &[PlaceId]) -> Result<Vec<RoutingRule>> {
-    let at = |nth: usize| path.get(nth).copied();
     tx.fetch_all(
         sql!(RoutingRule, "SELECT {r} FROM remit r WHERE r.county_id = $1 AND r.place_id IN ($2, $3, $4, $5) AND NOT r.ended
              AND NOT EXISTS (SELECT 1 FROM organisation o WHERE o.county_id = $1 AND o.id = r.organisation_id AND o.state = 'dissolved') LIMIT 200"),
-        args![at(0), at(1), at(2), at(3)],
+        &crate::pad_id_list::<4>(path),
     )
 }
 
@@ -51,13 +50,12 @@ pub fn find_responsible_office(tx: &mut Tx<'_>, category: Category, place: Place
 /// Lists the organisations to which a place's tickets can be referred, ordered by name: those of the place and its
 /// ancestors, and those that the routing table names for it.
 pub fn list_referable_offices(tx: &mut Tx<'_>, path: &[PlaceId]) -> Result<Vec<Organisation>> {
-    let at = |nth: usize| path.get(nth).copied();
     tx.fetch_all(
         sql!(Organisation, "SELECT {} FROM organisation WHERE county_id = $1 AND id IN (
                  SELECT o.id FROM organisation o WHERE o.county_id = $1 AND o.place_id IN ($2, $3, $4, $5)
                  UNION ALL SELECT r.organisation_id FROM remit r WHERE r.county_id = $1 AND r.place_id IN ($2, $3, $4, $5) AND NOT r.ended)
              AND state <> 'dissolved' AND kind NOT IN ('villagers_committee', 'residents_committee') ORDER BY name, id LIMIT 300"),
-        args![at(0), at(1), at(2), at(3)],
+        &crate::pad_id_list::<4>(path),
     )
 }
 

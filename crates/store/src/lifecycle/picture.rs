@@ -42,21 +42,21 @@ pub fn update_pictures(uow: &mut UnitOfWork<'_, '_>, old: &Matter, new: &Matter)
     Ok(())
 }
 
-/// Lists the matters that have their own picture, most recently active first. A hamlet gets those of its whole village.
-pub fn list_matters_with_pictures(tx: &mut Tx<'_>, within: PlaceListScope, rows_max: u32) -> Result<Vec<ListedMatter>> {
+/// The most recently active matter that has its own picture. A hamlet gets that of its whole village.
+pub fn find_matter_with_picture(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<Option<ListedMatter>> {
     match within {
-        PlaceListScope::County => tx.fetch_all(sql!(Matter,
+        PlaceListScope::County => tx.fetch_optional(sql!(Matter,
             "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND COALESCE(m.before_photo_id, m.after_photo_id) IS NOT NULL AND m.merged_into IS NULL
-                 ORDER BY m.moved_at DESC, m.id DESC LIMIT $2"), args![rows_max]),
-        PlaceListScope::Township(id) => tx.fetch_all(sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m
+                 ORDER BY m.moved_at DESC, m.id DESC LIMIT 1"), &[]),
+        PlaceListScope::Township(id) => tx.fetch_optional(sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m
                  JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND COALESCE(m.before_photo_id, m.after_photo_id) IS NOT NULL AND m.merged_into IS NULL
-                 AND m.township_id = $3 ORDER BY m.moved_at DESC, m.id DESC LIMIT $2"), args![rows_max, id]),
-        PlaceListScope::Village(id) | PlaceListScope::Near(_, id) => tx.fetch_all(sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m
+                 AND m.township_id = $2 ORDER BY m.moved_at DESC, m.id DESC LIMIT 1"), args![id]),
+        PlaceListScope::Village(id) | PlaceListScope::Near(_, id) => tx.fetch_optional(sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m
                  JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND COALESCE(m.before_photo_id, m.after_photo_id) IS NOT NULL AND m.merged_into IS NULL
-                 AND m.village_id = $3 ORDER BY m.moved_at DESC, m.id DESC LIMIT $2"), args![rows_max, id]),
+                 AND m.village_id = $2 ORDER BY m.moved_at DESC, m.id DESC LIMIT 1"), args![id]),
     }
 }
 
@@ -68,7 +68,7 @@ pub fn list_promises_with_photos(tx: &mut Tx<'_>, matters: &[MatterId]) -> Resul
             "SELECT {} FROM promise WHERE county_id = $1 AND matter_id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
              AND photo_id IS NOT NULL AND state IN ('done', 'confirmed') ORDER BY ended_on DESC, id DESC LIMIT 200"
         ),
-        &pad_matter_ids(matters),
+        &crate::pad_id_list::<MATTERS_PER_PHOTO_QUERY>(matters),
     )
 }
 
@@ -99,7 +99,3 @@ pub fn erase_picture_and_point_from_need(uow: &mut UnitOfWork<'_, '_>, need: &Ne
 
 /// How many matters one statement searches for photos: a home page's featured matters and its brands.
 pub const MATTERS_PER_PHOTO_QUERY: usize = 12;
-
-pub(crate) fn pad_matter_ids(matters: &[MatterId]) -> [crate::Value; MATTERS_PER_PHOTO_QUERY] {
-    std::array::from_fn(|at| matters.get(at).copied().into())
-}

@@ -193,7 +193,6 @@ pub fn list_page(
 
 /// Lists the members on `day` of up to `HOUSEHOLDS_PER_PAGE` households, in one statement.
 fn list_members(tx: &mut Tx<'_>, ids: &[HouseholdId], day: Day) -> Result<Vec<(HouseholdId, ResidentId, String)>> {
-    let id = |at: usize| ids.get(at).map_or_else(uuid::Uuid::nil, |id| id.uuid());
     tx.fetch_all(
         sql!(
             "SELECT DISTINCT m.household_id, r.id, r.name
@@ -203,39 +202,7 @@ fn list_members(tx: &mut Tx<'_>, ids: &[HouseholdId], day: Day) -> Result<Vec<(H
                      $23, $24, $25, $26, $27, $28, $29, $30, $31, $32)
              ORDER BY m.household_id, r.id LIMIT 2000"
         ),
-        args![
-            day,
-            id(0),
-            id(1),
-            id(2),
-            id(3),
-            id(4),
-            id(5),
-            id(6),
-            id(7),
-            id(8),
-            id(9),
-            id(10),
-            id(11),
-            id(12),
-            id(13),
-            id(14),
-            id(15),
-            id(16),
-            id(17),
-            id(18),
-            id(19),
-            id(20),
-            id(21),
-            id(22),
-            id(23),
-            id(24),
-            id(25),
-            id(26),
-            id(27),
-            id(28),
-            id(29)
-        ],
+        &[[day.into()].as_slice(), &crate::pad_id_list::<30>(ids)].concat(),
     )
 }
 

@@ -96,9 +96,20 @@ pub fn get_root(tx: &mut Tx<'_>) -> Result<Place> {
     )
 }
 
+const ANCESTORS_SQL: &str = sql!(
+    Place,
+    "SELECT {a} FROM place p JOIN place a ON a.county_id = p.county_id
+        AND a.id IN (p.id, p.village_id, p.township_id, p.root_id)
+             WHERE p.county_id = $1 AND p.id = $2 LIMIT 4"
+);
+
 /// Returns the ids of the place and its ancestors, innermost first, as `decide_access` takes them.
 pub fn ancestor_ids(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<PlaceId>> {
     type Levels = (PlaceId, Option<PlaceId>, Option<PlaceId>, PlaceId);
+    // Most pages have loaded these places for their frame.
+    if tx.find_cached::<Place>(ANCESTORS_SQL, args![id])?.is_some() {
+        return Ok(ancestors(tx, id)?.iter().map(|one| one.id).collect());
+    }
     let (own, village, township, root): Levels = tx.fetch_one(
         sql!("SELECT id, village_id, township_id, root_id FROM place WHERE county_id = $1 AND id = $2"),
         args![id],
@@ -110,12 +121,7 @@ pub fn ancestor_ids(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<PlaceId>> {
 
 /// Loads the place and its ancestors, innermost first.
 pub fn ancestors(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<Place>> {
-    let mut line: Vec<Place> = tx.fetch_all(
-        sql!(Place, "SELECT {a} FROM place p JOIN place a ON a.county_id = p.county_id AND a.id IN (p.id, p.village_id, p.township_id, p.root_id)
-             WHERE p.county_id = $1 AND p.id = $2 LIMIT 4"
-        ),
-        args![id],
-    )?;
+    let mut line: Vec<Place> = tx.fetch_all(ANCESTORS_SQL, args![id])?;
     line.sort_by_key(|place| std::cmp::Reverse(place.kind.level()));
     Ok(line)
 }

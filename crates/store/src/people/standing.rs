@@ -94,13 +94,13 @@ pub fn list_by_place_and_role(
 
 /// Lists the places in `path` at which somebody has the role `post` on `day`.
 pub fn list_places_with_role(tx: &mut Tx<'_>, path: &[PlaceId], post: StaffRole, day: Day) -> Result<Vec<PlaceId>> {
-    let at = |nth: usize| path.get(nth).copied();
+    let [a, b, c, d] = crate::pad_id_list(path);
     let rows: Vec<(PlaceId,)> = tx.fetch_all(
         sql!(
             "SELECT DISTINCT place_id FROM standing WHERE county_id = $1 AND place_id IN ($2, $3, $4, $5) AND post = $6
                  AND from_day <= $7 AND COALESCE(until_day, $7) >= $7 LIMIT 4"
         ),
-        args![at(0), at(1), at(2), at(3), post.as_str(), day],
+        args![a, b, c, d, post.as_str(), day],
     )?;
     Ok(rows.into_iter().map(|(id,)| id).collect())
 }

@@ -116,8 +116,8 @@ pub fn list_by_place_and_ancestors(
     after: Option<(Day, AnnouncementId)>,
     rows_max: u32,
 ) -> Result<Vec<ListedAnnouncement>> {
-    // A path has at most four places. A shorter path is padded with its last place.
-    let nth = |n: usize| path.get(n).or(path.last()).copied();
+    // A path has at most four places.
+    let [a, b, c, d] = crate::pad_id_list(path);
     let (day, id) = after.map_or(("9999-12-31".to_owned(), Uuid::max()), |(day, id)| (day.to_string(), id.uuid()));
     tx.fetch_all(
         sql!(Announcement, "SELECT {a}, p.name, (SELECT COUNT(*) FROM question q WHERE q.county_id = $1 AND q.announcement_id = a.id AND q.state = 'waiting'),
@@ -128,7 +128,7 @@ pub fn list_by_place_and_ancestors(
                  AND $7 = (a.state = 'standing' AND a.until_on >= $6) AND (a.published_on, a.id) < ($8, $9)
              ORDER BY a.published_on DESC, a.id DESC LIMIT $10"
         ),
-        args![nth(0), nth(1), nth(2), nth(3), today, holding == CurrentOrPastFilter::Now, day, id, rows_max],
+        args![a, b, c, d, today, holding == CurrentOrPastFilter::Now, day, id, rows_max],
     )
 }
 

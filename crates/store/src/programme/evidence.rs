@@ -123,12 +123,8 @@ fn build_dated_evidence(to: EvidenceLink, title: Option<String>, day: Option<Day
 }
 
 /// Splits the distinct ids into batches padded to equal length.
-fn split_into_padded_batches(ids: &mut Vec<Uuid>) -> Vec<Vec<Value>> {
+fn split_into_padded_batches(ids: &mut Vec<Uuid>) -> Vec<[Value; LINKS_PER_STATEMENT]> {
     ids.sort_unstable();
     ids.dedup();
-    let round = |ids: &[Uuid]| {
-        let nobody = std::iter::repeat(Uuid::nil());
-        ids.iter().copied().chain(nobody).take(LINKS_PER_STATEMENT).map(Value::from).collect()
-    };
-    ids.chunks(LINKS_PER_STATEMENT).map(round).collect()
+    ids.chunks(LINKS_PER_STATEMENT).map(crate::pad_id_list).collect()
 }

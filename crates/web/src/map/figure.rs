@@ -113,16 +113,6 @@ impl BaseMap {
         self.credits.iter().cloned().collect::<Vec<_>>().join(" ")
     }
 
-    /// Renders one place's outline and name as the content of an `<svg>`; `None` if the map lacks it.
-    pub fn render_outline(&self, place: &civic::people::place::Place, bytes_max: usize) -> Option<String> {
-        let own = self.found.iter().filter(|one| one.kind == LayerKind::Outline && one.place == Some(place.id));
-        let pieces: Vec<_> = own
-            .map(|one| DrawableGeometry { pen: DrawStyle::Own, name: Some(&place.name), bytes: &one.shape })
-            .collect();
-        // `atlas` gives this style a quarter of the budget.
-        (!pieces.is_empty()).then(|| atlas::render_svg(&self.window, &pieces, &[], 4 * bytes_max))
-    }
-
     /// Renders the map's `<svg>`, with at most `bytes_max` bytes of paths. If the map has tiles, adds their origin to
     /// the page's content security policy.
     pub fn render_svg(&self, ctx: &RequestContext, marks: &MapOverlay<'_>, bytes_max: usize) -> Result<String> {

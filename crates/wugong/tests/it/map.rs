@@ -277,3 +277,24 @@ fn the_demo_has_four_layers_and_a_point_for_most_matters() {
     println!("{placed} of {all} public matters have a point");
     assert!(placed * 3 > all * 2, "{placed} of {all}");
 }
+
+#[test]
+fn the_countys_home_draws_each_township() {
+    for (town, _) in crate::demo::shared_on_every_engine() {
+        let html = town.visitor().at_host("demo.test").get("/").ok().html();
+        assert_eq!(html.matches("class=\"m-own\"").count(), 8, "{}", town.engine);
+    }
+}
+
+#[test]
+fn a_name_in_traditional_characters_is_known_across_the_county() {
+    on_both(|town| {
+        let (county, home) = (surveyed(town), town.household(town.hamlet, "西巷3号"));
+        for name in ["郑丽华", "陳麗雲"] {
+            town.villager(town.hamlet, home, name);
+        }
+        let named = ["竹溪小学", "鄭麗華魚塘", "陳麗雲果園"]
+            .map(|name| (json!({"name": name}), "Point", json!([113.91, 29.97])));
+        upload(&county, "landmark", &collection(named)).send().is(303).follow().says("3个图形，用了1个");
+    });
+}

@@ -14,7 +14,7 @@ const OWN_LIMITS: &[(&str, u64)] = &[("/", 16), ("/m/{number}", 12), ("/p/{code}
 const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/", 18),
     ("/api/v1/matters/{number}", 45),
-    ("/bills/{id}", 26),
+    ("/bills/{id}", 25),
     ("/m/{number}", 34),
     ("/m/{number}/feed.atom", 45),
     ("/m/{number}/stages/{stage}", 34),
@@ -115,4 +115,21 @@ fn the_demos_pages_keep_their_statement_counts() {
         crate::crawl::follow_links(get, &seeds, &[]);
     }
     assert_eq!(highest.iter().map(|(route, count)| (route.as_str(), *count)).collect::<Vec<_>>(), DEMO_LIMITS);
+}
+
+/// PostgreSQL plans the first five runs of a statement. After that it keeps one plan, unless that looks costlier.
+#[test]
+fn postgresql_keeps_the_plans_for_lists_of_ids() {
+    for (town, _) in crate::demo::shared_on_every_engine().filter(|(town, _)| town.engine == "postgres") {
+        let db = store::Db::open(&store::DbOptions { url: town.url.clone(), threads: 1 }).unwrap();
+        db.run_on_shared_tables_blocking(false, |tx| tx.execute("SET plan_cache_mode = auto", &[])).unwrap();
+        let router = site::build_router(town.app_with(|setup| setup.db = db.clone()));
+        let visitor = Visitor::new(router, town.runtime.clone(), "demo.test");
+        for path in ["/m/BG-2026-001", "/p/429921101201", "/p/429921000000"] {
+            (0..7).for_each(|n| drop(visitor.get(&format!("{path}?n={n}")).ok()));
+        }
+        let sql = "SELECT statement, custom_plans FROM pg_prepared_statements WHERE statement LIKE '% IN ($2, $3, $4%' AND custom_plans > 0";
+        let plans = db.run_on_shared_tables_blocking(false, move |tx| tx.fetch_all::<(String, i64)>(sql, &[])).unwrap();
+        assert!(plans.len() > 3 && plans.iter().all(|(_, planned)| *planned <= 5), "{plans:#?}");
+    }
 }

@@ -1,7 +1,7 @@
 //! Queries for lists of bills. Attachments and notes are not loaded.
 
 use crate::people::place::shorten_names;
-use crate::{Result, RowWithExtraColumn, Tx, Value, args, sql};
+use crate::{Result, RowWithExtraColumn, Tx, args, sql};
 use civic::cash::bill::{Bill, BillAttachment, BillInvoiceDetails, BillState, PossibleDuplicateBills};
 use civic::id::{CashbookId, FacilityId, PlaceId, ProjectId};
 use civic::money::Fen;
@@ -77,14 +77,13 @@ pub fn list_by_job_or_work_order(tx: &mut Tx<'_>, subject: Uuid) -> Result<Vec<B
 pub fn list_by_ids(tx: &mut Tx<'_>, ids: &[Uuid]) -> Result<Vec<Bill>> {
     let mut bills = Vec::new();
     for some in ids.chunks(25) {
-        let filled: Vec<Value> = some.iter().copied().cycle().take(25).map(Value::from).collect();
         bills.extend(tx.fetch_all::<Bill>(
             sql!(
                 Bill,
                 "SELECT {} FROM bill WHERE county_id = $1 AND id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
                      $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26) ORDER BY id LIMIT 25"
             ),
-            &filled,
+            &crate::pad_id_list::<25>(some),
         )?);
     }
     Ok(bills)

@@ -97,10 +97,9 @@ pub fn list_subject_places(tx: &mut Tx<'_>, survey: SurveyId) -> Result<Vec<Plac
 pub fn list_evidence_matters(tx: &mut Tx<'_>, ids: &[MatterId]) -> Result<Vec<Matter>> {
     let mut all = Vec::new();
     for six in ids.chunks(6) {
-        let [a, b, c, d, e, f] = std::array::from_fn(|at| six.get(at).copied());
         all.extend(tx.fetch_all::<Matter>(
             sql!(Matter, "SELECT {} FROM matter WHERE county_id = $1 AND id IN ($2, $3, $4, $5, $6, $7) LIMIT 6"),
-            args![a, b, c, d, e, f],
+            &crate::pad_id_list::<6>(six),
         )?);
     }
     Ok(all)
