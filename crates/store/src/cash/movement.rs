@@ -159,7 +159,7 @@ pub fn list_by_category_side(
         sql!(
             Movement,
             "SELECT {} FROM movement WHERE county_id = $1 AND cashbook_id = $2 AND month = $3
-             AND CAST($4 AS TEXT) LIKE '%,' || item || ',%' ORDER BY number DESC LIMIT $5"
+             AND COALESCE(CAST($4 AS TEXT) LIKE '%,' || item || ',%', FALSE) ORDER BY number DESC LIMIT $5"
         ),
         args![book, month, format!(",{},", join_values(&items)), rows_max],
     )

@@ -277,12 +277,13 @@ pub fn list_public(
     if let Some(rows) = super::matter_few::list_by_partial_index(tx, within, far, category, (at, id), rows_max)? {
         return Ok(rows);
     }
+    // PostgreSQL expects almost no row to pass a bare `LIKE`, and would sort all matters. It expects half to pass a `COALESCE`.
     match within {
         PlaceListScope::County if let ProgressFilter::Plans([plan]) = far => tx.fetch_all(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.plan = $4 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND (CAST($6 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $6 || ',%')
+                   AND (CAST($6 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $6 || ',%', FALSE))
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $5"
             ),
             args![at, id, plan.as_str(), rows_max, category],
@@ -290,12 +291,12 @@ pub fn list_public(
         PlaceListScope::County => tx.fetch_all(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.number IS NOT NULL AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3)
-                   AND ($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND COALESCE($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
-                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%')
-                   AND (CAST($7 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $7 || ',%')
+                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE)
+                   AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
             ),
             args![at, id, any, states, rows_max, category],
@@ -304,12 +305,12 @@ pub fn list_public(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.township_id = $8 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND ($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND COALESCE($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
-                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%')
-                   AND (CAST($7 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $7 || ',%')
+                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE)
+                   AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
             ),
             args![at, id, any, states, rows_max, category, place],
@@ -318,12 +319,12 @@ pub fn list_public(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.village_id = $8 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND ($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND COALESCE($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
-                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%')
-                   AND (CAST($7 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $7 || ',%')
+                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE)
+                   AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
             ),
             args![at, id, any, states, rows_max, category, place],
@@ -332,12 +333,12 @@ pub fn list_public(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.place_id IN ($8, $9) AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND ($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND COALESCE($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
-                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%')
-                   AND (CAST($7 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $7 || ',%')
+                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE)
+                   AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
             ),
             args![at, id, any, states, rows_max, category, hamlet, village],

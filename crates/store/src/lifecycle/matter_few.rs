@@ -65,9 +65,9 @@ fn list_current_in_village(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND m.village_id = $4 AND (m.moved_at, m.id) < ($2, $3)
                AND (m.plan NOT IN ('raised', 'closed') OR 'open' IN (m.build, m.manage, m.evaluate, m.share))
-               AND (CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%' OR ($9 AND 'open' IN (m.build, m.manage, m.evaluate, m.share)))
+               AND (COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%', FALSE) OR ($9 AND 'open' IN (m.build, m.manage, m.evaluate, m.share)))
                AND (m.place_id = m.village_id OR m.place_id = COALESCE($5, m.place_id)) AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL
-               AND (CAST($7 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $7 || ',%')
+               AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
         args![at, id, village, hamlet, rows_max, category, far.to_sql_param(), far == ProgressFilter::AtWork],
@@ -86,8 +86,8 @@ fn list_unclosed(
     tx.fetch_all(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND m.plan NOT IN ('raised', 'closed') AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5)
-               AND CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%' AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL
-               AND (CAST($7 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $7 || ',%')
+               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%', FALSE) AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL
+               AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
         args![at, id, township.is_none(), township, rows_max, category, plans],
@@ -110,7 +110,7 @@ fn list_in_stage(
                AND CASE CAST($8 AS TEXT) WHEN 'build' THEN m.build WHEN 'manage' THEN m.manage WHEN 'evaluate' THEN m.evaluate
                    WHEN 'share' THEN m.share END IN ('open', 'done')
                AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5) AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL
-               AND (CAST($7 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $7 || ',%')
+               AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
         args![at, id, township.is_none(), township, rows_max, category, stage.as_str()],
@@ -129,7 +129,7 @@ fn list_in_progress(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND (m.build = 'open' OR m.manage = 'open' OR m.evaluate = 'open' OR m.share = 'open')
                AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5)
-               AND (CAST($7 AS TEXT) IS NULL OR ',' || m.categories || ',' LIKE '%,' || $7 || ',%')
+               AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
         args![at, id, township.is_none(), township, rows_max, category],

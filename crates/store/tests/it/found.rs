@@ -73,7 +73,7 @@ fn public(serial: u32, at: u128, title: &str) -> Matter {
     rule::create_public_matter(id(1000 + u128::from(serial)), id(at), title, &[], number, day("2026-03-01")).unwrap()
 }
 
-fn corpus() -> Vec<Ground> {
+pub fn corpus() -> Vec<Ground> {
     let grounds = grounds();
     for ground in &grounds {
         put_place(ground, ROOT, "429990000000", "JH", None);
@@ -106,7 +106,7 @@ fn corpus() -> Vec<Ground> {
     grounds
 }
 
-fn asked(question: &str) -> SearchQuery {
+pub fn asked(question: &str) -> SearchQuery {
     SearchQuery { words: cut::tokenise_query(question), ..SearchQuery::default() }
 }
 
@@ -330,46 +330,6 @@ fn one_question_costs_few_statements() {
         let before = ground.db.statement_count();
         find(&ground, asked("村口路灯"), None, 20);
         assert!(ground.db.statement_count() - before <= 3, "{}", ground.name);
-    }
-}
-
-#[test]
-fn postgresql_reads_few_texts_for_a_rare_word_and_for_a_common_one() {
-    const ROWS_READ: &str = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables
-        WHERE relid = CAST('search_text' AS regclass) AND CAST($1 AS UUID) IS NOT NULL";
-    for ground in corpus() {
-        let Some(url) = &ground.postgres else { continue };
-        // Copies of a text about a railing are the newest rows. Those about a flood are the oldest.
-        let copy = |of: u128, n: u32, seat: &str| {
-            format!(
-            "INSERT INTO search_text SELECT c.* FROM search_text t, generate_series(1, {n}) n,
-             jsonb_populate_record(t, jsonb_build_object('row_id', gen_random_uuid(), 'seat', {seat})) c WHERE t.row_id = '{}'", Uuid::from_u128(of))
-        };
-        for sql in [
-            &copy(201, 5000, "(SELECT MAX(seat) FROM search_text) + n"),
-            &copy(103, 1100, "n"),
-            "VACUUM ANALYZE search_text",
-        ] {
-            crate::ground::postgres(url).batch_execute(sql).unwrap();
-        }
-        for mode in ["force_custom_plan", "force_generic_plan"] {
-            for (question, hits, rows_max) in
-                [("路灯", 5, 20), ("栏杆", 20, 1100), ("万元", 20, 1400), ("西巷", 20, 2500), ("路灯 栏杆", 20, 1300)]
-            {
-                let read = ground.db.read_blocking(ground.county, move |tx| {
-                    let sql = "SELECT set_config('plan_cache_mode', $2, TRUE) WHERE CAST($1 AS UUID) IS NOT NULL";
-                    tx.fetch_one::<(String,)>(sql, &[mode.into()])?;
-                    let before = tx.fetch_number(ROWS_READ, &[])?;
-                    let found = search::find_hits(tx, &asked(question), None, 20)?.rows;
-                    Ok::<_, Error>((found.len(), tx.fetch_number(ROWS_READ, &[])? - before))
-                });
-                let (found, rows) = read.unwrap();
-                assert!(
-                    found == hits && (1..=rows_max).contains(&rows),
-                    "{question}, {mode}: {found} hits from {rows} rows"
-                );
-            }
-        }
     }
 }
 

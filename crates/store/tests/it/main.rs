@@ -25,6 +25,7 @@ mod meeting;
 mod people;
 mod record;
 mod rolling;
+mod rows_read;
 mod schema;
 mod session;
 mod shared_read;
