@@ -98,9 +98,8 @@ pub fn get_root(tx: &mut Tx<'_>) -> Result<Place> {
 
 const ANCESTORS_SQL: &str = sql!(
     Place,
-    "SELECT {a} FROM place p JOIN place a ON a.county_id = p.county_id
-        AND a.id IN (p.id, p.village_id, p.township_id, p.root_id)
-             WHERE p.county_id = $1 AND p.id = $2 LIMIT 4"
+    "SELECT {a} FROM place p JOIN place a ON a.county_id = p.county_id AND a.id IN (p.id, p.village_id, p.township_id, p.root_id)
+     WHERE p.county_id = $1 AND p.id = $2 LIMIT 4"
 );
 
 /// Returns the ids of the place and its ancestors, innermost first, as `decide_access` takes them.

@@ -247,7 +247,7 @@ fn count_matches(tx: &mut Tx<'_>, need: &FullTextMatchExpr) -> Result<i64> {
             args![need, max],
         ),
         // The subquery hides the words from the planner; see `list_matches_on_postgres`.
-Engine::Postgres => tx.fetch_number(
+        Engine::Postgres => tx.fetch_number(
             sql!(
                 "SELECT COUNT(*) FROM (SELECT t.seat FROM search_text t WHERE t.county_id = $1
                  AND array_to_tsvector(string_to_array(t.words, ' ')) @@ (SELECT CAST(CAST($2 AS TEXT) AS tsquery)) LIMIT $3) AS found"
@@ -278,7 +278,7 @@ fn list_matches(
             args![need, below, rows_max],
         ),
         Engine::Postgres => list_matches_on_postgres(tx, &need, below, rows_max, is_common),
-}
+    }
 }
 
 /// The planner thinks that testing a text is cheap and that each synonym adds hits, so it would test all texts for a rare word.
