@@ -291,11 +291,11 @@ pub fn list_public(
         PlaceListScope::County => tx.fetch_all(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.number IS NOT NULL AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3)
-                   AND COALESCE($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
-                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE)
+                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE))
                    AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
             ),
@@ -305,11 +305,11 @@ pub fn list_public(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.township_id = $8 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND COALESCE($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
-                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE)
+                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE))
                    AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
             ),
@@ -319,11 +319,11 @@ pub fn list_public(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.village_id = $8 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND COALESCE($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
-                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE)
+                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE))
                    AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
             ),
@@ -333,11 +333,11 @@ pub fn list_public(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.place_id IN ($8, $9) AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND COALESCE($4 OR CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
-                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE)
+                     OR CAST($5 AS TEXT) LIKE '%,share.' || m.share || ',%', FALSE))
                    AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
                  ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
             ),

@@ -33,7 +33,8 @@ fn count_rows_read<T>(
         });
         read.unwrap()
     });
-    custom.max(generic)
+    assert_eq!(custom.0, generic.0);
+    (custom.0, custom.1.max(generic.1))
 }
 
 #[test]

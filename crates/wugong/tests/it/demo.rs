@@ -82,8 +82,8 @@ fn on_every_engine() -> impl Iterator<Item = &'static Made> {
     [on_sqlite()].into_iter().chain(MADE.as_ref())
 }
 
-pub fn shared_on_every_engine() -> impl Iterator<Item = (&'static Town, CountyId)> {
-    on_every_engine().map(|made| (&made.town, made.summary.county))
+pub fn shared_on_every_engine() -> impl Iterator<Item = &'static Town> {
+    on_every_engine().map(|made| &made.town)
 }
 
 pub fn shared() -> (&'static Town, CountyId) {

@@ -280,7 +280,7 @@ fn the_demo_has_four_layers_and_a_point_for_most_matters() {
 
 #[test]
 fn the_countys_home_draws_each_township() {
-    for (town, _) in crate::demo::shared_on_every_engine() {
+    for town in crate::demo::shared_on_every_engine() {
         let html = town.visitor().at_host("demo.test").get("/").ok().html();
         assert_eq!(html.matches("class=\"m-own\"").count(), 8, "{}", town.engine);
     }

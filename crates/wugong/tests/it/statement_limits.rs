@@ -120,7 +120,7 @@ fn the_demos_pages_keep_their_statement_counts() {
 /// PostgreSQL plans the first five runs of a statement. After that it keeps one plan, unless that looks costlier.
 #[test]
 fn postgresql_keeps_the_plans_for_lists_of_ids() {
-    for (town, _) in crate::demo::shared_on_every_engine().filter(|(town, _)| town.engine == "postgres") {
+    for town in crate::demo::shared_on_every_engine().filter(|town| town.engine == "postgres") {
         let db = store::Db::open(&store::DbOptions { url: town.url.clone(), threads: 1 }).unwrap();
         db.run_on_shared_tables_blocking(false, |tx| tx.execute("SET plan_cache_mode = auto", &[])).unwrap();
         let router = site::build_router(town.app_with(|setup| setup.db = db.clone()));
