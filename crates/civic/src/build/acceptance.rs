@@ -5,6 +5,7 @@
 //! by another person. States and what is left out: `docs/states/acceptance.md`.
 
 use super::project::{BudgetLine, BudgetResourceKind, Project, ProjectState};
+use super::sealed_amount;
 use super::workday::Workdays;
 use crate::id::{AcceptanceId, AccountId, DefectId, FileId, MatterId, ProjectId, SurveyId};
 use crate::money::Fen;
@@ -411,12 +412,12 @@ impl Acceptance {
     fn format_budget_lines(&self) -> String {
         let mut out = String::new();
         for one in &self.lines {
-            let (fen, days) = (one.amount.map(Fen::as_i64), one.days.map(Workdays::to_quarter_days));
+            let amounts = sealed_amount::format_columns(one.amount, one.days);
             let quantity = one.quantity.as_deref().unwrap_or_default();
-            let planned = (one.planned.amount.map(Fen::as_i64), one.planned.days.map(Workdays::to_quarter_days));
+            let planned = sealed_amount::format_pair(one.planned.amount, one.planned.days);
             let _ = writeln!(
                 out,
-                "{}\t{}\t{}\t{planned:?}\t{quantity}\t{fen:?}\t{days:?}",
+                "{}\t{}\t{}\t{planned}\t{quantity}\t{amounts}",
                 one.planned.name,
                 one.planned.cover.as_str(),
                 one.planned.quantity.as_deref().unwrap_or_default()

@@ -8,6 +8,7 @@
 //! States and what is left out: `docs/states/final_account.md`.
 
 use super::project::{Budget, BudgetLine, BudgetResourceKind, FundingSourceKind, Project, ProjectState};
+use super::sealed_amount;
 use super::spending::ProjectCashTotals;
 use super::workday::Workdays;
 use crate::decide::objection::{Objection, ObjectionState, ObjectionTarget, ObjectionWindow};
@@ -487,24 +488,27 @@ impl FinalAccount {
     fn format_spending_lines(&self) -> String {
         let mut out = String::new();
         for one in &self.lines {
-            let (fen, days) = (one.amount.map(Fen::as_i64), one.days.map(Workdays::to_quarter_days));
-            let planned = (one.planned.amount.map(Fen::as_i64), one.planned.days.map(Workdays::to_quarter_days));
+            let amounts = sealed_amount::format_columns(one.amount, one.days);
+            let planned = sealed_amount::format_pair(one.planned.amount, one.planned.days);
             let text = |text: &Option<String>| text.clone().unwrap_or_default();
-            let (was, quantity, voucher) = (text(&one.planned.quantity), text(&one.quantity), text(&one.voucher));
-            let (name, cover) = (&one.planned.name, one.planned.cover.as_str());
-            let _ = writeln!(out, "{name}\t{cover}\t{was}\t{planned:?}\t{quantity}\t{fen:?}\t{days:?}\t{voucher}");
+            let was = text(&one.planned.quantity);
+            let quantity = text(&one.quantity);
+            let voucher = text(&one.voucher);
+            let name = &one.planned.name;
+            let cover = one.planned.cover.as_str();
+            let _ = writeln!(out, "{name}\t{cover}\t{was}\t{planned}\t{quantity}\t{amounts}\t{voucher}");
         }
         out
     }
     fn format_income_lines(&self) -> String {
         let mut out = String::new();
         for one in &self.income {
-            let planned = (one.planned.map(Fen::as_i64), one.planned_days.map(Workdays::to_quarter_days));
-            let came = (one.amount.map(Fen::as_i64), one.days.map(Workdays::to_quarter_days));
+            let planned = sealed_amount::format_pair(one.planned, one.planned_days);
+            let came = sealed_amount::format_pair(one.amount, one.days);
             let text = |text: &Option<String>| text.clone().unwrap_or_default();
-            let (whose, things) = (text(&one.whose), text(&one.things));
-            let _ =
-                writeln!(out, "{}\t{whose}\t{planned:?}\t{came:?}\t{things}\t{}", one.kind.as_str(), one.from_books);
+            let whose = text(&one.whose);
+            let things = text(&one.things);
+            let _ = writeln!(out, "{}\t{whose}\t{planned}\t{came}\t{things}\t{}", one.kind.as_str(), one.from_books);
         }
         out
     }

@@ -14,6 +14,7 @@ pub mod procedure;
 pub mod project;
 pub mod reconciliation;
 pub mod resource;
+mod sealed_amount;
 pub mod spending;
 pub mod workday;
 pub mod works;

@@ -25,6 +25,7 @@ mod persons;
 mod prose;
 mod public;
 mod retention;
+mod sealed;
 mod sources;
 mod sql;
 mod tables;

@@ -1,6 +1,7 @@
 //! The budget of a project: its lines, its sources, and how far the sources cover the lines.
 
 use super::{BudgetResourceKind, FundingSourceKind, PLAN_LINE_CHARS_MAX, PROJECT_TITLE_CHARS_MAX, ProjectRefusal};
+use crate::build::sealed_amount;
 use crate::build::workday::Workdays;
 use crate::money::Fen;
 use crate::refusal::{TextFieldError, ValidationErrors};
@@ -143,8 +144,8 @@ impl Budget {
         let mut out = String::new();
         for line in &self.lines {
             let quantity = line.quantity.as_deref().unwrap_or_default();
-            let (fen, days) = (line.amount.map(Fen::as_i64), line.days.map(Workdays::to_quarter_days));
-            let _ = writeln!(out, "{}\t{quantity}\t{}\t{fen:?}\t{days:?}", line.name, line.cover.as_str());
+            let amounts = sealed_amount::format_columns(line.amount, line.days);
+            let _ = writeln!(out, "{}\t{quantity}\t{}\t{amounts}", line.name, line.cover.as_str());
         }
         out
     }
@@ -152,9 +153,11 @@ impl Budget {
         let mut out = String::new();
         for source in &self.sources {
             let text = |text: &Option<String>| text.clone().unwrap_or_default();
-            let (fen, days) = (source.amount.map(Fen::as_i64), source.days.map(Workdays::to_quarter_days));
-            let (whose, things, document) = (text(&source.whose), text(&source.things), text(&source.document));
-            let _ = writeln!(out, "{}\t{whose}\t{fen:?}\t{days:?}\t{things}\t{document}", source.kind.as_str());
+            let amounts = sealed_amount::format_columns(source.amount, source.days);
+            let whose = text(&source.whose);
+            let things = text(&source.things);
+            let document = text(&source.document);
+            let _ = writeln!(out, "{}\t{whose}\t{amounts}\t{things}\t{document}", source.kind.as_str());
         }
         out
     }

@@ -106,7 +106,8 @@ fn add_page_code_and_corner_marks(
     let stored = serde_json::to_string(&layout).map_err(|error| broken(&error))?;
     // Derive the page's printed code only from what the page is for, so that all copies of a ballot carry the same
     // code.
-    let place = format!("{} {n} {items:?}", head.about);
+    let numbers: Vec<String> = items.iter().map(usize::to_string).collect();
+    let place = format!("{} {n} [{}]", head.about, numbers.join(", "));
     let secret = ctx.app.code_hashing_secret(ctx.county.id);
     let digest = hmac_length_prefixed_parts(&secret, "wugong.tick-sheet.1", &[place.as_bytes(), stored.as_bytes()]);
     let code: String = data_encoding::BASE32_NOPAD.encode(&digest).chars().take(16).collect();
