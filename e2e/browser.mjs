@@ -1,6 +1,7 @@
 // Starts the system's Chromium through playwright-core, which bundles no browser, and checks the layout of pages.
 import { mkdir } from "node:fs/promises";
 import { chromium } from "playwright-core";
+import { setPageClocks } from "./clock.mjs";
 import { evaluate, getSession, until } from "./devtools.mjs";
 import { NO_FRAMES_FLAG, preparePagesWithoutFrames } from "./frames.mjs";
 import { addShortcuts, tryClick } from "./shortcuts.mjs";
@@ -29,6 +30,9 @@ export async function launchBrowser({ draws = true } = {}) {
     extendClick(locatorPrototype);
     hasShortcuts = true;
   }
+
+  const { newContext } = browser;
+  browser.newContext = async (...options) => setPageClocks(await newContext.apply(browser, options));
   return browser;
 }
 

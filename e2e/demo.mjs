@@ -1,10 +1,11 @@
 // Starts demo servers for the browser tests and the screenshots. `WUGONG_BIN` names the program (default: target/debug/wugong, or under
 // CARGO_TARGET_DIR).
 import { execFile, spawn } from "node:child_process";
-import { cp, mkdtemp, rm } from "node:fs/promises";
+import { cp, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
+import { adoptClockShift, startTime } from "./clock.mjs";
 import { runSql } from "./sql.mjs";
 
 const here = new URL(".", import.meta.url).pathname;
@@ -22,7 +23,7 @@ async function createTempFolder() {
 
 /** Serves the demo in `data` and waits until it prints its address. The program generates a demo if the folder is empty. */
 async function startServer(data, flags = []) {
-  const child = spawn(program, ["demo", "--size", "small", "--seed", "7", "--port", "0", "--data", data, ...flags], { env, stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(program, ["demo", "--size", "small", "--seed", "7", "--now", startTime, "--port", "0", "--data", data, ...flags], { env, stdio: ["ignore", "pipe", "pipe"] });
   let log = "";
   let base = null;
   let ended = null;
@@ -51,20 +52,17 @@ async function startServer(data, flags = []) {
   return { base, stop, readLog: () => log };
 }
 
-const templates = new Map();
+let template;
 
-/** The folder of an unused demo generated today. Stories copy it, because generating takes much longer. */
-function getTemplate() {
-  const today = new Date().toLocaleDateString("en-CA", { timeZone: "Asia/Shanghai" });
-  if (!templates.has(today)) {
-    const generateDemo = async () => {
-      const data = await createTempFolder();
-      await (await startServer(data)).stop();
-      return data;
-    };
-    templates.set(today, generateDemo());
-  }
-  return templates.get(today);
+/** Generates the demo that `startDemo` copies, because generating takes much longer. This process then runs on its clock. */
+export async function prepareDemo() {
+  if (process.env.WUGONG_BASE) return;
+
+  template = await createTempFolder();
+  await (await startServer(template)).stop();
+
+  const [, , shiftMs] = (await readFile(join(template, "days-passed"), "utf8")).split(" ");
+  adoptClockShift(Number(shiftMs));
 }
 
 /**
@@ -74,7 +72,7 @@ function getTemplate() {
 export async function startDemo(flags = []) {
   if (process.env.WUGONG_BASE) return { base: process.env.WUGONG_BASE.replace(/\/$/, ""), stop: async () => {} };
   const data = await createTempFolder();
-  await cp(await getTemplate(), data, { recursive: true });
+  await cp(template, data, { recursive: true });
   const bindCommand = (where) => (...args) => promisify(execFile)(program, [...args, "--data", where], { env: { ...env, LANG: "C" } });
   /** Copies the current data and returns `command` and `sql` for the copy, for changes that would damage the demo. */
   const copy = async () => {

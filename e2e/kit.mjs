@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium } from "playwright-core";
 import { flags, phone as screen, program } from "./browser.mjs";
+import { setPageClocks } from "./clock.mjs";
 
 async function startProxy(base) {
   const sockets = new Set();
@@ -44,7 +45,7 @@ async function spawnBrowser(profile) {
     await exited;
     await browser.close().catch(() => {});
   };
-  return { context: browser.contexts()[0], kill };
+  return { context: await setPageClocks(browser.contexts()[0]), kill };
 }
 
 /**

@@ -1,7 +1,8 @@
 // Checks the stylesheet, then runs the stories of e2e/stories in a real browser against freshly started demos.
 //   node run.mjs [WORD..]     only stories whose file name contains one of the words
 //   WUGONG_BIN                the program (default: target/debug/wugong, or under CARGO_TARGET_DIR)
-//   WUGONG_MODE               only this mode of each story
+//   WUGONG_MODE               only this mode of each story; `first` is the first that it lists, and `further` all others
+//   WUGONG_E2E_NOW            the time at which the demo starts (default: in clock.mjs)
 //   WUGONG_E2E_JOBS           how many stories run in parallel (default: one more than there are processors)
 //   WUGONG_E2E_SHORTCUTS      `off` leaves every locator to Playwright; `compare` asserts that shortcuts.mjs finds the same elements
 //   WUGONG_BASE               a demo that is already running; none is started, and stories run one at a time
@@ -19,13 +20,12 @@ import { join } from "node:path";
 import { assertAccessible, axeCounts } from "./axe.mjs";
 import { assertNoSidewaysScroll, assertTargetSizes, desk, launchBrowser, out, phone, printPdf } from "./browser.mjs";
 import { checkCss } from "./css70.mjs";
-import { removeTempFolders, startDemo } from "./demo.mjs";
+import { prepareDemo, removeTempFolders, startDemo } from "./demo.mjs";
 import { until } from "./devtools.mjs";
 import { shortcutCounts } from "./shortcuts.mjs";
 
 const here = new URL(".", import.meta.url).pathname;
 const filters = process.argv.slice(2);
-const started = Date.now();
 const timeLines = [];
 let passed = 0;
 let failed = 0;
@@ -165,10 +165,17 @@ function listChain(file) {
   return [...(after ? listChain(after) : []), file];
 }
 
+function selectModes({ modes = ["plain"] }) {
+  const wanted = process.env.WUGONG_MODE;
+  if (wanted === "first") return modes.slice(0, 1);
+  if (wanted === "further") return modes.slice(1);
+  return modes.filter((mode) => (wanted ?? mode) === mode);
+}
+
 /** One job per selected story and mode, long ones first. A story that another one continues runs in that one's job. */
 function planJobs() {
-  const selected = [...stories].flatMap(([file, story]) => (story.modes ?? ["plain"]).map((mode) => ({ file, mode, after: story.after })))
-    .filter(({ file, mode }) => (filters.length === 0 || filters.some((word) => file.includes(word))) && (process.env.WUGONG_MODE ?? mode) === mode);
+  const selected = [...stories].flatMap(([file, story]) => selectModes(story).map((mode) => ({ file, mode, after: story.after })))
+    .filter(({ file }) => filters.length === 0 || filters.some((word) => file.includes(word)));
   const rankStory = ({ file }) => (LONG_STORIES.includes(file) ? LONG_STORIES.indexOf(file) : LONG_STORIES.length);
   return selected.filter(({ file, mode }) => !selected.some((other) => other.after === file && other.mode === mode))
     .sort((a, b) => rankStory(a) - rankStory(b))
@@ -185,13 +192,14 @@ function countWorkers() {
   return Number(setting);
 }
 
-if (filters.length === 0) ({ passed, failed } = checkCss());
+if (filters.length === 0 && process.env.WUGONG_MODE !== "further") ({ passed, failed } = checkCss());
 const stories = new Map();
 for (const file of (await readdir(join(here, "stories"))).filter((f) => f.endsWith(".mjs")).sort()) stories.set(file, await import(join(here, "stories", file)));
 const jobs = planJobs();
 let drawingBrowser, quickBrowser;
 try {
   const workers = countWorkers();
+  await prepareDemo();
   drawingBrowser = await launchBrowser();
   quickBrowser = await launchBrowser({ draws: false });
   const runJobs = async () => { for (let job = jobs.shift(); job; job = jobs.shift()) await runJob(job); };
@@ -206,6 +214,6 @@ try {
 for (const line of timeLines) console.log(line);
 console.log(`axe checked ${axeCounts.checked} of ${axeCounts.requested} pages, ${axeCounts.withVisualRules} of them also for colours and sizes; the others had no new markup`);
 console.log(`shortcuts did ${shortcutCounts.taken} actions on locators and left ${shortcutCounts.declined} to Playwright`);
-console.log(`browser stories took ${((Date.now() - started) / 1000).toFixed(1)} s`);
+console.log(`browser stories took ${(performance.now() / 1000).toFixed(1)} s`);
 console.log(`${passed} passed, ${failed} failed`);
 process.exit(failed > 0 || passed === 0 ? 1 : 0);

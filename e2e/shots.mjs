@@ -1,6 +1,6 @@
 // node shots.mjs [URL..]   Pictures of pages into e2e/out: phone, desk, dark, large type, and as printed (PDF). Without addresses it starts
 // a demo and takes the ten main pages, all about one matter that has come through every stage.
-import { removeTempFolders, startDemo } from "./demo.mjs";
+import { prepareDemo, removeTempFolders, startDemo } from "./demo.mjs";
 import { desk, launchBrowser, out, phone, printPdf } from "./browser.mjs";
 
 const looks = [
@@ -43,6 +43,7 @@ async function listMainPages(base) {
 const namePicture = (url) => (new URL(url).pathname.replace(/^\/|\/$|\.html$/g, "").replace(/[^\w-]+/g, "-") || "home").slice(0, 80);
 
 const urls = process.argv.slice(2);
+if (urls.length === 0) await prepareDemo();
 const server = urls.length === 0 ? await startDemo() : null;
 const browser = await launchBrowser();
 try {

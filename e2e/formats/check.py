@@ -17,6 +17,7 @@ import atoma
 import feedparser
 import icalendar
 import vobject
+from demo_clock import read_demo_seconds
 from geojson_pydantic import FeatureCollection
 from jsonschema import Draft202012Validator
 from openapi_spec_validator import OpenAPIV31SpecValidator
@@ -92,7 +93,7 @@ def feed(text: str) -> Iterator[str]:
     for part in [whole, *whole.entries]:
         if not part.title.value:
             yield f"{part.id_} has no title"
-        if part.updated > min(datetime.now(UTC), whole.updated):
+        if part.updated > min(datetime.fromtimestamp(read_demo_seconds(), UTC), whole.updated):
             yield f"{part.id_} is dated later than its feed, or in the future"
 
 

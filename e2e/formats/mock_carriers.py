@@ -13,6 +13,7 @@ from urllib.parse import parse_qsl, urlsplit
 
 from alibabacloud_dysmsapi20170525 import models as aliyun_models
 from alibabacloud_tea_openapi.utils import Utils
+from demo_clock import read_demo_seconds
 from tencentcloud.common.credential import Credential
 from tencentcloud.sms.v20210111 import errorcodes
 from tencentcloud.sms.v20210111 import models as tencent_models
@@ -32,7 +33,7 @@ def answer_aliyun(headers: dict[str, str], query: dict[str, str], body: bytes) -
     request = SimpleNamespace(method="POST", pathname="/", query=query, headers=signed)
     if headers["authorization"] != Utils.get_authorization(request, "ACS3-HMAC-SHA256", hashlib.sha256(body).hexdigest(), KEY, SECRET):
         return {"Code": "SignatureDoesNotMatch"}
-    if headers["x-acs-date"] not in [time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - ago)) for ago in range(900)]:
+    if headers["x-acs-date"] not in [time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(read_demo_seconds() - ago)) for ago in range(900)]:
         return {"Code": "InvalidTimeStamp.Expired"}
     read = getattr(aliyun_models, headers["x-acs-action"] + "Request")().from_map(query)
     assert read.to_map() == query
@@ -54,7 +55,7 @@ def answer_tencent(headers: dict[str, str], body: bytes) -> dict[str, Any]:
     request = SimpleNamespace(method="POST", uri="/", data=body.decode(), header=signed)
     signature = SmsClient(Credential(KEY, SECRET), "ap-guangzhou")._get_tc3_signature({}, request, day, "sms", SECRET)
     wanted = f"TC3-HMAC-SHA256 Credential={KEY}/{day}/sms/tc3_request, SignedHeaders=content-type;host, Signature={signature}"
-    if headers["authorization"] != wanted or abs(time.time() - seconds) > 300:
+    if headers["authorization"] != wanted or abs(read_demo_seconds() - seconds) > 300:
         return {"Error": {"Code": "AuthFailure.SignatureFailure"}}
     read = getattr(tencent_models, headers["x-tc-action"] + "Request")()
     read.from_json_string(body)

@@ -282,6 +282,11 @@ impl fmt::Display for DemoSummary {
     }
 }
 
+/// Fails if no demo can be made around that time.
+pub fn check_start_time(now: Timestamp) -> Result<()> {
+    Timeline::new(now).map(drop)
+}
+
 #[cfg(test)]
 mod tests;
 

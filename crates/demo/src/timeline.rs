@@ -33,7 +33,7 @@ impl Timeline {
         let when = Self { zone, now, today, history_days: 0 };
         if when.days_ago(COUNTY_CREATED_DAYS_AGO).year() < 2026 {
             bail!(
-                "the demo county can be made from 2026-04-07 on, for which its rules and calendars are known; today is {today}"
+                "the demo county can be made from 2026-04-07 on, for which its rules and calendars are known, but not on {today}"
             );
         }
         Ok(when)

@@ -20,14 +20,31 @@ use civic::id::Entropy;
 use civic::time::Timestamp;
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicI64, Ordering};
 use store::people::county::{self, County};
 use store::{Db, DbOptions, Engine, UnitOfWork, WriteContext};
 
-/// The system time.
-#[expect(clippy::disallowed_methods, reason = "the binary is where the clock is read")]
+static CLOCK_SHIFT_MS: AtomicI64 = AtomicI64::new(0);
+
+/// The installation's time. It differs from [`system_time`] only in a demo that was made with `--now`.
 pub fn now() -> Timestamp {
+    system_time().plus_millis(clock_shift_ms())
+}
+
+#[expect(clippy::disallowed_methods, reason = "the binary is where the clock is read")]
+pub fn system_time() -> Timestamp {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
     Timestamp::from_millis(i64::try_from(since.as_millis()).unwrap_or(i64::MAX))
+}
+
+/// How far [`now`] is ahead of [`system_time`].
+pub fn clock_shift_ms() -> i64 {
+    CLOCK_SHIFT_MS.load(Ordering::Relaxed)
+}
+
+/// Holds for the whole process, so that no command dates an entry of a demo by another clock than its server's.
+pub fn set_clock_shift(shift_ms: i64) {
+    CLOCK_SHIFT_MS.store(shift_ms, Ordering::Relaxed);
 }
 
 /// Runs one unit of work as the operator, who has no account. The unit of work is allowed to write nothing.

@@ -1,13 +1,13 @@
 //! The commands.
 
 use crate::backup_key::BackupKey;
-use crate::days::DemoClock;
+use crate::days::ClockOffset;
 use crate::progress::{self, run_with_progress_spinner};
 use crate::{counting, doctor, erase_again, log, owner, serve, verify};
 use anyhow::Context;
 use app::Locale;
 use app::locale::Translations;
-use civic::time::CountyTimeZone;
+use civic::time::{CountyTimeZone, Timestamp};
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use installation::CommandFailure;
 use installation::output::say;
@@ -123,6 +123,7 @@ enum Command {
     /// Measure reading and writing against a baseline of the same run
     Bench(bench::Bench),
     /// Print how well look-alikes of a need are found, on invented villages
+    #[command(hide = true)]
     LookAlikes {
         /// List the reports that were not found
         #[arg(long)]
@@ -212,6 +213,9 @@ pub struct Demo {
     /// So many more matters from the ten years before, as the bench measures them
     #[arg(long, hide = true, default_value_t = 0)]
     pub history: usize,
+    /// Make the demo around this time instead of the present, like 2026-11-10T10:00:00+08:00; its clock runs on from there
+    #[arg(long, value_name = "TIME", value_parser = crate::demo_server::parse_start_time)]
+    pub now: Option<Timestamp>,
     /// Throw the demo that is there away and make a new one
     #[arg(long)]
     pub fresh: bool,
@@ -317,6 +321,8 @@ fn run(cli: Cli) -> Result<(), CommandFailure> {
     log::init_logging(&settings);
     if installed {
         enter(&settings, &cli.command);
+        // Each command has its own words and exit code for a data folder that cannot be read.
+        installation::set_clock_shift(ClockOffset::read(&settings.data).unwrap_or_default().shift_ms);
     } else if writes_keys && let Err(error) = owner::switch_to_folder_owner_user(&settings.data) {
         tracing::warn!(%error, "new files will belong to root, not to the owner of the data folder");
     }
@@ -335,9 +341,9 @@ fn run(cli: Cli) -> Result<(), CommandFailure> {
                 names.join(", ")
             };
             // In a demo that stands ahead, the true day would be one that is over.
-            if DemoClock::read_offset(&settings.data).context("the days that a demo let pass")? > 0 {
+            if ClockOffset::read(&settings.data).context("the days that a demo let pass")? != ClockOffset::default() {
                 return Err(CommandFailure::from_usage_error(anyhow::anyhow!(
-                    "{} holds a demo in which days were let pass; `wugong demo` serves it",
+                    "{} holds a demo in which days were let pass or the date was set; `wugong demo` serves it",
                     settings.data.display()
                 )));
             }

@@ -15,10 +15,75 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 const DAY_MS: i64 = 86_400_000;
 
-/// The demo's clock, which runs a number of days ahead of real time.
+/// How a demo's clock differs from the machine's. Its file holds `DAYS`, or `DAYS START SHIFT` in a demo made with `--now`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ClockOffset {
+    /// The days that visitors let pass.
+    pub days: u32,
+    /// The value of `--now`.
+    pub start: Option<Timestamp>,
+    /// How far `start` was ahead of the machine's clock when the demo was made.
+    pub shift_ms: i64,
+}
+
+impl ClockOffset {
+    /// The offset of a demo that is being made.
+    pub fn starting_at(start: Option<Timestamp>) -> Self {
+        let shift_ms = start.map_or(0, |start| start.millis().saturating_sub(installation::system_time().millis()));
+        Self { days: 0, start, shift_ms }
+    }
+
+    pub fn parse(text: &str) -> Option<Self> {
+        match text.split_whitespace().collect::<Vec<_>>().as_slice() {
+            [days] => Some(Self { days: days.parse().ok()?, ..Self::default() }),
+            [days, start, shift_ms] => Some(Self {
+                days: days.parse().ok()?,
+                start: Some(Timestamp::from_millis(start.parse().ok()?)),
+                shift_ms: shift_ms.parse().ok()?,
+            }),
+            _ => None,
+        }
+    }
+
+    /// Reads the offset of a data folder; zero if there is no file.
+    ///
+    /// # Errors
+    /// If the file cannot be read or holds no number.
+    pub fn read(data: &Path) -> Result<Self> {
+        let file = data.join(DemoClock::OFFSET_FILE_NAME);
+        match std::fs::read_to_string(&file) {
+            Ok(text) => Self::parse(&text).with_context(|| format!("{} holds no number of days", file.display())),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(Self::default()),
+            Err(error) => Err(error).with_context(|| format!("{} cannot be read", file.display())),
+        }
+    }
+
+    /// Saves the offset atomically: temporary file, fsync, rename.
+    pub fn save(self, data: &Path) -> io::Result<()> {
+        let path = data.join(DemoClock::OFFSET_FILE_NAME);
+        let part = path.with_extension("part");
+
+        let mut file = std::fs::File::create(&part)?;
+        match self.start {
+            Some(start) => writeln!(file, "{} {} {}", self.days, start.millis(), self.shift_ms)?,
+            None => writeln!(file, "{}", self.days)?,
+        }
+        file.sync_all()?;
+
+        std::fs::rename(&part, &path)?;
+        std::fs::File::open(data)?.sync_all()
+    }
+
+    pub fn passed_ms(self) -> i64 {
+        i64::from(self.days) * DAY_MS
+    }
+}
+
+/// The demo's clock, which runs a number of days ahead of the installation's.
 #[derive(Debug)]
 pub struct DemoClock {
-    file: PathBuf,
+    data: PathBuf,
+    opened_with: ClockOffset,
     passed: AtomicU32,
     turn: Mutex<()>,
 }
@@ -30,41 +95,20 @@ impl DemoClock {
     /// Resumes the clock of the demo in that folder.
     ///
     /// # Errors
-    /// If the file cannot be read or holds no number.
+    /// As [`ClockOffset::read`].
     pub fn open(data: &Path) -> Result<Self> {
-        let passed = AtomicU32::new(Self::read_offset(data)?);
-        Ok(Self { file: data.join(Self::OFFSET_FILE_NAME), passed, turn: Mutex::new(()) })
-    }
-
-    /// Reads the saved offset in days; zero if there is no file.
-    ///
-    /// # Errors
-    /// If the file cannot be read or holds no number.
-    pub fn read_offset(data: &Path) -> Result<u32> {
-        let file = data.join(Self::OFFSET_FILE_NAME);
-        match std::fs::read_to_string(&file) {
-            Ok(text) => text.trim().parse().with_context(|| format!("{} holds no number of days", file.display())),
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(0),
-            Err(error) => Err(error).with_context(|| format!("{} cannot be read", file.display())),
-        }
+        let offset = ClockOffset::read(data)?;
+        Ok(Self {
+            data: data.to_owned(),
+            opened_with: offset,
+            passed: AtomicU32::new(offset.days),
+            turn: Mutex::new(()),
+        })
     }
 
     /// The demo's current time.
     pub fn now(&self) -> Timestamp {
         installation::now().plus_millis(i64::from(self.days()).saturating_mul(DAY_MS))
-    }
-
-    /// Saves the offset atomically (temporary file, fsync, rename) before the new day becomes visible.
-    fn save_offset(&self, days: u32) -> io::Result<()> {
-        let part = self.file.with_extension("part");
-        let mut file = std::fs::File::create(&part)?;
-        file.write_all(format!("{days}\n").as_bytes())?;
-        file.sync_all()?;
-        std::fs::rename(&part, &self.file)?;
-        match self.file.parent() {
-            Some(folder) => std::fs::File::open(folder)?.sync_all(),
-            None => Ok(()),
-        }
     }
 }
 
@@ -82,7 +126,7 @@ impl DemoTimeSkip for DemoClock {
         if days > CLOCK_ADVANCE_DAYS_MAX {
             return Ok(false);
         }
-        self.save_offset(days)?;
+        ClockOffset { days, ..self.opened_with }.save(&self.data)?;
         self.passed.store(days, Ordering::SeqCst);
         Ok(true)
     }
@@ -99,7 +143,7 @@ mod tests {
         std::fs::create_dir_all(&data).unwrap();
         let days = DemoClock::open(&data).unwrap();
         let before = installation::now();
-        assert_eq!((days.days(), DemoClock::read_offset(&data).unwrap()), (0, 0));
+        assert_eq!((days.days(), ClockOffset::read(&data).unwrap().days), (0, 0));
         assert!(days.pass(0, 5).unwrap() && days.pass(0, 5).unwrap());
         assert_eq!(days.days(), 5);
         assert!(days.now() >= before.plus_millis(5 * DAY_MS));
@@ -107,7 +151,13 @@ mod tests {
         assert_eq!(again.days(), 5, "a restart goes on where it stood");
         assert!(again.pass(5, 16).unwrap());
         assert!(!again.pass(21, CLOCK_ADVANCE_DAYS_MAX - 20).unwrap(), "a year and no more");
-        assert_eq!((again.days(), DemoClock::read_offset(&data).unwrap()), (21, 21));
+        assert_eq!((again.days(), ClockOffset::read(&data).unwrap().days), (21, 21));
+
+        let chosen = ClockOffset::starting_at(Some(Timestamp::from_millis(1_780_000_000_000)));
+        chosen.save(&data).unwrap();
+        assert!(DemoClock::open(&data).unwrap().pass(0, 1).unwrap());
+        assert_eq!(ClockOffset::read(&data).unwrap(), ClockOffset { days: 1, ..chosen });
+
         std::fs::write(data.join(DemoClock::OFFSET_FILE_NAME), "tomorrow").unwrap();
         assert!(DemoClock::open(&data).is_err());
         std::fs::remove_dir_all(&data).unwrap();

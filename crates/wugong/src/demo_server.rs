@@ -1,7 +1,7 @@
 //! `wugong demo`: a county of invented people on this machine, for trying everything out.
 
 use crate::cli::{Demo, DemoSize};
-use crate::days::DemoClock;
+use crate::days::{ClockOffset, DemoClock};
 use crate::{backup, serve};
 use anyhow::{Context, anyhow};
 use app::state::DemoTimeSkip;
@@ -35,6 +35,14 @@ pub(crate) fn apply_demo_defaults(options: &Demo, flags: &mut Flags) {
     }
 }
 
+/// Reads `--now`. A time that cannot work is refused here, before `--fresh` has discarded anything.
+pub(crate) fn parse_start_time(typed: &str) -> anyhow::Result<Timestamp> {
+    let start = civic::intake::open311::parse_w3c_time(typed)
+        .context("give an existing day from 2026 to 2190 with time and offset, like 2026-11-10T10:00:00+08:00")?;
+    demo::check_start_time(start)?;
+    Ok(start)
+}
+
 /// Generates the demo county unless it exists, and serves it.
 pub(crate) fn run_demo(settings: &Settings, options: &Demo) -> Result<(), CommandFailure> {
     if !settings.listen.ip().is_loopback() {
@@ -60,21 +68,34 @@ pub(crate) fn run_demo(settings: &Settings, options: &Demo) -> Result<(), Comman
     check_no_real_counties(settings, &counties)?;
     if counties.is_empty() {
         db.set_secret(installation::load_or_create_secret(&settings.secret_file)?);
-        generate_county(&db, settings, options, installation::now())?;
+        generate_county(&db, settings, options)?;
         db.checkpoint_sqlite_wal()?;
         #[cfg(unix)]
         reexec_process();
     }
+
+    let offset = ClockOffset::read(&settings.data)?;
+    if options.now.is_some() && options.now != offset.start {
+        return Err(CommandFailure::from_usage_error(anyhow!(
+            "{} holds a demo that was made around another time. Add --fresh to replace it, or leave out --now",
+            settings.data.display()
+        )));
+    }
+    installation::set_clock_shift(offset.shift_ms);
+
     let county = installation::select_county(&db, None)?;
     let passage = Arc::new(DemoClock::open(&settings.data).context("the days that this demo let pass")?);
     let days = demo::demo_county_age_in_days(county.created_at, installation::now());
     if days >= DEMO_STALE_DAYS {
         eprintln!("This demo was made {days} days ago. `wugong demo --fresh` makes a new one around today.");
     }
+    let today = CountyTimeZone::china().local_day_of(passage.now());
     if passage.days() > 0 {
-        let today = CountyTimeZone::china().local_day_of(passage.now());
         eprintln!("In this demo {} days were let pass: it stands at {today}.", passage.days());
+    } else if offset.start.is_some() {
+        eprintln!("This demo has its own clock: it stands at {today}.");
     }
+
     let tour = std::fs::read_to_string(settings.data.join(TOUR_FILE)).ok().and_then(|text| parse_tour(&text));
     if settings.witness_policy.is_none() {
         std::fs::write(policy, "quorum none\n")?;
@@ -98,7 +119,7 @@ fn reexec_process() {
 }
 
 /// Generates the county for the given seed, printing progress.
-fn generate_county(db: &Db, settings: &Settings, options: &Demo, now: Timestamp) -> anyhow::Result<()> {
+fn generate_county(db: &Db, settings: &Settings, options: &Demo) -> anyhow::Result<()> {
     eprintln!("Making the demo county (seed {}) ...", options.seed);
     let files = FileStore::open(&settings.data.join("files")).context("the folder of files")?;
     let mut size = match options.size {
@@ -111,6 +132,14 @@ fn generate_county(db: &Db, settings: &Settings, options: &Demo, now: Timestamp)
     let unfinished = settings.data.join(UNFINISHED_DEMO_MARKER_FILE);
     std::fs::File::create(&unfinished).with_context(|| format!("{} cannot be written", unfinished.display()))?;
     backup::sync_folder(&unfinished)?;
+
+    let offset = ClockOffset::starting_at(options.now);
+    if offset.start.is_some() {
+        offset.save(&settings.data).context("the demo's date cannot be kept")?;
+    }
+    installation::set_clock_shift(offset.shift_ms);
+    let now = options.now.unwrap_or_else(installation::now);
+
     let seconds = || installation::now().millis().saturating_sub(now.millis()) / 1000;
     let mut progress = |line: &str| eprintln!("  {:>4} s  {line}", seconds());
     let made = demo::generate_demo_county(db, &files, options.seed, now, size, &mut progress)?;
@@ -216,6 +245,19 @@ fn format_startup_message(county: &str, url: &str, tour: Option<&DemoTour>) -> S
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_start_needs_an_offset_and_a_day_for_which_there_are_rules() {
+        assert_eq!(parse_start_time("2026-04-07T00:00:00+08:00").unwrap().to_rfc3339(), "2026-04-06T16:00:00.000Z");
+        for (typed, cause) in [
+            ("2026-11-10", "with time and offset"),
+            ("2027-02-29T10:00:00Z", "an existing day"),
+            ("2026-04-06T23:59:00+08:00", "from 2026-04-07 on"),
+            ("2300-01-01T10:00:00+08:00", "to 2190"),
+        ] {
+            assert!(parse_start_time(typed).unwrap_err().to_string().contains(cause), "{typed}");
+        }
+    }
 
     #[test]
     fn the_terminal_says_where_to_begin() {

@@ -373,6 +373,8 @@ fn check_database(f: &mut DoctorFindings, settings: &Settings, now: Timestamp) -
 }
 
 fn check_clock(f: &mut DoctorFindings, settings: &Settings, now: Timestamp, theirs: Option<i64>, engine: Engine) {
+    // Files and the database server know nothing of a demo's date.
+    let now = now.plus_millis(installation::clock_shift_ms().saturating_neg());
     let todo = "set the clock right (systemd-timesyncd, chrony): deadlines are reckoned by it";
     // This program's rules were checked in 2026, so a correct clock cannot show an earlier year.
     if CountyTimeZone::china().local_day_of(now).year() < 2026 {

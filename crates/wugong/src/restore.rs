@@ -3,7 +3,7 @@
 //! the erasures, moves and closings since the backup are replayed.
 
 use crate::archive::{BackupReader, Manifest};
-use crate::days::DemoClock;
+use crate::days::{ClockOffset, DemoClock};
 use crate::progress::{ProgressLine, run_with_progress_spinner};
 use crate::{backup, erase_again, verify};
 use anyhow::{Context, Result, anyhow, bail};
@@ -319,11 +319,13 @@ pub(crate) fn record_restore(
     reader: &mut BackupReader,
     is_move: bool,
 ) -> Result<()> {
-    // A demo's clock runs ahead by whole days.
-    let passed = reader.read_part(&format!("beside/{}", DemoClock::OFFSET_FILE_NAME)).unwrap_or_default();
-    let ahead = i64::from(String::from_utf8_lossy(&passed).trim().parse::<u32>().unwrap_or_default()) * 86_400;
-    let times = [civic::time::Timestamp::from_millis(reader.manifest.made_at), installation::now()]
-        .map(|at| at.plus_seconds(ahead));
+    // A demo has its own clock. The time of its backup has the shift already.
+    let saved = reader.read_part(&format!("beside/{}", DemoClock::OFFSET_FILE_NAME)).unwrap_or_default();
+    let offset = ClockOffset::parse(&String::from_utf8_lossy(&saved)).unwrap_or_default();
+    let made_at = civic::time::Timestamp::from_millis(reader.manifest.made_at);
+    let now = installation::system_time().plus_millis(offset.shift_ms);
+
+    let times = [made_at, now].map(|at| at.plus_millis(offset.passed_ms()));
     app::record::log::recover::record_restore(db, county, times, is_move, || installation::OsEntropy)
         .map_err(crate::public_log::to_failure)
 }

@@ -1,7 +1,7 @@
 //! Compares the clock with the dates in a county's audit log.
 
 use super::{DoctorFindings, HOUR_MS, MINUTE_MS, Severity};
-use crate::days::DemoClock;
+use crate::days::ClockOffset;
 use anyhow::Result;
 use civic::time::Timestamp;
 use installation::settings::Settings;
@@ -23,11 +23,8 @@ pub(super) fn check_audit_log_dates(
 ) -> Result<()> {
     // Allow for a demo: its clock is fast-forwarded, and its generated entries can be dated at any time of its first
     // day.
-    let (passed, slack) = if county.demo {
-        (i64::from(DemoClock::read_offset(&settings.data)?) * DAY_MS, DAY_MS)
-    } else {
-        (0, MINUTE_MS)
-    };
+    let (passed, slack) =
+        if county.demo { (ClockOffset::read(&settings.data)?.passed_ms(), DAY_MS) } else { (0, MINUTE_MS) };
     let (zone, name) = (app::App::county_time_zone(county), &county.name);
     let dated = |after: i64, until: i64| {
         let (after, until) = (Timestamp::from_millis(after), Timestamp::from_millis(until));
