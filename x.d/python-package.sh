@@ -16,7 +16,7 @@ python_package_tests() (
   rm -rf "$own/wheels"
   CARGO_TARGET_DIR=$own "$wheel_tools/bin/maturin" build --quiet --interpreter "$wheel_tools/bin/python" --auditwheel skip --out "$own/wheels" &&
     cargo fmt --check &&
-    "$root/x.d/lint" "$own/debug/lint/src.lib.rs" &&
+    CARGO_TARGET_DIR=$own PYO3_PYTHON=$wheel_tools/bin/python cargo clippy --quiet -- -D warnings &&
     python3 -m venv --clear --without-pip "$own/clean" &&
     "$wheel_tools/bin/pip" --python "$python" install -q --disable-pip-version-check --no-index "$own"/wheels/wugong_count-*-abi3-*.whl || exit
   export WUGONG_TEST_COUNT=$program

@@ -2,17 +2,15 @@
 # Sourced by `x`: runs steps in a scratch folder, times them and adds up their tests.
 
 scratch=
-background_jobs=()
 passed=0
 failed=0
 skipped=0
-budget_seconds=1200
+notes=
 times=
 
 # The tests start servers of their own in the same folder; whatever they leave behind is killed here as well.
 tear_down() {
   local dir
-  [ "${#background_jobs[@]}" = 0 ] || kill "${background_jobs[@]}" 2>/dev/null || true
   [ -n "$scratch" ] || return 0
   for dir in "$scratch"/*/; do
     if [ -d "$dir/data" ]; then x.d/postgres stop "${dir%/}" 2>/dev/null || true; fi
@@ -50,32 +48,49 @@ start_postgres() {
 }
 
 # run_step NAME COMMAND...: runs and times the command. A failure is counted and the run goes on, so that one run shows all failures.
-# Set `since` to the second at which a background job started.
 run_step() {
-  local name=$1 began=${since:-$SECONDS} result=0
+  local name=$1 began=$SECONDS result=0
   shift
   say "$name"
-  "$@" || result=$?
+  "$@" 2>&1 | tee "$scratch/log" || result=$?
+
   add_time "$began" "$name$([ $result = 0 ] || echo '   FAILED')"
-  if [ $result != 0 ]; then failed=$((failed + 1)); fi
+  if [ $result != 0 ]; then
+    failed=$((failed + 1))
+    keep_failures "$name"
+  fi
 }
+
+# keep_failures NAME: keeps the first lines of each failure in the step's log for the summary, or else the log's end.
+keep_failures() {
+  local found
+  found=$(awk '
+    /^---- .* stdout ----$/ { print; left = 0 }
+    /^on (sqlite|postgres|Citus)$/ { print }
+    /panicked at |^FAIL |^ *not ok |^error/ { left = 14 }
+    /^stack backtrace:|^failures:$|^ok  |^time [0-9]/ { left = 0 }
+    left-- > 0' "$scratch/log")
+  printf '\n-- %s\n%s\n' "$1" "${found:-$(tail -n 20 "$scratch/log")}" | sed -n 1,120p | cut -c 1-600 >>"$scratch/failures"
+}
+
+add_note() { notes+=$1$'\n'; }
 
 add_time() { times+=$(printf '%6ss  %s' "$((SECONDS - $1))" "$2")$'\n'; }
 
-# skip_step NAME REASON [COUNT]
+# skip_step NAME REASON
 skip_step() {
   say "$1: skipped, $2"
-  skipped=$((skipped + ${3:-1}))
-  add_time "$SECONDS" "$1: ${3:-1} skipped, $2"
+  skipped=$((skipped + 1))
+  add_time "$SECONDS" "$1: skipped, $2"
 }
 
 # run_tests NAME COMMAND...: like run_step, and adds up the tests that the command reports. An ignored test counts as failed. So does a
 # command that fails without naming a failed test.
 run_tests() {
-  local name=$1 began=${since:-$SECONDS} result=0 log=$scratch/log p f s
+  local name=$1 began=$SECONDS result=0 log=$scratch/log p f s
   shift
   say "$name"
-  "$@" 2>&1 | tee "$log" || result=$?
+  "$@" 2>&1 | tee "$log" | sed -u '/^time [0-9]/d' || result=$?
   # "test result: ok. 12 passed; 0 failed; 0 ignored; ..." from cargo, "12 passed, 0 failed" from the browser tests, "# pass 12" from node.
   read -r p f s < <(sed -E 's/\x1b\[[0-9;]*m//g' "$log" | awk '
     /^test result: / { for (i = 2; i <= NF; i++) {
@@ -87,7 +102,7 @@ run_tests() {
     /^SKIPPED / { s++ }
     END { print p + 0, f + 0, s + 0 }')
   if [ "$f" = 0 ] && { [ $result != 0 ] || [ "$p" = 0 ]; }; then f=1; fi
-  sed -n '/^failures:$/,/^test result: /p; /^FAIL /,+5p' "$log" >>"$scratch/failures"
+  [ "$f" = 0 ] || keep_failures "$name"
   sed -n 's/^time \([0-9]\)/\1/p' "$log" >>"$scratch/test-times"
   passed=$((passed + p))
   failed=$((failed + f))
@@ -95,47 +110,23 @@ run_tests() {
   add_time "$began" "$name: $p passed, $f failed, $s skipped"
 }
 
-# hash_inputs PATH...: a digest of these files, of the locked dependencies, of the toolchain and of this script.
-hash_inputs() {
-  {
-    rustc -vV
-    find "$@" Cargo.toml Cargo.lock x x.d \( -name target -o -name node_modules -o -name __pycache__ \) -prune -o -type f -print0 |
-      sort -z | xargs -0 sha256sum
-  } | sha256sum
-}
-
-# run_tests_if_changed NAME DIGEST COMMAND...: like run_tests, but skipped while DIGEST is that of the last run in which all passed.
-run_tests_if_changed() {
-  local name=$1 digest=$2 file=$target/passed/${1//[^A-Za-z]/-} before=("$passed" "$failed" "$skipped")
-  shift 2
-  if [ -z "${WUGONG_TEST_ALL:-}" ] && [ -f "$file" ] && [ "$(head -n 1 "$file")" = "$digest" ]; then
-    skip_step "$name" "its inputs are unchanged since it passed" "$(tail -n 1 "$file")"
-    return
-  fi
-  rm -f "$file"
-  run_tests "$name" "$@"
-  if [ "$failed" = "${before[1]}" ]; then
-    mkdir -p "$target/passed"
-    printf '%s\n%s\n' "$digest" "$((passed - before[0] + skipped - before[2]))" >"$file"
-  fi
-}
-
-# replay_output FILE STATUS: prints the output of a background job and returns its status.
-replay_output() { cat "$1"; return "$2"; }
-
 # The last line is the result, for people and for machines.
 print_summary() {
-  # CI keeps only the end of a long output.
-  if [ -s "$scratch/failures" ]; then say "The failed tests again"; head -n 60 "$scratch/failures" | cut -c 1-600; fi
   if [ -s "$scratch/test-times" ]; then
-    say "The ten slowest tests, in seconds beside others (all: $target/test-times)"
+    say "The slowest tests, in seconds beside others (all: $target/test-times)"
     sort -rn "$scratch/test-times" >"$target/test-times"
-    head "$target/test-times"
+    head -n 5 "$target/test-times"
   fi
+
   printf '\n%s' "$times"
-  if [ -n "${tested_seconds:-}" ] && [ "$tested_seconds" -gt "$budget_seconds" ]; then
-    printf '\nOver budget: the tests took %s s after the build, and may take %s s on two idle cores.\n' "$tested_seconds" "$budget_seconds"
+  [ -z "$notes" ] || printf '\n%s' "$notes"
+
+  # CI keeps only the end of a long output.
+  if [ -s "$scratch/failures" ]; then
+    say "The failures again"
+    cat "$scratch/failures"
   fi
+
   printf '\n%s passed, %s failed, %s skipped\n' "$passed" "$failed" "$skipped"
   [ "$failed" = 0 ]
 }

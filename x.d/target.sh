@@ -12,8 +12,6 @@ case $target in /*) ;; *) target=$root/$target ;; esac
 export CARGO_TARGET_DIR=$target
 # The compiler's allocator then asks for huge pages, which saves about 8 % of a build.
 export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always}
-# How our packages are compiled is noted for the lints. The path stands in what cargo compares, so every build of this script has it.
-export RUSTC_WORKSPACE_WRAPPER=$root/x.d/lint
 
 # Clones on one CI machine share the target folder, and one would put its program where the other is about to start its own.
 # So they take turns.

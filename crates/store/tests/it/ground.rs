@@ -1,5 +1,4 @@
-//! A fresh, migrated database with one county, on SQLite and on PostgreSQL (`WUGONG_TEST_POSTGRES` names a server; `./x test`
-//! starts one), and servers of a test's own.
+//! A fresh, migrated database with one county on each engine, and servers of a test's own.
 
 use civic::id::{CountyId, Entropy};
 use civic::record::Actor;
@@ -10,6 +9,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{LazyLock, OnceLock};
 use store::people::county::{self, County};
 use store::{Db, DbOptions, Tx, UnitOfWork, WriteOutcome};
+use testkit::engine::{Engine, list_engines};
 
 /// Predictable bytes.
 pub struct Seeded(u64);
@@ -89,12 +89,16 @@ pub fn unique() -> String {
 }
 
 fn variable(name: &str) -> String {
-    std::env::var(name).unwrap_or_else(|_| panic!("{name} is not set: run ./x test, or ./x test -- -p store"))
+    std::env::var(name).unwrap_or_else(|_| panic!("{name} is not set: run ./x test --all WORD"))
 }
 
 /// A fresh database on each engine.
 pub fn grounds() -> Vec<Ground> {
-    vec![on_sqlite(), on_postgres()]
+    let open = |engine: &Engine| match engine {
+        Engine::Sqlite => on_sqlite(),
+        Engine::Postgres => on_postgres(),
+    };
+    list_engines().iter().map(open).collect()
 }
 
 pub fn on_sqlite() -> Ground {
@@ -117,7 +121,7 @@ pub fn on_sqlite() -> Ground {
 }
 
 pub fn on_postgres() -> Ground {
-    let server = variable("WUGONG_TEST_POSTGRES");
+    let server = testkit::engine::postgres_server();
     // Bringing an empty database up to date takes several times as long as copying one.
     static MODEL: OnceLock<String> = OnceLock::new();
     let model = MODEL.get_or_init(|| {

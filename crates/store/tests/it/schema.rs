@@ -188,7 +188,7 @@ fn migrating_twice_changes_nothing() {
 #[test]
 fn an_empty_database_says_what_it_waits_for() {
     let path = std::env::temp_dir().join(format!("wugong-store-{}.db", ground::unique()));
-    let postgres = ground::database(&std::env::var("WUGONG_TEST_POSTGRES").unwrap());
+    let postgres = ground::database(&testkit::engine::postgres_server());
     for url in [path.display().to_string(), postgres.clone()] {
         let db = Db::open(&DbOptions { url, threads: 2 }).unwrap();
         let waiting = migrate::list_pending(&db).unwrap();
@@ -211,7 +211,7 @@ fn an_empty_database_says_what_it_waits_for() {
 
 #[test]
 fn several_programs_that_migrate_at_once_apply_each_migration_once() {
-    let url = ground::database(&std::env::var("WUGONG_TEST_POSTGRES").unwrap());
+    let url = ground::database(&testkit::engine::postgres_server());
     let threads: Vec<_> = (0..4)
         .map(|_| {
             let url = url.clone();

@@ -118,7 +118,7 @@ fn in_the_middle_of_load(program: &mut Program, elsewhere: &str) {
 /// An empty database of the test's server.
 pub fn on_postgres() -> String {
     static NEXT: AtomicU64 = AtomicU64::new(0);
-    let server = std::env::var("WUGONG_TEST_POSTGRES").expect("WUGONG_TEST_POSTGRES is not set: run ./x test");
+    let server = testkit::engine::postgres_server();
     let name = format!("backup_{}_{}", std::process::id(), NEXT.fetch_add(1, Ordering::SeqCst));
     let mut client = postgres::Client::connect(&server, postgres::NoTls).unwrap();
     client.batch_execute(&format!("CREATE DATABASE {name}")).unwrap();

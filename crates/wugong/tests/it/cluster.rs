@@ -108,7 +108,7 @@ fn an_analysis_reaches_the_shards() {
 #[test]
 fn no_secret_is_made_or_bound_while_a_node_is_away() {
     use crate::public_log::ends;
-    let Some(town) = crate::town::Town::on_postgres() else { return };
+    let town = crate::town::Town::on_postgres();
     let (mut client, other) = (Client::connect(&town.url, NoTls).unwrap(), uuid::Uuid::max());
     let cluster = format!(
         "DELETE FROM key_check;

@@ -3,7 +3,7 @@
 //!
 //! A run follows a plan: rounds of deeds drawn from a seed, the deeds of one round done at once. When something does not hold, the
 //! plan is cut down as long as it still fails, and seed and deeds are printed;
-//! `WUGONG_TEST_SEED=17 ./x test -- -p wugong a_crowd` draws that plan again (several seeds: `17,18`). Which of two deeds of one moment
+//! `WUGONG_TEST_SEED=17 ./x test --all a_crowd` draws that plan again (several seeds: `17,18`). Which of two deeds of one moment
 //! comes first is the machine's to say, so a failure of that kind may need several runs.
 
 mod later;
@@ -1027,7 +1027,7 @@ fn crowds(engine: &str) {
     let (seeds, named) = seeds(&SEEDS);
     let mut taken = 0;
     for seed in seeds {
-        let Some(town) = fresh(engine) else { return };
+        let town = fresh(engine);
         let rounds = plan(seed);
         match run(&town, &rounds) {
             Ok(reached) => {

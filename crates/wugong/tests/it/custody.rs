@@ -25,7 +25,7 @@ use wugong::archive::BackupReader;
 
 /// An empty database. Its owner is no superuser, unless `mighty`.
 fn postgres(name: &str, mighty: bool) -> String {
-    let server = std::env::var("WUGONG_TEST_POSTGRES").expect("WUGONG_TEST_POSTGRES is not set: run ./x test");
+    let server = testkit::engine::postgres_server();
     let name = format!("custody_{name}_{}", std::process::id());
     let mut client = postgres::Client::connect(&server, postgres::NoTls).unwrap();
     let might = if mighty { "SUPERUSER" } else { "" };

@@ -78,8 +78,8 @@ fn on_sqlite() -> &'static Made {
 }
 
 fn on_every_engine() -> impl Iterator<Item = &'static Made> {
-    static MADE: LazyLock<Option<Made>> = LazyLock::new(|| Town::on_postgres().map(Made::served));
-    [on_sqlite()].into_iter().chain(MADE.as_ref())
+    static MADE: LazyLock<Made> = LazyLock::new(|| Made::served(Town::on_postgres()));
+    [on_sqlite(), &MADE].into_iter()
 }
 
 pub fn shared_on_every_engine() -> impl Iterator<Item = &'static Town> {

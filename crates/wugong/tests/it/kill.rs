@@ -117,7 +117,8 @@ impl Server {
         standby
     }
     fn unmade() -> Self {
-        let variable = |name: &str| std::env::var(name).unwrap_or_else(|_| panic!("{name} is not set: run ./x test"));
+        let variable =
+            |name: &str| std::env::var(name).unwrap_or_else(|_| panic!("{name} is not set: run ./x test --all WORD"));
         static NEXT: AtomicUsize = AtomicUsize::new(0);
         let name = format!("kill_{}_{}", std::process::id(), NEXT.fetch_add(1, Ordering::SeqCst));
         let folder = PathBuf::from(variable("WUGONG_TEST_DIR")).join(name);

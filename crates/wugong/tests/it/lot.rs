@@ -39,9 +39,9 @@ pub fn seeds(usual: &[u64]) -> (Vec<u64>, bool) {
     }
 }
 
-/// A fresh town on an engine; `None` where it is not to be had.
-pub fn fresh(engine: &str) -> Option<Town> {
-    if engine == "sqlite" { Some(Town::on_sqlite()) } else { Town::on_postgres() }
+/// A fresh town on an engine.
+pub fn fresh(engine: &str) -> Town {
+    if engine == "sqlite" { Town::on_sqlite() } else { Town::on_postgres() }
 }
 
 /// Leaves parts of a failing plan out as long as the rest still fails, each time in a fresh town. Answers what is left, and how it failed.
@@ -59,7 +59,7 @@ pub fn cut_down<T: Clone, E>(
             let mut fewer = plan.clone();
             fewer.drain(at..(at + size).min(fewer.len()));
             tries += 1;
-            match run(fresh(engine).unwrap(), &fewer) {
+            match run(fresh(engine), &fewer) {
                 Some(why) => (plan, failed) = (fewer, why),
                 None => at += size,
             }

@@ -1,4 +1,4 @@
-//! Stories over HTTP, each on SQLite and, where `WUGONG_TEST_POSTGRES` names a server (`./x test` starts one), on PostgreSQL.
+//! Stories over HTTP, each on every engine of the run. `docs/developing/testing.md` explains the groups in `#[ignore]`.
 //!
 //! A story is written against [`town::Town`]; the doc there shows how. One file a noun.
 #![allow(

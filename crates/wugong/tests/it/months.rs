@@ -2,7 +2,7 @@
 //! it is started anew, its worker sleeps for weeks, somebody puts the clock back.
 //!
 //! Every day that is expected is reckoned here, from the sentences of the rules and a calendar that is counted out by hand, and never
-//! asked of the program. Time jumps from one interesting moment to the next. `WUGONG_TEST_SEED=17 ./x test -- -p wugong two_years` lives other
+//! asked of the program. Time jumps from one interesting moment to the next. `WUGONG_TEST_SEED=17 ./x test --all two_years` lives other
 //! years.
 
 use crate::lot::{Lot, cut_down, fresh, said, seeds};
@@ -854,7 +854,7 @@ fn record_goes_on(town: &Town) {
 
 fn two_years(engine: &str) {
     for seed in seeds(&SEEDS).0 {
-        let Some(town) = fresh(engine) else { return };
+        let town = fresh(engine);
         let run = |town: Town, plan: &[Step]| {
             let lived = std::panic::catch_unwind(AssertUnwindSafe(|| {
                 let village = live(town, plan);

@@ -222,10 +222,7 @@ fn a_new_county_from_nothing_to_its_first_resolution() {
     let text = std::fs::read_to_string(example).unwrap();
     std::fs::write(&saved, GB18030.encode(&text).0).unwrap();
     course(&place, &place.file("data/wugong.db"), &saved);
-    let Ok(server) = std::env::var("WUGONG_TEST_POSTGRES") else {
-        eprintln!("SKIPPED: WUGONG_TEST_POSTGRES is not set (./x test sets it)");
-        return;
-    };
+    let server = testkit::engine::postgres_server();
     let database = EmptyDatabase::create(&server, "newcomer", "");
     let place = Place::new();
     course(&place, &database.url, example);

@@ -102,7 +102,7 @@ fn gateway() -> (String, Arc<Mutex<BTreeMap<String, usize>>>) {
 }
 
 fn on_postgres(what: &str) -> (String, EmptyDatabase) {
-    let server = std::env::var("WUGONG_TEST_POSTGRES").expect("WUGONG_TEST_POSTGRES is not set: run ./x test");
+    let server = testkit::engine::postgres_server();
     let database = EmptyDatabase::create(&server, &format!("operation_{what}"), "");
     (database.url.clone(), database)
 }
@@ -370,7 +370,7 @@ fn the_doctor_says_of_each_thing_what_was_found_and_what_to_do() {
 
 #[test]
 fn the_doctor_knows_the_server_of_the_database_too() {
-    let Some(town) = crate::town::Town::on_postgres() else { return };
+    let town = crate::town::Town::on_postgres();
     let place = Place::new();
     let ended = place.run(&["doctor", "--json", "--database", town.db.url()]);
     let found: serde_json::Value = serde_json::from_str(&ended.out).unwrap();

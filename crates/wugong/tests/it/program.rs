@@ -503,10 +503,7 @@ fn a_demo_touches_no_real_county() {
 
 #[test]
 fn a_database_that_sorts_otherwise_than_byte_by_byte_is_refused_with_advice() {
-    let Ok(server) = std::env::var("WUGONG_TEST_POSTGRES") else {
-        eprintln!("SKIPPED: WUGONG_TEST_POSTGRES is not set (./x test sets it)");
-        return;
-    };
+    let server = testkit::engine::postgres_server();
     let place = Place::new();
     for (at, how) in
         ["ENCODING 'SQL_ASCII' LOCALE 'C'", "LOCALE_PROVIDER icu ICU_LOCALE 'zh' LOCALE 'C.UTF-8'"].iter().enumerate()
@@ -520,10 +517,7 @@ fn a_database_that_sorts_otherwise_than_byte_by_byte_is_refused_with_advice() {
 
 #[test]
 fn several_counties_of_one_database_are_told_apart_by_their_host() {
-    let Ok(server) = std::env::var("WUGONG_TEST_POSTGRES") else {
-        eprintln!("SKIPPED: WUGONG_TEST_POSTGRES is not set (./x test sets it)");
-        return;
-    };
+    let server = testkit::engine::postgres_server();
     let empty = EmptyDatabase::create(&server, "program_counties", "");
     let database = empty.url.clone();
     let place = Place::new();

@@ -45,7 +45,7 @@ pub fn measure_page(town: &Town, route: &str, ask: impl Fn() -> Page) -> (Page, 
 
 #[test]
 fn a_need_takes_few_round_trips() {
-    let Some(town) = Town::on_postgres() else { return };
+    let town = Town::on_postgres();
     // Each connection first prepares its statements, so the lowest count is the lasting one.
     let counts = (0..24).map(|n| {
         let form = crate::need::filled(&town.visitor(), &format!("第{n}盏路灯不亮"), "村口");

@@ -36,6 +36,7 @@ use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 use store::people::county::County;
 use store::{Db, DbOptions, Error, Tx, UnauditedWriteReason, UnitOfWork, WriteOutcome};
+use testkit::engine::{Engine, list_engines, postgres_server};
 
 /// When every story begins, unless it says otherwise.
 const BEGIN: &str = "2026-04-12 9:00";
@@ -101,14 +102,14 @@ pub struct Town {
 static PACKS: LazyLock<Vec<Pack>> = LazyLock::new(|| installation::packs::load_embedded_rule_packs().unwrap());
 static NEXT: AtomicU64 = AtomicU64::new(0);
 
-/// Runs a story on every engine that is to be had.
+/// Runs a story on every engine of this run.
 pub fn on_both(story: impl Fn(&Town)) {
     run_story(towns(), story);
 }
 
 /// Like [`on_both`], for a story about connections and their state: no other story has used or will use its databases.
 pub fn on_both_unshared(story: impl Fn(&Town)) {
-    run_story([Some(Town::on_sqlite()), Town::on_postgres(), Town::on_citus()].into_iter().flatten().collect(), story);
+    run_story(open_towns(Town::on_postgres), story);
 }
 
 fn run_story(towns: Vec<Town>, story: impl Fn(&Town)) {
@@ -121,19 +122,20 @@ fn run_story(towns: Vec<Town>, story: impl Fn(&Town)) {
 
 /// A fresh town on each engine.
 pub fn towns() -> Vec<Town> {
-    let mut towns = vec![Town::on_sqlite()];
-    towns.extend(Town::on_pooled_postgres());
-    towns.extend(Town::on_citus());
-    towns
+    open_towns(Town::on_pooled_postgres)
 }
 
-/// Where PostgreSQL is; `None` is said aloud.
-fn server() -> Option<String> {
-    let server = std::env::var("WUGONG_TEST_POSTGRES").ok();
-    if server.is_none() {
-        eprintln!("SKIPPED: WUGONG_TEST_POSTGRES is not set (./x test sets it)");
-    }
-    server
+fn open_towns(on_postgres: fn() -> Town) -> Vec<Town> {
+    let open = |engine: &Engine| match engine {
+        Engine::Sqlite => Town::on_sqlite(),
+        Engine::Postgres => on_postgres(),
+    };
+    list_engines().iter().map(open).chain(Town::on_citus()).collect()
+}
+
+/// Only the tiers that bring PostgreSQL bring fonts. The quick tier takes none, so that it gives the same on every machine.
+pub fn has_fonts() -> bool {
+    list_engines().contains(&Engine::Postgres)
 }
 
 pub fn address(server: &str, name: &str) -> String {
@@ -217,23 +219,23 @@ impl Town {
         Self::bare("sqlite", url, data, None)
     }
 
-    /// A fresh town on PostgreSQL, where there is a server.
-    pub fn on_postgres() -> Option<Self> {
-        let server = server()?;
+    /// A fresh town on PostgreSQL.
+    pub fn on_postgres() -> Self {
+        let server = postgres_server();
         let model = Model::on_postgres(&server);
         let name = model.copy_database(&server);
         let url = address(&server, &name);
-        Some(Self::bare("postgres", url, Self::folder(), Some((server, name))).like(model))
+        Self::bare("postgres", url, Self::folder(), Some((server, name))).like(model)
     }
 
     /// A fresh town on PostgreSQL, in a database that an earlier story may have used.
-    fn on_pooled_postgres() -> Option<Self> {
-        let server = server()?;
+    fn on_pooled_postgres() -> Self {
+        let server = postgres_server();
         let model = Model::on_postgres(&server);
         let lease = Lease::take(&server, THREADS, || model.copy_database(&server));
         let mut town = Self::over("postgres", lease.db(), Self::folder()).like(model);
         town.lease = Some(lease);
-        Some(town)
+        town
     }
 
     /// A fresh town in an empty database of a PostgreSQL server that the story has started itself.
@@ -667,7 +669,7 @@ fn setup(db: &Db, clock: &Arc<AtomicI64>, chance: &Seeded, data: &Path) -> AppDe
         secret: SECRET,
         packs: PACKS.clone(),
         data: data.to_owned(),
-        fonts: pdf::document::SYSTEM_FONT_FOLDERS.iter().map(PathBuf::from).collect(),
+        fonts: pdf::document::SYSTEM_FONT_FOLDERS.iter().filter(|_| has_fonts()).map(PathBuf::from).collect(),
     }
 }
 

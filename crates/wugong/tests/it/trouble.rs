@@ -93,7 +93,7 @@ impl Small {
         std::fs::create_dir_all(&data).unwrap();
         let small = if on_postgres { outside.join("small") } else { data.clone() };
         std::fs::create_dir_all(&small).unwrap();
-        let pg = std::env::var("WUGONG_TEST_PG_CTL").expect("WUGONG_TEST_PG_CTL is not set: run ./x test");
+        let pg = std::env::var("WUGONG_TEST_PG_CTL").expect("WUGONG_TEST_PG_CTL is not set: run ./x test --all WORD");
         let address = crate::program::free_address();
         let places = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/operating/places-example.csv");
         let child = Command::new(way[0])
@@ -330,7 +330,7 @@ pub fn on_empty(name: &str, story: impl Fn(&str, &crate::program::Place, &str)) 
     std::fs::create_dir_all(place.0.join("data")).unwrap();
     story("sqlite", &place, &place.file("data/wugong.db"));
 
-    let server = std::env::var("WUGONG_TEST_POSTGRES").expect("WUGONG_TEST_POSTGRES is not set: run ./x test");
+    let server = testkit::engine::postgres_server();
     let database = EmptyDatabase::create(&server, name, "");
     let place = crate::program::Place::new();
     std::fs::create_dir_all(place.0.join("data")).unwrap();
