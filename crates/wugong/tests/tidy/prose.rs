@@ -109,6 +109,14 @@ fn every_decision_says_why_what_it_costs_and_when_to_look_again() {
     }
 }
 
+/// A changed decision is rewritten, so that no reader has to merge several.
+#[test]
+fn every_decision_holds_as_written() {
+    let decisions = tree::texts(&["md"]).filter(|(file, _)| file.path.starts_with("docs/decisions/"));
+    let changed = decisions.filter(|(_, text)| !text.contains("\nStatus: accepted\n"));
+    none(&changed.map(|(file, _)| format!("{}: not \"Status: accepted\"; rewrite it", file.path)).collect::<Vec<_>>());
+}
+
 #[test]
 fn lines_of_code_fit_on_a_screen() {
     none(&tree::texts(&["rs"]).flat_map(|(file, text)| long_lines(file, text)).collect::<Vec<_>>());
