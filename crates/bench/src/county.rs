@@ -34,7 +34,7 @@ pub fn measure_large_county(table: &mut BenchReport, times: LoadDurationAndRound
     let database = folder.join("wugong.db").display().to_string();
     let began = instant_now();
     start_demo_server(&[], &["--size", "county"], folder, &database)?.stop()?;
-    table.report_informational_value("made", began.elapsed().as_secs_f64(), "s", 120.0);
+    table.report_figure("made", &format!("{:.1} s", began.elapsed().as_secs_f64()));
     table.print_note(&format!("its database has {:.0} MB", file_size_mebibytes(Path::new(&database))?));
 
     let began = instant_now();

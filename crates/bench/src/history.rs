@@ -179,7 +179,7 @@ impl HistoryBenchmark {
             self.place.join("log").display()
         ));
         let server = start_demo_server(&[], &["--size", "county", "--history", &matters], &self.place, &self.database)?;
-        table.report_informational_value("made or found", began.elapsed().as_secs_f64(), "s", 300.0);
+        table.report_figure("made or found", &format!("{:.1} s", began.elapsed().as_secs_f64()));
         wait_until_idle(&server)?;
         server.stop()
     }

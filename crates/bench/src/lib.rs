@@ -165,7 +165,7 @@ fn run_selected_benchmarks(bench: &Bench, folder: &Path) -> Result<Vec<String>> 
     ));
     table.begin_section("The program");
     let bytes = usize::try_from(std::fs::metadata(std::env::current_exe()?)?.len())?;
-    table.report_informational_value("its file", load::count_to_f64(bytes) / 1e6, "million bytes", 60.0);
+    table.report_figure("its file", &format!("{:.1} million bytes", load::count_to_f64(bytes) / 1e6));
     if let Some(matters) = bench.past.history {
         history::run_history_benchmark(&mut table, bench, matters, times, folder);
         return Ok(table.finish());

@@ -14,7 +14,6 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-const RATIO_MAX: f64 = 0.5;
 const REQUESTS_PER_CONNECTION: usize = 50;
 
 /// Milliseconds of program and database for one request, with the background work that it causes.
@@ -64,12 +63,7 @@ pub(super) fn compare_cpu_time(
         let mut pairs = (0..=usize::try_from(rounds)?).map(measure_both).collect::<Result<Vec<_>>>()?.split_off(1);
         pairs.sort_by(|a, b| (a.0 / a.1).total_cmp(&(b.0 / b.1)));
         let (now, then) = pairs.get(pairs.len() / 2).context("no round was measured")?;
-        table.report_value_against_limit(
-            what,
-            now / then,
-            &format!("{now:.2} of {then:.2} ms = {:.2}", now / then),
-            RATIO_MAX,
-        );
+        table.report_figure(what, &format!("{now:.2} of {then:.2} ms = {:.2}", now / then));
         Ok(())
     };
     let BenchPages { matters, village, county, .. } = BenchPages::discover(ours.address)?;

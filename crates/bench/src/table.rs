@@ -81,6 +81,11 @@ impl BenchReport {
         Self::print_result_line(what, &format!("{measured:.1} {unit}"), &format!("< {goal} {unit}"), met);
     }
 
+    /// Reports a figure that has no goal.
+    pub fn report_figure(&mut self, what: &str, text: &str) {
+        Self::print_result_line(what, text, "", "");
+    }
+
     /// Prints a labelled row of numbers.
     pub fn print_row(&mut self, what: &str, numbers: &[String], end: &str) {
         let mut text = format!("  {what:<28}");

@@ -1,4 +1,4 @@
-//! How long the counting of budgets takes: `cargo bench -p count --bench budget`. Real elections lie beside the project; where they are absent,
+//! How long the counting of budgets takes: `cargo bench -p count --bench budget`. Without the real elections of `WUGONG_TEST_REFERENCES`,
 //! only invented ones are counted. Ratios decide whether it passes; times and memory stand beside their goals.
 //!
 //! Where `WUGONG_BENCH_PYTHON` names a Python with the peers (`./x bench count` does), they count the same elections in the same run.
@@ -123,16 +123,16 @@ fn real(folder: &Path) -> Option<f64> {
 }
 
 fn main() -> ExitCode {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data/budget");
+    let folder = measure::find_reference_data("budget");
+    let keeps_up_with_peers = |only: &[String]| folder.as_deref().is_none_or(|folder| peers::compare(folder, only));
+
     let only: Vec<String> = std::env::args().skip(1).filter(|word| !word.starts_with('-')).collect();
-    if !folder.exists() {
-        println!("there are no real elections in {}", folder.display());
-    }
     if !only.is_empty() {
-        return ExitCode::from(u8::from(!peers::compare(&folder, &only)));
+        return ExitCode::from(u8::from(!keeps_up_with_peers(&only)));
     }
-    let mut ratios: Vec<f64> = real(&folder).into_iter().collect();
-    let enough = peers::compare(&folder, &[]);
+
+    let mut ratios: Vec<f64> = folder.as_deref().and_then(real).into_iter().collect();
+    let enough = keeps_up_with_peers(&[]);
     for thousands in [62, 125, 250, 500, 1000] {
         let election = invented(thousands * 1000);
         let name = format!("{thousands},000 ballots, 300 projects");

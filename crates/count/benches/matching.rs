@@ -1,4 +1,4 @@
-//! How long plans between offers and needs take: `cargo bench -p count --bench matching`. Known lists lie beside the project; where they are absent, only
+//! How long plans between offers and needs take: `cargo bench -p count --bench matching`. Without the known lists of `WUGONG_TEST_REFERENCES`, only
 //! invented ones are matched. Ratios decide whether it passes; times and memory stand beside them.
 //!
 //! Where `WUGONG_BENCH_PYTHON` names a Python with the package `ortools` (`./x bench count` does), that finds a flow for each list in the same run, and both
@@ -8,7 +8,6 @@ mod measure;
 
 use count::matching::{Aim, Matching, read_plain, read_turns_json, solve};
 use measure::{Row, memory, reference, time};
-use std::path::Path;
 use std::process::ExitCode;
 
 /// How many times as long as OR-tools a plan may take, for every list.
@@ -105,14 +104,16 @@ fn invented(Shape { offers, needs, pairs, near, penalties, units, wanted, weight
 }
 
 fn main() -> ExitCode {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data/matching");
     let mut good = true;
-    for name in ["small", "medium", "large"] {
-        match std::fs::read_to_string(folder.join(format!("{name}.txt"))) {
-            Ok(text) => good &= list(name, &text),
-            Err(_) => println!("there is no list `{name}` in {}", folder.display()),
+    if let Some(folder) = measure::find_reference_data("matching") {
+        for name in ["small", "medium", "large"] {
+            match std::fs::read_to_string(folder.join(format!("{name}.txt"))) {
+                Ok(text) => good &= list(name, &text),
+                Err(_) => println!("there is no list `{name}` in {}", folder.display()),
+            }
         }
     }
+
     println!("invented lists:");
     for offers in [1_250, 2_500, 5_000, 10_000, 20_000] {
         good &= list("scarce", &invented(Shape { offers, needs: offers / 2, ..SCARCE }));

@@ -1,4 +1,4 @@
-//! How long maps of opinions take: `cargo bench -p count --bench opinion`. The largest real conversation lies beside the project; where it is absent,
+//! How long maps of opinions take: `cargo bench -p count --bench opinion`. Without the real conversation of `WUGONG_TEST_REFERENCES`,
 //! only invented ones are mapped. Processor time is measured, of all threads together, since it is the same on a busy machine; the clock stands beside
 //! it. Memory and the ratio decide whether it passes; times stand beside their goals.
 //!
@@ -11,7 +11,7 @@ use count::opinion::{
     Classic, Direction, Live, Map, Plane, Tally, Vote, Votes, consensus, informed_consensus, priority, representative,
 };
 use measure::{Row, busy};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, ExitCode};
 use std::time::Duration;
 
@@ -151,12 +151,12 @@ fn real(folder: &Path) -> Option<bool> {
 
 fn main() -> ExitCode {
     println!("{:<64}{:>12} {:>12} {:>9}   goal", "", "processor", "clock", "memory");
-    let folder: PathBuf =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data/opinion/american-assembly.bowling-green");
-    let enough = real(&folder).unwrap_or_else(|| {
-        println!("there is no real conversation in {}", folder.display());
+    let folder = measure::find_reference_data("opinion/american-assembly.bowling-green");
+    let enough = folder.as_deref().and_then(real).unwrap_or_else(|| {
+        println!("no real conversation was mapped");
         true
     });
+
     // Four doublings, and how much each costs.
     let mut before: Option<[Duration; 3]> = None;
     for people in [62_500, 125_000, 250_000, 500_000, 1_000_000] {

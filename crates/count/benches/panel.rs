@@ -1,5 +1,5 @@
 //! How long lotteries take: `cargo bench -p count --bench panel`. Each makes leximin chances with their certificate and 1,000 numbered panels. Known
-//! pools lie beside the project; where they are absent, only invented ones are drawn from. Ratios decide whether it passes; times and memory stand
+//! pools come from `WUGONG_TEST_REFERENCES`; where they are absent, only invented ones are drawn from. Ratios decide whether it passes; times and memory stand
 //! beside their goals.
 //!
 //! Where `WUGONG_BENCH_PYTHON` names a Python with the package `sortition-algorithms` (`./x bench count` does), that makes a lottery of each pool in the
@@ -88,12 +88,12 @@ fn known(folder: &Path) -> Option<(Duration, bool)> {
 }
 
 fn main() -> ExitCode {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data/panel");
-    let folders = std::fs::read_dir(&folder).into_iter().flatten().filter_map(|entry| Some(entry.ok()?.path()));
+    let entries = measure::find_reference_data("panel").and_then(|folder| std::fs::read_dir(folder).ok());
+    let folders = entries.into_iter().flatten().filter_map(|entry| Some(entry.ok()?.path()));
     let mut folders: Vec<PathBuf> = folders.filter(|path| path.join("meta.json").exists()).collect();
     folders.sort();
     if folders.is_empty() {
-        println!("there are no known pools in {}", folder.display());
+        println!("there are no known pools");
     }
     let done: Vec<(Duration, bool)> = folders.iter().filter_map(|folder| known(folder)).collect();
     let mut times: Vec<Duration> = done.iter().map(|(took, _)| *took).collect();

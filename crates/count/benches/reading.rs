@@ -71,8 +71,9 @@ fn agrees() -> bool {
 }
 
 fn main() -> ExitCode {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data/budget");
-    if times(&folder).is_none() {
+    if let Some(folder) = measure::find_reference_data("budget")
+        && times(&folder).is_none()
+    {
         println!("the real elections in {} could not be counted", folder.display());
     }
     if agrees() { ExitCode::SUCCESS } else { ExitCode::FAILURE }

@@ -1,7 +1,7 @@
 //! Processor time and memory of a piece of work, and what a program in Python says of the same.
 #![allow(dead_code, reason = "each bench uses a part of this module")]
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
@@ -102,4 +102,16 @@ pub fn reference(script: &str, input: &str) -> Option<serde_json::Value> {
     std::io::Write::write_all(&mut asked.stdin.take()?, input.as_bytes()).ok()?;
     let told = serde_json::from_slice(&asked.wait_with_output().ok()?.stdout);
     Some(told.unwrap_or(serde_json::Value::Null))
+}
+
+/// One part of the reference data, which are not in this repository. Says so where it is missing.
+#[expect(clippy::disallowed_methods, reason = "only the caller knows where the data lie")]
+pub fn find_reference_data(part: &str) -> Option<PathBuf> {
+    let folder = std::env::var_os("WUGONG_TEST_REFERENCES").map(|all| Path::new(&all).join(part));
+    let folder = folder.filter(|folder| folder.is_dir());
+
+    if folder.is_none() {
+        println!("real inputs are left out: WUGONG_TEST_REFERENCES names no folder that holds `{part}`");
+    }
+    folder
 }

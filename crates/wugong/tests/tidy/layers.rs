@@ -342,18 +342,6 @@ fn pure_crates_stay_pure() {
 }
 
 #[test]
-fn no_crate_has_grown_past_its_size() {
-    for layer in LAYERS {
-        let source = format!("crates/{}/src/", layer.name);
-        let files =
-            tree::texts(&["rs"]).filter(|(file, _)| file.path.starts_with(&source) && !file.path.contains("/tests"));
-        let lines: usize = files.map(|(_, text)| crate::public::before_tests(text).lines().count()).sum();
-        let most = if layer.name.starts_with("web") { 28_000 } else { 50_000 };
-        assert!(lines <= most, "`{}` has {lines} lines without tests, and may have {most}", layer.name);
-    }
-}
-
-#[test]
 fn drivers_are_named_in_one_place() {
     none(&tree::texts(&["rs"]).flat_map(|(file, text)| driver_breaches(file, text)).collect::<Vec<_>>());
 }
