@@ -11,11 +11,13 @@
 )]
 
 mod address;
+mod citations;
 mod dependencies;
 mod doors;
 mod embedded;
 mod few;
 mod forbidden;
+mod glossary;
 mod layers;
 mod limits;
 mod links;

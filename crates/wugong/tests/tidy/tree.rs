@@ -52,6 +52,13 @@ pub fn text(path: &str) -> Option<&'static str> {
     files().iter().find(|file| file.path == path).and_then(|file| file.text.as_deref())
 }
 
+/// Whether git ignores this path or a folder above it.
+pub fn is_ignored(path: &str) -> bool {
+    let patterns = ignored(text(".gitignore").expect(".gitignore is there"));
+    let mut ancestors = Path::new(path.trim_end_matches('/')).ancestors().filter_map(Path::to_str);
+    ancestors.any(|ancestor| patterns.iter().any(|pattern| matches(pattern, ancestor)))
+}
+
 fn walk(folder: &Path, under: &str, ignored: &[String], found: &mut Vec<File>) {
     for entry in std::fs::read_dir(folder).expect("a folder of the tree can be read") {
         let entry = entry.expect("a folder of the tree can be read");
