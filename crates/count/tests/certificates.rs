@@ -234,5 +234,5 @@ fn both_checkers_judge_a_thousand_changed_certificates_alike() {
         std::fs::write(&path, &out).unwrap();
     }
     let kept = std::fs::read_to_string(&path).unwrap_or_default();
-    assert!(kept == out, "{} is old: WUGONG_TEST_WRITE=1 ./x test -- -p count --test certificates", path.display());
+    assert!(kept == out, "{} is old: WUGONG_TEST_WRITE=1 cargo test -p count --test certificates", path.display());
 }

@@ -1,5 +1,5 @@
 //! Real elections with the results that other programs and the towns themselves published: sets, order, endowment and exact prices.
-//! The data lie beside the project and are never part of it; where they are absent, this says so.
+//! The data lie outside the project and are never part of it; where they are absent, this says so.
 #![allow(
     clippy::unwrap_used,
     clippy::indexing_slicing,

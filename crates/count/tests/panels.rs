@@ -1,4 +1,4 @@
-//! Pools of volunteers with the fairest chances that other programs and exhaustive enumeration found for them. The data lie beside the project and are
+//! Pools of volunteers with the fairest chances that other programs and exhaustive enumeration found for them. The data lie outside the project and are
 //! never part of it; where they are absent, this says so.
 
 #![expect(

@@ -247,5 +247,5 @@ fn the_browser_is_tested_against_what_this_program_counts() {
         std::fs::write(&path, &out).unwrap();
     }
     let kept = std::fs::read_to_string(&path).unwrap_or_default();
-    assert!(kept == out, "{} is old: WUGONG_TEST_WRITE=1 ./x test -- -p count --test commands", path.display());
+    assert!(kept == out, "{} is old: WUGONG_TEST_WRITE=1 cargo test -p count --test commands", path.display());
 }

@@ -1,4 +1,4 @@
-//! The optima that other programs found. The data lie beside the project and are never part of it; where they are absent, this says so.
+//! The optima that other programs found. The data lie outside the project and are never part of it; where they are absent, this says so.
 
 use super::table;
 use count::matching::{Aim, Matching, read_plain, read_turns_json, solve};

@@ -1,5 +1,5 @@
 //! Maps of opinions, as a stranger would check them: against what other programs drew, against what was measured before, in meetings that are held many
-//! times over, and as somebody would who wants to know how a neighbour voted. Real conversations lie beside the project and are never part of it; where
+//! times over, and as somebody would who wants to know how a neighbour voted. Real conversations lie outside the project and are never part of it; where
 //! they are absent, this says so.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::panic, reason = "a test may stop anywhere")]
@@ -34,7 +34,7 @@ fn open(folder: &Path, name: &str) -> Export {
     export
 }
 
-/// The votes on statements that were not moderated out, of a conversation that lies beside the project.
+/// The votes on statements that were not moderated out, of a conversation in the reference data.
 fn inside(name: &str) -> Option<Votes> {
     Some(open(&folder()?, name).votes().moderated())
 }

@@ -1,5 +1,5 @@
 //! The tables of reference results in `docs/reference/counting.md`. One command counts all that other programs have counted, and writes them anew:
-//! `WUGONG_TEST_TABLE=1 ./x test -- -p count --release references`.
+//! `WUGONG_TEST_TABLE=1 cargo test -p count --release references -- --ignored`.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -28,7 +28,7 @@ fn asked(name: &str) -> bool {
 
 /// One part of the reference data, which are not in this repository. `None` where `WUGONG_TEST_REFERENCES` names no folder.
 ///
-/// `./x test` picks the comparisons by their names and runs them as a step of their own. Any other test that asks here fails.
+/// The command above picks the comparisons by their names. Any other test that asks here fails.
 #[expect(clippy::disallowed_methods, reason = "only the caller of the tests knows where the data lie")]
 pub fn folder(part: &str) -> Option<PathBuf> {
     let test = std::thread::current().name().unwrap_or_default().to_owned();

@@ -49,7 +49,7 @@ impl Nginx {
             .args(["req", "-new", "-x509", "-days", "30", "-nodes", "-newkey", "rsa:2048", "-config", &file("tls.cnf")])
             .args(["-keyout", &file("key.pem"), "-out", &file("cert.pem")])
             .output()
-            .expect("openssl is not installed: run ./x test");
+            .expect("openssl is not installed: run ./x test --all");
         assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
 
         let (tls, plain) = (free_address(), free_address());
@@ -95,14 +95,14 @@ impl Nginx {
             .stdout(Stdio::null())
             .stderr(Stdio::null())
             .spawn()
-            .expect("nginx is not installed: run ./x test");
+            .expect("nginx is not installed: run ./x test --all");
         let nginx = Self { folder, child, tls, plain };
         let began = Instant::now();
         while TcpStream::connect(tls).is_err() {
             let log = std::fs::read_to_string(nginx.folder.join("error.log")).unwrap_or_default();
             assert!(
                 began.elapsed() < Duration::from_secs(20),
-                "nginx does not start (is it installed? ./x test does it): {log}"
+                "nginx does not start (is it installed? ./x test --all does it): {log}"
             );
             std::thread::sleep(Duration::from_millis(20));
         }
@@ -123,7 +123,7 @@ impl Nginx {
             .args(options)
             .arg(format!("https://{NAME}:{}{path}", self.tls.port()))
             .output()
-            .expect("curl is not installed: run ./x test");
+            .expect("curl is not installed: run ./x test --all");
         assert!(output.status.success(), "{path}: {}", String::from_utf8_lossy(&output.stderr));
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
         let (text, version) = text.rsplit_once("\nversion=").unwrap();

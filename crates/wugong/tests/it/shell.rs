@@ -1,6 +1,7 @@
 //! Commands in an operator's shell: as root, in the wrong folder, after a wrong clock, at night.
 
 use crate::program::{Ended, Place};
+use crate::public_log::ends;
 use crate::trouble::{may_mount, on_empty};
 use std::fs;
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
@@ -193,9 +194,17 @@ fn the_doctor_names_a_wrong_clock_first_also_after_it_was_set_right() {
 }
 
 #[test]
-fn a_demo_that_was_just_made_holds_no_more_memory_than_one_that_was_there() {
+fn a_demo_keeps_its_chosen_date_and_none_of_the_memory_that_making_it_took() {
     let place = Place::new();
-    let made = place.serve(&["demo", "--size", "small", "--matters", "1", "--fresh"]).memory();
-    let found = place.serve(&["demo"]).memory();
+    let made = place.serve(&["demo", "--size", "small", "--matters", "1", "--fresh", "--now", "2026-11-10T02:00:00Z"]).memory();
+    let server = place.serve(&["demo"]);
+    let found = server.memory();
     assert!(made < found + (30 << 20), "{made} bytes against {found}");
+    assert!(server.get("/").1.contains("datetime=\"2026-11-10\""));
+    drop(server);
+
+    ends(place.run(&["demo", "--port", "0", "--now", "2026-12-01T02:00:00Z"]), 2, "Add --fresh");
+    ends(place.run(&["demo", "--port", "0", "--fresh", "--now", "2020-01-01T02:00:00Z"]), 2, "from 2026-04-07 on");
+    ends(place.run(&["serve", "--listen", "127.0.0.1:0"]), 2, "`wugong demo` serves it");
+    ends(place.run(&["backup", &place.file("")]), 0, "wugong-2026-11-10-");
 }

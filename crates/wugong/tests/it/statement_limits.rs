@@ -4,13 +4,13 @@ use crate::page::{Page, Visitor};
 use crate::town::Town;
 use std::collections::BTreeMap;
 
-/// The goal for every page. Home, matter and desk should take 12.
+/// A guard against growth, for every page without a limit of its own.
 const STATEMENTS_MAX: u64 = 20;
 
-/// Those three, with their counts in the matrix's scene. The county's home misses the goal. Only lower these numbers.
+/// Home, matter and desk, with their counts in the matrix's scene. Only lower these numbers.
 const OWN_LIMITS: &[(&str, u64)] = &[("/", 16), ("/m/{number}", 12), ("/p/{code}", 12), ("/work", 11)];
 
-/// The pages that miss their goal in the demo. Only lower these numbers.
+/// The pages that take more in the demo. Only lower these numbers.
 const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/", 18),
     ("/api/v1/matters/{number}", 45),

@@ -165,7 +165,7 @@ fn every_diagram_of_states_is_compared_with_its_noun() {
 
 #[test]
 fn scripts_stop_at_the_first_error() {
-    for path in ["x", "x.d/postgres", "x.d/lint", "x.d/run-test", "x.d/package-test", "deploy/debian/build", ".ci/run"]
+    for path in ["x", "x.d/postgres", "x.d/self-test", "x.d/run-test", "x.d/package-test", "deploy/debian/build", ".ci/run"]
     {
         let script = tree::text(path).unwrap_or_else(|| panic!("{path} is there"));
         assert!(script.starts_with("#!/usr/bin/env bash\n") && script.contains("\nset -euo pipefail\n"), "{path}");
