@@ -14,7 +14,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "open/open.html")]
 struct ApiIndexPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// The county's place code.
     county: String,
     /// API paths with their summaries from the OpenAPI document.
@@ -28,5 +28,5 @@ async fn show_api_index(ctx: RequestContext) -> Result<Response> {
         item.get.as_ref().and_then(|get| get.summary.clone().or_else(|| get.description.clone())).unwrap_or_default()
     };
     let paths = described.paths.paths.iter().map(|(path, item)| (path.clone(), told(item))).collect();
-    Page(ApiIndexPage { paths, county: ctx.county.division_code.clone(), v: PageLayout::new(&ctx) }).render_ok()
+    Page(ApiIndexPage { paths, county: ctx.county.division_code.clone(), layout: PageLayout::new(&ctx) }).render_ok()
 }

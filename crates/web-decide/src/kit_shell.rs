@@ -59,7 +59,7 @@ pub fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "decide/kit_shell/shell.html")]
 struct OfflineAppShellPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     /// URLs and labels of the equivalent pages that work without JavaScript.
     ways: Vec<(String, String)>,
@@ -76,7 +76,7 @@ fn render_offline_app_shell(ctx: &RequestContext, ways: Vec<(String, String)>) -
     let keys = own.chain(SHARED_TRANSLATION_KEYS.iter().map(|key| (*key).to_owned()));
     let said = keys.map(|key| (key.clone(), w.t(&key))).collect();
     Page(OfflineAppShellPage {
-        v: PageLayout::new(&ctx.to_anonymous()),
+        layout: PageLayout::new(&ctx.to_anonymous()),
         f: FormState::empty(&ctx.app),
         ways,
         said,
@@ -157,7 +157,7 @@ async fn serve_manifest(ctx: RequestContext) -> Result<Response> {
 #[derive(Template)]
 #[template(path = "decide/kit_shell/offer.html")]
 struct KitDownloadOfferPartial<'a> {
-    v: PageLayout,
+    layout: PageLayout,
     /// The meeting to download; `None` offers a kit for an unscheduled informal meeting.
     meeting: Option<MeetingId>,
     /// The place code for an unscheduled informal meeting; empty for the organiser's own place.
@@ -174,8 +174,14 @@ pub(crate) fn render_kit_download_offer(ctx: &RequestContext, meeting: &Meeting,
         return Ok(String::new());
     }
     let names = matches!(meeting.sort, MeetingKind::Formal { .. });
-    Ok(KitDownloadOfferPartial { v: PageLayout::new(ctx), meeting: Some(meeting.id), at: "", names, unasked: !names }
-        .render()?)
+    Ok(KitDownloadOfferPartial {
+        layout: PageLayout::new(ctx),
+        meeting: Some(meeting.id),
+        at: "",
+        names,
+        unasked: !names,
+    }
+    .render()?)
 }
 
 /// Renders the offer to download a kit for an unscheduled talk. `at` is a place's code and path, or `None` for the
@@ -191,5 +197,5 @@ pub fn render_unscheduled_kit_offer(ctx: &RequestContext, at: Option<(&str, &[Pl
     }
     let unasked = standings.iter().any(|one| one.post == StaffRole::Facilitator);
     let at = at.map_or("", |(code, _)| code);
-    Ok(KitDownloadOfferPartial { v: PageLayout::new(ctx), meeting: None, at, names: false, unasked }.render()?)
+    Ok(KitDownloadOfferPartial { layout: PageLayout::new(ctx), meeting: None, at, names: false, unasked }.render()?)
 }

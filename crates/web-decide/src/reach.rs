@@ -27,7 +27,7 @@ struct HamletView {
 #[derive(Template)]
 #[template(path = "decide/findings/reach.html")]
 struct ReachPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     title: String,
     hamlets: Vec<HamletView>,
@@ -47,7 +47,7 @@ async fn show_reach(ctx: RequestContext, Path(number): Path<String>) -> Result<R
     let hamlets =
         ctx.read_transaction(move |tx| list_hamlet_reach(tx, &own, today)).await?.into_iter().map(to_view).collect();
     Page(ReachPage {
-        v: PageLayout::for_place(&ctx, &about.line),
+        layout: PageLayout::for_place(&ctx, &about.line),
         number,
         title: about.title(),
         hamlets,

@@ -82,7 +82,7 @@ fn build_category_count_views(rows: Vec<NeedCountRow>, level: PlaceLevel, w: &Lo
 #[derive(Template)]
 #[template(path = "intake/heard.html")]
 struct NeedCountsPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     code: String,
     year: i16,
@@ -122,7 +122,7 @@ async fn show_need_counts(ctx: RequestContext, asked: FormState) -> Result<Respo
         least: PublishedCountKind::Group.min_group_size(),
         by_place: level != PlaceLevel::Village,
         kinds: build_category_count_views(rows, level, &w),
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     })
     .render_ok()
 }

@@ -55,7 +55,7 @@ async fn load_routing_table(ctx: &RequestContext, asked: &FormState) -> Result<O
 #[derive(Template)]
 #[template(path = "intake/referral/remits.html")]
 struct OfficeRoutingPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     done: bool,
     title: String,
@@ -118,7 +118,7 @@ fn build_office_routing_page(
             .collect(),
         done,
         f,
-        v: PageLayout::for_place(ctx, &table.line),
+        layout: PageLayout::for_place(ctx, &table.line),
     }))
 }
 

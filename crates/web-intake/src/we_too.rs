@@ -119,7 +119,7 @@ async fn load_matter(ctx: &RequestContext, number: &str) -> Result<(Matter, Vec<
 #[derive(Template)]
 #[template(path = "intake/we_too/we-too.html")]
 struct SupportMatterPage {
-    v: PageLayout,
+    layout: PageLayout,
     done: Option<String>,
     number: String,
     title: String,
@@ -138,7 +138,7 @@ async fn show_support_page(ctx: RequestContext, Path(number): Path<String>, fiel
         [("said", "we-too-done"), ("back", "we-too-back")].into_iter().find(|(word, _)| fields.has_value("done", word));
     let at = find_village(&line).and(line.first()).filter(|_| law::accepts_supporters(&matter));
     let mut page = SupportMatterPage {
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
         done: done.map(|(_, key)| w.t(key)),
         title: matter.title.clone().unwrap_or_default(),
         rule: w.t1("we-too-rule", "least", PublishedCountKind::Group.min_group_size()),

@@ -35,7 +35,7 @@ pub fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "people/helper/find.html")]
 struct HelperSearchPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     searched: bool,
     people: Vec<ResidentMatchView>,
@@ -72,13 +72,13 @@ async fn show_resident_search(ctx: RequestContext, fields: FormState) -> Result<
     let full = found.len() >= usize::try_from(RESIDENT_MATCHES_MAX).unwrap_or(usize::MAX);
     let people = found.into_iter().map(ResidentMatchView::from).collect();
     let f = FormState::default().with_value("q", fields.value("q"));
-    Page(HelperSearchPage { v: PageLayout::new(&ctx), f, searched, people, full }).render_ok()
+    Page(HelperSearchPage { layout: PageLayout::new(&ctx), f, searched, people, full }).render_ok()
 }
 
 #[derive(Template)]
 #[template(path = "people/helper/ask.html")]
 struct HelperConsentPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     action: String,
     name: String,
@@ -113,7 +113,7 @@ fn build_consent_page(ctx: &RequestContext, person: ResidentToHelp, f: FormState
         w.t2("helper-since", "errand", w.enum_label(*errand), "day", w.format_day(day, &ctx.today))
     };
     Page(HelperConsentPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         action: ctx.path.clone(),
         errands: DelegatedTask::ALL.iter().map(|errand| (errand.as_str().to_owned(), w.enum_label(*errand))).collect(),

@@ -19,7 +19,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "people/quiet_hours.html")]
 struct QuietHoursPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     done: bool,
     /// The current setting, or `None` for an account without a phone.
@@ -63,7 +63,7 @@ fn build_quiet_hours_page(
     let w = ctx.locale();
     let hours = (0..24).map(|n: i64| (n.to_string(), format_hour(n, &w))).collect();
     Page(QuietHoursPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         done,
         current: current.map(|hours| format_quiet_hours(hours, &w)),

@@ -44,7 +44,7 @@ struct Delegation {
 #[derive(Template)]
 #[template(path = "people/helper/relatives.html")]
 struct RelativesPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     saved: bool,
     delegations: Vec<Delegation>,
@@ -101,7 +101,7 @@ async fn build_page(ctx: &RequestContext, f: FormState, saved: bool) -> Result<P
         .map(|_| ctx.locale().enum_select_options(&list_lasting_tasks()))
         .unwrap_or_default();
     Ok(Page(RelativesPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         saved,
         delegations,

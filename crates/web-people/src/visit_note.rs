@@ -72,7 +72,7 @@ pub fn load_notes_about_current_user(tx: &mut Tx<'_>, ctx: &RequestContext) -> R
 #[derive(Template)]
 #[template(path = "people/visit_note/list.html")]
 struct NoteListPage {
-    v: PageLayout,
+    layout: PageLayout,
     done: Option<String>,
     notes: Vec<NoteView>,
     writes: bool,
@@ -102,7 +102,7 @@ async fn list_authored_notes(ctx: RequestContext, fields: FormState) -> Result<R
         .into_iter()
         .find(|(word, _)| fields.has_value("done", word));
     let page = NoteListPage {
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
         done: done.map(|(_, key)| ctx.locale().t(key)),
         notes: notes.into_iter().map(|one| build_note_view(&ctx, one)).collect(),
         writes: ctx.principal().standings.iter().any(|one| ctx.is_allowed(Action::NoteVisit, &[one.place])),
@@ -136,7 +136,7 @@ async fn delete_note_as_resident(ctx: RequestContext, fields: FormState) -> Resu
 #[derive(Template)]
 #[template(path = "people/visit_note/new.html")]
 struct NoteFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     name: String,
     words_max: usize,
@@ -156,7 +156,13 @@ fn authorise_visited_resident(ctx: &RequestContext) -> Result<Option<ActingResid
 
 fn build_form_page(ctx: &RequestContext, resident: ActingResident, f: FormState) -> Page<NoteFormPage> {
     let name = resident.name.unwrap_or_default();
-    Page(NoteFormPage { v: PageLayout::new(ctx), f, name, words_max: NOTE_CHARS_MAX, days_max: RETENTION_DAYS_MAX })
+    Page(NoteFormPage {
+        layout: PageLayout::new(ctx),
+        f,
+        name,
+        words_max: NOTE_CHARS_MAX,
+        days_max: RETENTION_DAYS_MAX,
+    })
 }
 
 async fn show_note_form(ctx: RequestContext) -> Result<Response> {

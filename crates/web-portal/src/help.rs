@@ -27,7 +27,7 @@ pub fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "help/page.html")]
 struct HelpPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     html: String,
     is_contents: bool,
@@ -43,15 +43,15 @@ async fn build_layout(ctx: &RequestContext, query: &FormState) -> Result<PageLay
 }
 
 async fn show_contents(ctx: RequestContext, query: FormState) -> Result<Response> {
-    let (v, html) = (build_layout(&ctx, &query).await?, manual::render_contents());
-    Page(HelpPage { title: v.t("help-title"), html, is_contents: true, start: None, related: Vec::new(), v })
+    let (layout, html) = (build_layout(&ctx, &query).await?, manual::render_contents());
+    Page(HelpPage { title: layout.t("help-title"), html, is_contents: true, start: None, related: Vec::new(), layout })
         .render_ok()
 }
 
 async fn show_task(ctx: RequestContext, Path(slug): Path<String>, query: FormState) -> Result<Response> {
-    let v = build_layout(&ctx, &query).await?;
+    let layout = build_layout(&ctx, &query).await?;
     let task = manual::list_pages().iter().find(|page| page.slug == slug).ok_or(Error::NotFound)?;
-    let (entry, staff) = (task.entries.first().copied().unwrap_or(MenuEntry::Help), v.menu.is_for_staff());
+    let (entry, staff) = (task.entries.first().copied().unwrap_or(MenuEntry::Help), layout.menu.is_for_staff());
     let related = manual::list_pages()
         .iter()
         .filter(|page| page.slug != slug && page.entries.contains(&entry) && page.is_written_for(staff));
@@ -59,9 +59,9 @@ async fn show_task(ctx: RequestContext, Path(slug): Path<String>, query: FormSta
         title: task.title.clone(),
         html: task.render_html(),
         is_contents: false,
-        start: v.menu.describe_entry(entry).filter(|_| entry != MenuEntry::Help && task.is_written_for(staff)),
+        start: layout.menu.describe_entry(entry).filter(|_| entry != MenuEntry::Help && task.is_written_for(staff)),
         related: related.take(RELATED_TASKS_MAX).collect(),
-        v,
+        layout,
     })
     .render_ok()
 }
@@ -76,28 +76,31 @@ async fn serve_picture(ctx: RequestContext, Path(name): Path<String>) -> Result<
 #[derive(Template)]
 #[template(path = "help/leaflet.html")]
 struct LeafletPage {
-    v: PageLayout,
+    layout: PageLayout,
     qr: String,
 }
 
 async fn print_leaflet(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
     let line = crate::menu_lists::load_public_place(&ctx, &code).await?;
-    let v = PageLayout::for_place(&ctx, &line).with_print_style("sheet");
-    let qr = paper::qr::render_svg(&ctx.absolute_url_for(&v.home), &v.t("week-qr"));
-    Page(LeafletPage { qr: qr.map_err(|error| Error::Internal(error.to_string()))?, v }).render_ok()
+    let layout = PageLayout::for_place(&ctx, &line).with_print_style("sheet");
+    let qr = paper::qr::render_svg(&ctx.absolute_url_for(&layout.home), &layout.t("week-qr"));
+    Page(LeafletPage { qr: qr.map_err(|error| Error::Internal(error.to_string()))?, layout }).render_ok()
 }
 
 /// Finds the user's menu entries and the manual's tasks that match a query.
-pub(crate) fn search_functions_and_tasks(v: &PageLayout, query: &str) -> Vec<ListItemLinkView> {
+pub(crate) fn search_functions_and_tasks(layout: &PageLayout, query: &str) -> Vec<ListItemLinkView> {
     let query = query.to_lowercase();
     // A single character stands in most titles.
     if query.chars().count() < 2 {
         return Vec::new();
     }
-    let entries = MenuEntry::ALL.iter().filter_map(|entry| v.menu.describe_entry(*entry));
+    let entries = MenuEntry::ALL.iter().filter_map(|entry| layout.menu.describe_entry(*entry));
     let entries = entries.filter(|link| format!("{} {}", link.name, link.text).to_lowercase().contains(&query));
-    let tasks = manual::search_tasks(&query, v.menu.is_for_staff()).into_iter();
-    let tasks =
-        tasks.map(|page| ListItemLinkView { href: page.href(), name: page.title.clone(), text: v.t("help-title") });
+    let tasks = manual::search_tasks(&query, layout.menu.is_for_staff()).into_iter();
+    let tasks = tasks.map(|page| ListItemLinkView {
+        href: page.href(),
+        name: page.title.clone(),
+        text: layout.t("help-title"),
+    });
     entries.take(SEARCH_HITS_MAX).chain(tasks.take(SEARCH_HITS_MAX)).collect()
 }

@@ -184,7 +184,7 @@ fn build_stage_view(stage: Stage, own: &Place, counts: &MatterCounts, w: &Locale
 #[derive(Template)]
 #[template(path = "people/place/place.html")]
 struct HomePage {
-    v: PageLayout,
+    layout: PageLayout,
     code: String,
     title: String,
     meta: String,
@@ -248,7 +248,7 @@ async fn render_place(ctx: &RequestContext, line: Vec<Place>) -> Result<Response
     let mut tasks = Agenda::from_pending_tasks(&loaded.waits, home, ctx);
     let (featured, pair) = loaded.featured.unzip();
     let own_page = format!("/p/{}", own.code);
-    let v = PageLayout::for_place(ctx, &loaded.line);
+    let layout = PageLayout::for_place(ctx, &loaded.line);
     let charts =
         if near { PlaceCharts::default() } else { PlaceCharts::load(ctx, &loaded.line, &loaded.places).await? };
     let day = ctx.today;
@@ -263,7 +263,7 @@ async fn render_place(ctx: &RequestContext, line: Vec<Place>) -> Result<Response
         )?,
         code: own.code.to_string(),
         title: if near && home.contains(&own.id) { w.t("place-near") } else { own.name.clone() },
-        meta: match v.who.as_ref().filter(|who| **who != w.t("nav-mine")) {
+        meta: match layout.who.as_ref().filter(|who| **who != w.t("nav-mine")) {
             Some(who) => w.t1("place-signed-in", "name", who),
             None => w.t("place-intro"),
         },
@@ -288,7 +288,7 @@ async fn render_place(ctx: &RequestContext, line: Vec<Place>) -> Result<Response
             _ => "place-hamlets",
         }),
         charts,
-        v,
+        layout,
     })
     .render_ok()
 }

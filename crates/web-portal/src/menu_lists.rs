@@ -29,7 +29,7 @@ pub fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "menu/list.html")]
 struct LinkListPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     rows: Vec<ListItemLinkView>,
     /// The text that stands in place of an empty list.
@@ -45,13 +45,13 @@ pub(crate) async fn load_public_place(ctx: &RequestContext, code: &str) -> Resul
 }
 
 async fn show_board(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
-    let v = PageLayout::for_place(&ctx, &load_public_place(&ctx, &code).await?);
+    let layout = PageLayout::for_place(&ctx, &load_public_place(&ctx, &code).await?);
     Page(LinkListPage {
-        title: v.t("board-title"),
-        rows: v.menu.list_board_entries(),
+        title: layout.t("board-title"),
+        rows: layout.menu.list_board_entries(),
         empty: String::new(),
         next: None,
-        v,
+        layout,
     })
     .render_ok()
 }
@@ -81,7 +81,7 @@ async fn list_consultations(ctx: RequestContext, query: FormState) -> Result<Res
         title: w.enum_label(MenuEntry::Consultations),
         empty: w.t("consultations-none"),
         next: found.last().filter(|_| more).and_then(|last| build_next_page_href(&ctx, &line, last.id)),
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     })
     .render_ok()
 }
@@ -94,7 +94,7 @@ async fn list_levies(ctx: RequestContext, query: FormState) -> Result<Response> 
         Ok(store::cash::levy::list_public_within_place(tx, within, before, ROWS_PER_PAGE + 1)?)
     })
     .await?;
-    let v = PageLayout::for_place(&ctx, &line).with_money_entries(None).await?;
+    let layout = PageLayout::for_place(&ctx, &line).with_money_entries(None).await?;
     let more = truncate_to_page(&mut found, ROWS_PER_PAGE);
     let ids: Vec<_> = found.iter().map(|row| row.0.id).collect();
     let overturned = ctx.read_transaction(move |tx| Ok(store::cash::levy::list_overturned_ids(tx, &ids)?)).await?;
@@ -108,7 +108,7 @@ async fn list_levies(ctx: RequestContext, query: FormState) -> Result<Response> 
         title: w.enum_label(MenuEntry::Levies),
         empty: w.t("levies-none"),
         next: found.last().filter(|_| more).and_then(|last| build_next_page_href(&ctx, &line, last.0.id.uuid())),
-        v,
+        layout,
     })
     .render_ok()
 }

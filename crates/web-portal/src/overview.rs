@@ -162,7 +162,7 @@ struct SectionView {
 #[derive(Template)]
 #[template(path = "overview/overview.html")]
 struct OverviewPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// URL of the cash report forms, for staff only.
     reports: Option<String>,
     place: String,
@@ -260,7 +260,7 @@ async fn show_overview(ctx: RequestContext, Path(code): Path<String>, fields: Fo
         past: past.collect(),
         here: format!("{}/overview?of=all", brand.href),
         reports: ctx.is_allowed(Action::ReadCash, &path).then(|| format!("/cash-reports?at={}", own.code)),
-        v: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
     };
     Page(page).render_ok()
 }

@@ -32,7 +32,7 @@ fn pair_notices_with_headlines(
 #[derive(Template)]
 #[template(path = "retirement/list.html")]
 struct FeatureRetirementListPage {
-    v: PageLayout,
+    layout: PageLayout,
     notices: Vec<(String, RetirementNotice)>,
 }
 
@@ -43,13 +43,14 @@ async fn list_retirement_notices(ctx: RequestContext) -> Result<Response> {
         Ok::<_, Error>([retirement::list_active(tx)?, retirement::list_cancelled_since(tx, since)?].concat())
     };
     let notices = pair_notices_with_headlines(&ctx, ctx.read_transaction(read).await?);
-    Page(FeatureRetirementListPage { v: PageLayout { retirement: None, ..PageLayout::new(&ctx) }, notices }).render_ok()
+    Page(FeatureRetirementListPage { layout: PageLayout { retirement: None, ..PageLayout::new(&ctx) }, notices })
+        .render_ok()
 }
 
 #[derive(Template)]
 #[template(path = "retirement/keep.html")]
 struct ManageRetirementNoticesPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     notices: Vec<(String, RetirementNotice)>,
     proposed: Vec<String>,
@@ -66,7 +67,7 @@ async fn build_manage_page(ctx: &RequestContext, f: FormState) -> Result<Page<Ma
     let [one, all] =
         [RetirableFeature::Poll, RetirableFeature::Installation].map(|function| i64::from(function.notice_days()));
     Ok(Page(ManageRetirementNoticesPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         notices: pair_notices_with_headlines(ctx, standing),
         proposed: unused

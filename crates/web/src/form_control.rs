@@ -83,9 +83,15 @@ impl<'a> Control<'a> {
         FileInput { c: self }
     }
     /// A photo input. If `covers` is set, a script shrinks the photo and lets the user mask parts of it.
-    pub fn photo(self, v: &'a PageLayout, many: impl BoolArg, covers: impl BoolArg) -> PhotoInput<'a> {
+    pub fn photo(self, layout: &'a PageLayout, many: impl BoolArg, covers: impl BoolArg) -> PhotoInput<'a> {
         let kept = self.f.all_values(&format!("{}_kept", self.name)).map(str::to_owned).collect();
-        PhotoInput { c: self, v, many: many.on(), script: covers.on().then(super::assets::photo_script_path), kept }
+        PhotoInput {
+            c: self,
+            layout,
+            many: many.on(),
+            script: covers.on().then(super::assets::photo_script_path),
+            kept,
+        }
     }
     fn value(&self) -> &'a str {
         self.f.value(self.name)
@@ -154,7 +160,7 @@ pub struct FileInput<'a> {
 #[template(path = "parts/photo.html")]
 pub struct PhotoInput<'a> {
     c: Control<'a>,
-    v: &'a PageLayout,
+    layout: &'a PageLayout,
     many: bool,
     script: Option<String>,
     /// Tokens of the photos that were already uploaded, kept so that a redisplayed form does not lose them.
@@ -179,10 +185,10 @@ pub fn error_summary<'a>(f: &'a FormState, heading: &'a str, at: &'a str) -> Err
 #[derive(Template)]
 #[template(path = "parts/control.html", block = "keys")]
 pub struct CsrfAndIdempotencyFields<'a> {
-    v: &'a PageLayout,
+    layout: &'a PageLayout,
     f: &'a FormState,
 }
 
-pub fn hidden_key_fields<'a>(v: &'a PageLayout, f: &'a FormState) -> CsrfAndIdempotencyFields<'a> {
-    CsrfAndIdempotencyFields { v, f }
+pub fn hidden_key_fields<'a>(layout: &'a PageLayout, f: &'a FormState) -> CsrfAndIdempotencyFields<'a> {
+    CsrfAndIdempotencyFields { layout, f }
 }

@@ -44,7 +44,7 @@ pub(crate) async fn hand_over_if_needed(ctx: &RequestContext, response: Response
 #[derive(Template)]
 #[template(path = "frame/in_browser.html")]
 struct InBrowserPage {
-    v: PageLayout,
+    layout: PageLayout,
     is_private: bool,
 }
 
@@ -52,7 +52,7 @@ struct InBrowserPage {
 pub(crate) async fn open_in_browser(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let to = local_path_or_root(asked.value("to"));
-    let explain = |is_private| Page(InBrowserPage { v: PageLayout::new(&ctx), is_private }).render_ok();
+    let explain = |is_private| Page(InBrowserPage { layout: PageLayout::new(&ctx), is_private }).render_ok();
     match asked.value("copy") {
         "" if asked.value("to").is_empty() => explain(false),
         "" if !ctx.is_inside_wechat() => Ok(redirect_see_other(to)),

@@ -20,7 +20,7 @@ pub struct NavLink {
     pub here: bool,
 }
 
-/// The request data that the layout needs. Every page template has one as `v`.
+/// The request data that the layout needs. Every page template has one as `layout`.
 #[derive(Clone)]
 pub struct PageLayout {
     /// The locale.
@@ -201,23 +201,23 @@ impl PageLayout {
     }
     /// The start of the document, up to the text of its title.
     pub fn html_document_start(&self) -> HtmlDocumentStart<'_> {
-        HtmlDocumentStart { v: self }
+        HtmlDocumentStart { layout: self }
     }
     /// The rest of the `<head>`, common to all pages.
     pub fn head_links(&self) -> HeadLinks<'_> {
-        HeadLinks { v: self }
+        HeadLinks { layout: self }
     }
     /// The header of every page.
     pub fn page_header(&self) -> PageHeaderTemplate<'_> {
-        PageHeaderTemplate { v: self }
+        PageHeaderTemplate { layout: self }
     }
     /// The section's entries and the notes that stand above a page's content.
     pub fn content_start(&self) -> ContentStartTemplate<'_> {
-        ContentStartTemplate { v: self }
+        ContentStartTemplate { layout: self }
     }
     /// The footer of every page.
     pub fn page_footer(&self) -> PageFooterTemplate<'_> {
-        PageFooterTemplate { v: self }
+        PageFooterTemplate { layout: self }
     }
     /// Renders a user-written page title.
     pub fn title<'t>(&self, text: &'t str) -> PageTitleTemplate<'t> {
@@ -244,31 +244,31 @@ impl PageLayout {
 #[derive(Template)]
 #[template(path = "frame/around.html", block = "begin")]
 pub struct HtmlDocumentStart<'a> {
-    v: &'a PageLayout,
+    layout: &'a PageLayout,
 }
 
 #[derive(Template)]
 #[template(path = "frame/around.html", block = "linked")]
 pub struct HeadLinks<'a> {
-    v: &'a PageLayout,
+    layout: &'a PageLayout,
 }
 
 #[derive(Template)]
 #[template(path = "frame/around.html", block = "top")]
 pub struct PageHeaderTemplate<'a> {
-    v: &'a PageLayout,
+    layout: &'a PageLayout,
 }
 
 #[derive(Template)]
 #[template(path = "frame/around.html", block = "content_start")]
 pub struct ContentStartTemplate<'a> {
-    v: &'a PageLayout,
+    layout: &'a PageLayout,
 }
 
 #[derive(Template)]
 #[template(path = "frame/around.html", block = "foot")]
 pub struct PageFooterTemplate<'a> {
-    v: &'a PageLayout,
+    layout: &'a PageLayout,
 }
 
 #[derive(Template)]
@@ -332,7 +332,7 @@ pub fn download_response(name: &str, media_type: &'static str, bytes: Vec<u8>) -
 #[derive(Template)]
 #[template(path = "frame/error.html")]
 struct ErrorPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     text: String,
     saved: Option<String>,
@@ -388,7 +388,7 @@ impl SubmittedInputView {
 #[derive(Template)]
 #[template(path = "frame/sent.html")]
 struct SubmittedInputTemplate {
-    v: PageLayout,
+    layout: PageLayout,
     sent: SubmittedInputView,
 }
 
@@ -409,7 +409,7 @@ pub(super) async fn append_submitted_text_if_missing(ctx: &RequestContext, respo
         && let Some(end) = page.rfind("</main>")
     {
         let sent = SubmittedInputView { texts, files: sent.has_files(), form: None };
-        if let Ok(part) = (SubmittedInputTemplate { v: PageLayout::new(ctx), sent }).render() {
+        if let Ok(part) = (SubmittedInputTemplate { layout: PageLayout::new(ctx), sent }).render() {
             page.insert_str(end, &part);
             parts.headers.remove(header::CONTENT_LENGTH);
         }
@@ -432,11 +432,11 @@ pub fn render_pending_form(ctx: &RequestContext, token: &str, sent: &SubmittedFo
     let csrf = ctx.csrf_token_for_session(token);
     let key = sent.key().to_owned();
     let view = SubmittedInputView::new(ctx, sent, ResendOption::Again { key, csrf: csrf.clone() }, &w);
-    let mut v = PageLayout::new(ctx);
-    v.who = v.who.or_else(|| Some(w.t("nav-mine")));
-    v.csrf = csrf;
+    let mut layout = PageLayout::new(ctx);
+    layout.who = layout.who.or_else(|| Some(w.t("nav-mine")));
+    layout.csrf = csrf;
     let (title, text) = (w.t("sent-waiting-title"), w.t("sent-waiting-text"));
-    Page(ErrorPage { back: None, v, title, text, saved: None, sent: Some(view), sign_in: false }).render_ok()
+    Page(ErrorPage { back: None, layout, title, text, saved: None, sent: Some(view), sign_in: false }).render_ok()
 }
 
 /// Renders an error as a page or, under `/api/`, as an RFC 9457 problem document.
@@ -496,7 +496,7 @@ pub(super) fn render_error(ctx: &RequestContext, method: &Method, error: &Error)
     let from = ctx.header("referer").split_once(&ctx.host()).map(|(_, path)| local_path_or_root(path).to_owned());
     let page = ErrorPage {
         back: from.filter(|_| matches!(error, Error::TooLarge)),
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         title,
         text,
         saved,

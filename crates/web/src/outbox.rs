@@ -96,7 +96,7 @@ impl PageLayout {
 #[derive(Template)]
 #[template(path = "frame/outbox.html")]
 struct OutboxPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     /// Whether this is the copy that the service worker shows when a page fails to load.
     offline: bool,
@@ -110,14 +110,14 @@ async fn show_outbox(ctx: RequestContext, asked: FormState) -> Result<Response> 
     ctx.authorise(&[], Visibility::Public)?;
     let f = FormState::empty(&ctx.app);
     if !asked.has_value("copy", "1") {
-        return Page(OutboxPage { v: PageLayout::new(&ctx), f, offline: false }).render_ok();
+        return Page(OutboxPage { layout: PageLayout::new(&ctx), f, offline: false }).render_ok();
     }
     let mut nobody = ctx.to_anonymous();
     nobody.lang = Lang::parse(asked.value("lang")).unwrap_or_default();
     "/".clone_into(&mut nobody.here);
     let chosen = |class: &&str| asked.value("look").split(' ').any(|one| one == *class);
     let class: Vec<&str> = ["elder", "max", "light", "dark"].into_iter().filter(chosen).collect();
-    let v = PageLayout {
+    let layout = PageLayout {
         elder: class.contains(&"elder"),
         dark: class.contains(&"dark"),
         class: class.join(" "),
@@ -126,5 +126,5 @@ async fn show_outbox(ctx: RequestContext, asked: FormState) -> Result<Response> 
         retirement: None,
         ..PageLayout::new(&nobody)
     };
-    Page(OutboxPage { v, f, offline: true }).render_ok()
+    Page(OutboxPage { layout, f, offline: true }).render_ok()
 }

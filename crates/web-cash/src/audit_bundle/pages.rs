@@ -46,7 +46,7 @@ struct BundleView {
 #[derive(Template)]
 #[template(path = "cash/audit_bundle/bundles.html")]
 struct BundlesPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     at: String,
     taken: Vec<BundleView>,
@@ -98,7 +98,7 @@ async fn build_bundles_page(
             .collect::<Result<Vec<_>>>()
     });
     let taken = taken.await?.iter().map(|(seal, one)| build_bundle_view(ctx, one, *seal)).collect();
-    Ok(Page(BundlesPage { v: PageLayout::for_place(ctx, line), f, at: own.code.to_string(), taken }))
+    Ok(Page(BundlesPage { layout: PageLayout::for_place(ctx, line), f, at: own.code.to_string(), taken }))
 }
 
 pub(super) async fn list_bundles(ctx: RequestContext, f: FormState) -> Result<Response> {

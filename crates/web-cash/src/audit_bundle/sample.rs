@@ -11,7 +11,7 @@ use web::{FormState, Page, PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "cash/audit_bundle/sample.html")]
 struct AuditSamplePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     /// A sentence describing the sample, and the drawn row numbers in order.
     drawn: Option<(String, Vec<u32>)>,
@@ -35,6 +35,6 @@ pub(super) async fn show_sample(ctx: RequestContext, mut f: FormState) -> Result
     }
     let drawn = if sent { draw_audit_sample(&ctx, &mut f) } else { None };
     let ok = f.is_valid();
-    let page = Page(AuditSamplePage { v: PageLayout::new(&ctx), f, drawn });
+    let page = Page(AuditSamplePage { layout: PageLayout::new(&ctx), f, drawn });
     if ok { page.render_ok() } else { page.render_unprocessable() }
 }

@@ -20,7 +20,7 @@ const BILLS_PER_PAGE: u32 = 30;
 #[derive(Template)]
 #[template(path = "cash/bill/list.html")]
 struct BillListPage {
-    v: PageLayout,
+    layout: PageLayout,
     book: (String, String),
     /// The title of the project or job, if the list is filtered by one.
     about: Option<String>,
@@ -56,7 +56,7 @@ pub(super) async fn list_bills(ctx: RequestContext, Path(id): Path<String>, aske
     let here = filtered_bill_list_url(book, about);
     let joint = if about == BillChargeTarget::Book { '?' } else { '&' };
     Page(BillListPage {
-        v: PageLayout::for_place(&ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
+        layout: PageLayout::for_place(&ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
         book: (cashbook_href(book), loaded.name(&w)),
         f: FormState::empty(&ctx.app),
         queue: if title.is_none() && before.is_none() {

@@ -40,7 +40,7 @@ struct SignForm {
 #[derive(Template)]
 #[template(path = "cash/bill/one.html")]
 struct BillPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// The state of the rejected form; `sent` holds that form's name.
     f: FormState,
     sent: &'static str,
@@ -188,7 +188,7 @@ pub(super) async fn render_bill_page(
     let (sent, f) = refused.unwrap_or_else(|| ("", FormState::default()));
     let came_back = matches!(state, BillState::Returned | BillState::SentBack | BillState::Withdrawn);
     let page = BillPage {
-        v: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.line),
         here: app::cash::bill::bill_url(one.id),
         list: bill_list_url(book.id),
         about: w.join_list(&[&found.loaded.name(&w), &w.t1("bill-number", "n", one.number)]),

@@ -29,7 +29,7 @@ use web::{FormState, Page, PageLayout, RequestContext, StoredPhoto, idempotent_w
 #[derive(Template)]
 #[template(path = "cash/bill/form.html")]
 struct BillFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     about: String,
@@ -45,7 +45,7 @@ struct BillFormPage {
 
 impl BillFormPage {
     fn list_second_purses(&self) -> Vec<(String, String)> {
-        [(String::new(), self.v.t("bill-second-none"))].into_iter().chain(self.purses.iter().cloned()).collect()
+        [(String::new(), self.layout.t("bill-second-none"))].into_iter().chain(self.purses.iter().cloned()).collect()
     }
 
     /// Whether a rarely used field is shown: it has a value or an error.
@@ -151,7 +151,7 @@ async fn build_form_page(
         .map(|item| (item.as_str().to_owned(), w.enum_label(*item)));
     let lines = ground.lines.iter().map(|name| (name.clone(), name.clone()));
     Ok(Page(BillFormPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         title: w.t(if old.is_some() { "bill-correct" } else { "bill-new" }),
         about: w.join_list(&[&loaded.name(&w), ground.title.as_deref().unwrap_or_default()]),
         back: own.clone().unwrap_or_else(|| bill_list_url(book)),

@@ -162,7 +162,7 @@ fn build_movement_draft(uow: &mut UnitOfWork<'_, '_>, book: &Cashbook, f: &FormS
 #[derive(Template)]
 #[template(path = "cash/cashbook/enter.html")]
 struct MovementFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     name: String,
     book: String,
@@ -215,7 +215,7 @@ async fn build_form_page(
         items: items.map(|item| (item.as_str().to_owned(), w.enum_label(item))).collect(),
         purses: all.iter().filter(offered).map(choice).collect(),
         targets: if kind == "tills" { tills.clone() } else { all.iter().map(choice).collect() },
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         tills,
         book,
         kind,

@@ -19,7 +19,7 @@ const LISTED_BOOKS_MAX: u32 = 300;
 #[derive(Template)]
 #[template(path = "cash/cashbook/list.html")]
 struct CashbookListPage {
-    v: PageLayout,
+    layout: PageLayout,
     lines: Vec<ListItemLinkView>,
     more: bool,
     /// URL of the form that opens a book.
@@ -69,7 +69,7 @@ pub(super) async fn list_cashbooks(ctx: RequestContext, asked: FormState) -> Res
         lines: rows.into_iter().map(item).collect(),
         more,
         open,
-        v: PageLayout::for_place(&ctx, &line).with_money_entries(None).await?,
+        layout: PageLayout::for_place(&ctx, &line).with_money_entries(None).await?,
     })
     .render_ok()
 }

@@ -29,7 +29,7 @@ struct TillView {
 #[derive(Template)]
 #[template(path = "cash/cashbook/keep.html")]
 struct SettingsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     name: String,
     book: String,
@@ -92,7 +92,7 @@ async fn build_settings_page(
             .to_vec(),
         other: loaded.line.first().filter(|_| books < 2).map(|own| format!("/p/{}/cashbook", own.code)),
         done,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

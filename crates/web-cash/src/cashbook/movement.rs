@@ -83,7 +83,7 @@ async fn load_authorised_movement(ctx: &RequestContext, id: &str) -> Result<(Mov
 #[derive(Template)]
 #[template(path = "cash/cashbook/movement.html")]
 struct MovementPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     name: String,
     book: String,
@@ -162,7 +162,7 @@ fn build_movement_page(ctx: &RequestContext, found: &MovementData, f: FormState,
         facts: build_movement_detail_rows(ctx, found),
         related: found.related.iter().map(|other| legend.build_row(&w, ctx.today, other, true)).collect(),
         reverses: keeps && typed::check_reversible(one, found.is_reversed()).is_ok(),
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         book,
         links,
         done,

@@ -59,7 +59,7 @@ async fn load_authorised_village(ctx: &RequestContext, code: &str) -> Result<(Pl
 #[derive(Template)]
 #[template(path = "cash/cashbook/open.html")]
 struct OpenCashbookFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     code: String,
     /// The village's legal bodies (committee, collective) that have no cash book yet.
@@ -81,7 +81,7 @@ async fn build_form_page(
     let name = |body: LegalBody| w.t2("cash-book-name", "village", &own.name, "body", w.enum_label(body));
     let bodies = bodies.map(|body| (body.as_str().to_owned(), name(*body))).collect();
     Ok(Page(OpenCashbookFormPage {
-        v: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, line),
         f,
         code: own.code.to_string(),
         bodies,

@@ -146,7 +146,7 @@ pub(super) struct CashbookPage {
     confirms_through: Option<i64>,
     excess_cash: Option<String>,
     sets_limit: bool,
-    v: PageLayout,
+    layout: PageLayout,
     name: String,
     book: String,
     figures: LabelledAmounts,
@@ -354,7 +354,7 @@ fn build_book_page(
         after: (!current).then(|| at(month.next())),
         links: slots::list_book_links(ctx, loaded),
         keeps: could(Action::KeepCash),
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         book: cashbook_href(loaded.book.id),
         month: name,
         rows,
@@ -387,6 +387,6 @@ pub(super) async fn load_book_page(
     let (book, is_current) = (loaded.book.clone(), month == Month::from_day(ctx.today));
     let found = ctx.read_pipelined(move |tx| load_month_data(tx, &book, month, is_current)).await?;
     let mut page = build_book_page(ctx, loaded, month, &found, f);
-    page.v = page.v.with_money_entries(Some(loaded.book.id)).await?;
+    page.layout = page.layout.with_money_entries(Some(loaded.book.id)).await?;
     Ok(Page(page))
 }

@@ -36,7 +36,7 @@ struct ExportTableView {
 #[derive(Template)]
 #[template(path = "cash/export/files.html")]
 struct ExportFilesPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     book: (String, String),
     action: String,
@@ -71,7 +71,7 @@ fn build_files_page(ctx: &RequestContext, loaded: &CashbookWithPlace, f: FormSta
         link(Action::ReadRecord, format!("/audit-bundles?at={at}"), "audit-bundle-title"),
     ];
     Page(ExportFilesPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         f,
         action: super::export_files_url(loaded.book.id),
         tables: EXPORT_TABLES.iter().map(view).collect(),

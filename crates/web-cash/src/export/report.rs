@@ -23,7 +23,7 @@ const REPORT_ROWS_MAX: u32 = 5000;
 #[derive(Template)]
 #[template(path = "cash/export/reports.html")]
 struct ReportsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     at: String,
     /// Summary sentences of each report; empty while a field has an error.
@@ -185,7 +185,7 @@ pub(super) async fn show_or_download_reports(ctx: RequestContext, f: FormState) 
     }
     let (ok, at) = (f.is_valid(), line.first().map(|place| place.code.to_string()).unwrap_or_default());
     let may_audit = ctx.is_allowed(Action::ReadRecord, &path);
-    let page = Page(ReportsPage { v: PageLayout::for_place(&ctx, &line), f, at, awards, sources, may_audit });
+    let page = Page(ReportsPage { layout: PageLayout::for_place(&ctx, &line), f, at, awards, sources, may_audit });
     if ok { page.render_ok() } else { page.render_unprocessable() }
 }
 

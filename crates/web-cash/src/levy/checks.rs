@@ -22,7 +22,7 @@ const RECEIPTS_PER_PAGE: u32 = 20;
 #[derive(Template)]
 #[template(path = "cash/levy/checks.html")]
 struct ReceiptChecksPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     forms: MultiFormState,
     saved: bool,
@@ -52,13 +52,14 @@ async fn build_checks_page(
             )?)
         })
         .await?;
-    let (more, (v, frame)) = (truncate_to_page(&mut rows, RECEIPTS_PER_PAGE), super::build_levy_header(loaded, ctx));
+    let (more, (layout, frame)) =
+        (truncate_to_page(&mut rows, RECEIPTS_PER_PAGE), super::build_levy_header(loaded, ctx));
     let rows = rows
         .into_iter()
         .map(|RowWithExtraColumn(one, label)| (label, build_receipt_view(&w, &one, ctx.today)))
         .collect();
     Ok(Page(ReceiptChecksPage {
-        v,
+        layout,
         frame,
         saved: f.has_value("saved", "1"),
         forms: MultiFormState::new(ctx, f),

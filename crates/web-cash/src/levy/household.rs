@@ -143,7 +143,7 @@ struct MemberFormView {
 #[derive(Template)]
 #[template(path = "cash/levy/household.html")]
 struct HouseholdPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     forms: MultiFormState,
     name: String,
@@ -211,7 +211,7 @@ async fn build_household_page(
     let meeting = |(id, day, title): (MeetingId, Day, Option<String>)| {
         (id.to_string(), w.join_list(&[&w.format_day(&day, &today), &title.unwrap_or_default()]))
     };
-    let (v, frame) = super::build_levy_header(loaded, ctx);
+    let (layout, frame) = super::build_levy_header(loaded, ctx);
     Ok(Page(HouseholdPage {
         name: names.into_iter().find(|(id, _)| *id == household).map(|(_, name)| name).unwrap_or_default(),
         saved: f.has_value("saved", "1"),
@@ -227,7 +227,7 @@ async fn build_household_page(
             .collect(),
         forms: MultiFormState::new(ctx, f),
         codes,
-        v,
+        layout,
         frame,
     }))
 }

@@ -93,7 +93,7 @@ struct HouseholdAdultsView {
 #[derive(Template)]
 #[template(path = "cash/levy/labourers.html")]
 struct LabourersPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     f: FormState,
     ages: String,
@@ -133,14 +133,14 @@ async fn build_labourers_page(
         name,
         people: due.heads.iter().filter_map(person).collect(),
     };
-    let (homes, (v, frame)) = (rows.into_iter().map(home).collect(), super::build_levy_header(loaded, ctx));
+    let (homes, (layout, frame)) = (rows.into_iter().map(home).collect(), super::build_levy_header(loaded, ctx));
     Ok(Page(LabourersPage {
         ages: w.t2("levy-labourers-text", "men", terms.men_until, "women", terms.women_until),
         count: w.t1("levy-labourers-count", "n", loaded.levy.sums.labourers),
         homes,
         paging,
         f,
-        v,
+        layout,
         frame,
     }))
 }
@@ -185,7 +185,7 @@ struct HouseholdRowView {
 #[derive(Template)]
 #[template(path = "cash/levy/households.html")]
 struct HouseholdsPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     f: FormState,
     signing: bool,
@@ -254,8 +254,8 @@ async fn build_households_page(
     let mut opinions = vec![(String::new(), w.t("levy-opinion-keep"))];
     opinions.extend(w.enum_select_options(HouseholdLevyOpinion::ALL));
     opinions.push(("strike".to_owned(), w.t("levy-opinion-strike")));
-    let (rows, (v, frame)) = (rows.into_iter().map(row).collect(), super::build_levy_header(loaded, ctx));
-    Ok(Page(HouseholdsPage { v, frame, f, signing, count, rows, opinions, paging, cut }))
+    let (rows, (layout, frame)) = (rows.into_iter().map(row).collect(), super::build_levy_header(loaded, ctx));
+    Ok(Page(HouseholdsPage { layout, frame, f, signing, count, rows, opinions, paging, cut }))
 }
 
 pub(super) async fn list_households(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {

@@ -26,7 +26,7 @@ const LISTED_RELIEFS_MAX: usize = 50;
 #[derive(Template)]
 #[template(path = "cash/levy/keep.html")]
 struct ManageLevyPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     forms: MultiFormState,
     contents: LevySummaryView,
@@ -104,7 +104,7 @@ async fn build_manage_page(
         requests.iter().take(LISTED_RELIEFS_MAX).map(|RowWithExtraColumn(_, household)| household.uuid()),
     );
     let requests = requests.into_iter().take(LISTED_RELIEFS_MAX).map(line).collect();
-    let (v, frame) = super::build_levy_header(loaded, ctx);
+    let (layout, frame) = super::build_levy_header(loaded, ctx);
     let village = civic::people::place::find_village(&loaded.line).filter(|_| !has_book);
     Ok(Page(ManageLevyPage {
         contents: load_summary_view(ctx, loaded).await?,
@@ -118,7 +118,7 @@ async fn build_manage_page(
         choices,
         requests,
         more,
-        v,
+        layout,
         frame,
     }))
 }
@@ -163,7 +163,7 @@ pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mu
 #[derive(Template)]
 #[template(path = "cash/levy/office.html")]
 struct OfficeDecisionPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     forms: MultiFormState,
     contents: LevySummaryView,
@@ -183,14 +183,14 @@ async fn build_office_page(
     loaded: &LevyWithMatterAndPlace,
     f: FormState,
 ) -> Result<Page<OfficeDecisionPage>> {
-    let (v, frame) = super::build_levy_header(loaded, ctx);
+    let (layout, frame) = super::build_levy_header(loaded, ctx);
     Ok(Page(OfficeDecisionPage {
         contents: load_summary_view(ctx, loaded).await?,
         terms: load_terms_view(ctx, &loaded.place_and_ancestor_ids()).await?,
         forms: MultiFormState::new(ctx, f),
         county: levy_state_awaiting_this_office(ctx) == LevyState::Reviewed,
         open: loaded.levy.state == levy_state_awaiting_this_office(ctx),
-        v,
+        layout,
         frame,
     }))
 }

@@ -36,7 +36,7 @@ async fn load_own_levies(
 #[derive(Template)]
 #[template(path = "cash/levy/mine.html")]
 struct OwnLeviesPage {
-    v: PageLayout,
+    layout: PageLayout,
     lines: Vec<ListItemLinkView>,
     /// Whether the user came from a levy that does not include their household.
     outside: bool,
@@ -55,7 +55,8 @@ async fn render_list_page(
         text: format_levy_state(&one, overturned.contains(&one.id), &w),
         name: one.plan.title,
     };
-    Page(OwnLeviesPage { v: PageLayout::new(ctx), lines: levies.into_iter().map(line).collect(), outside }).render_ok()
+    Page(OwnLeviesPage { layout: PageLayout::new(ctx), lines: levies.into_iter().map(line).collect(), outside })
+        .render_ok()
 }
 
 pub(super) async fn list_own_levies(ctx: RequestContext) -> Result<Response> {
@@ -65,7 +66,7 @@ pub(super) async fn list_own_levies(ctx: RequestContext) -> Result<Response> {
 #[derive(Template)]
 #[template(path = "cash/levy/own.html")]
 struct OwnLevyPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     forms: MultiFormState,
     saved: bool,
@@ -96,7 +97,7 @@ async fn build_own_page(
             Ok((may_open_signature(tx, &own, &papers.due, who)?, loaded, papers))
         })
         .await?;
-    let (w, (v, frame), grown) =
+    let (w, (layout, frame), grown) =
         (ctx.locale(), super::build_levy_header(&loaded, ctx), is_adult(&papers, who, ctx.today));
     let contents = load_summary_view(ctx, &loaded).await?;
     let is_frozen = contents.has_passed && papers.due.signature.is_some() && f.is_valid();
@@ -123,7 +124,7 @@ async fn build_own_page(
         saved: f.has_value("saved", "1"),
         forms: MultiFormState::new(ctx, f),
         grown,
-        v,
+        layout,
         frame,
     }))
 }

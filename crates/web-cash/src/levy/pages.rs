@@ -74,7 +74,7 @@ pub(super) async fn load_terms_view(ctx: &RequestContext, path: &[PlaceId]) -> R
 #[derive(Template)]
 #[template(path = "cash/levy/list.html")]
 struct LevyListPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     title: String,
     lines: Vec<ListItemLinkView>,
@@ -105,7 +105,7 @@ pub(super) async fn list_levies(ctx: RequestContext, Path(number): Path<String>)
         number: case.matter.number.as_ref().map(ToString::to_string).unwrap_or_default(),
         title: case.matter.title.clone().unwrap_or_default(),
         terms,
-        v: PageLayout::for_place(&ctx, &case.line),
+        layout: PageLayout::for_place(&ctx, &case.line),
     })
     .render_ok()
 }
@@ -199,7 +199,7 @@ pub(super) async fn load_summary_view(
 #[derive(Template)]
 #[template(path = "cash/levy/show.html")]
 struct LevyDetailPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     number: String,
     note: Option<String>,
@@ -242,7 +242,7 @@ pub(super) async fn show_levy(ctx: RequestContext, Path(id): Path<String>, asked
         (one.is_public(), format!("{href}/sheet"), "levy-sheet-print"),
     ];
     let mut ways = ways.into_iter().filter(|(offered, ..)| *offered).map(|(_, href, key)| (href, w.t(key)));
-    let (v, frame) = super::build_levy_header(&loaded, &ctx);
+    let (layout, frame) = super::build_levy_header(&loaded, &ctx);
     let page = LevyDetailPage {
         go: ways.next(),
         ways: ways.collect(),
@@ -252,7 +252,7 @@ pub(super) async fn show_levy(ctx: RequestContext, Path(id): Path<String>, asked
         number: loaded.number(),
         contents,
         terms: load_terms_view(&ctx, &path).await?,
-        v,
+        layout,
         frame,
     };
     Page(page).render_ok()
@@ -261,7 +261,7 @@ pub(super) async fn show_levy(ctx: RequestContext, Path(id): Path<String>, asked
 #[derive(Template)]
 #[template(path = "cash/levy/sheet.html")]
 struct LevyNoticeSheetPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     organ: String,
     contents: LevySummaryView,
@@ -277,7 +277,8 @@ pub(super) async fn print_levy_sheet(
     asked: FormState,
 ) -> Result<Response> {
     let ((loaded, _), w) = (load_authorised_levy(&ctx, &id).await?, ctx.locale());
-    let ((v, frame), contents) = (super::build_levy_header(&loaded, &ctx), load_summary_view(&ctx, &loaded).await?);
+    let ((layout, frame), contents) =
+        (super::build_levy_header(&loaded, &ctx), load_summary_view(&ctx, &loaded).await?);
     let mut foot = vec![w.t("levy-rights")];
     if let Some((_, until)) = loaded.levy.posted.filter(|_| loaded.levy.state == LevyState::Posted) {
         foot.push(
@@ -291,8 +292,15 @@ pub(super) async fn print_levy_sheet(
         ["levy-keeper", "acceptance-sign-committee", "final-account-sign-supervision"].map(|key| w.t(key)).to_vec();
     let organ = format_letterhead(&loaded.line);
     if !wants_pdf(&asked) {
-        return Page(LevyNoticeSheetPage { v: v.with_print_style("sheet"), frame, organ, contents, foot, signs })
-            .render_ok();
+        return Page(LevyNoticeSheetPage {
+            layout: layout.with_print_style("sheet"),
+            frame,
+            organ,
+            contents,
+            foot,
+            signs,
+        })
+        .render_ok();
     }
     let mut parts = vec![DocumentPart::bold_paragraph(contents.rate), DocumentPart::paragraph(contents.now)];
     parts.extend(contents.reason.map(DocumentPart::paragraph));

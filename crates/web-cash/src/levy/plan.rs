@@ -18,7 +18,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "cash/levy/plan.html")]
 struct LevyPlanFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     here: String,
     back: String,
@@ -44,7 +44,7 @@ async fn build_plan_page(
     let places = asked.map(|place| (place.id.to_string(), place.name.clone())).collect();
     let terms = load_terms_view(ctx, &path).await?;
     Ok(Page(LevyPlanFormPage {
-        v: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, line),
         f,
         here: ctx.path.clone(),
         back,

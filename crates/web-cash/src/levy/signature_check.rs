@@ -12,7 +12,7 @@ use web::{Page, PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "cash/levy/signature-check.html")]
 struct SignatureCheckPage {
-    v: PageLayout,
+    layout: PageLayout,
     frame: LevyPageHeader,
     voted: bool,
     /// Each household's name and signature.
@@ -30,6 +30,6 @@ pub(super) async fn list_signatures(ctx: RequestContext, Path(id): Path<String>)
         w.join_list(&[&describe_signature(&w, due.signature.as_ref(), ctx.today), &card])
     };
     let rows = dues.into_iter().map(|(due, name)| (name, describe(&due))).collect();
-    let (v, frame) = build_levy_header(&loaded, &ctx);
-    Page(SignatureCheckPage { v, frame, voted, rows }).render_ok()
+    let (layout, frame) = build_levy_header(&loaded, &ctx);
+    Page(SignatureCheckPage { layout, frame, voted, rows }).render_ok()
 }

@@ -45,7 +45,7 @@ fn reconcile_accounts_and_load_bills(
 #[derive(Template)]
 #[template(path = "cash/month_end/month.html")]
 struct MonthPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     name: String,
     months: String,
@@ -93,7 +93,7 @@ fn build_month_page(
         SupervisionVerdict::ALL.iter().filter(|_| checks).map(|one| (one.as_str().to_owned(), w.enum_label(*one)));
     let shown = compared.iter().filter(|one| !one.idle || (open && one.till.is_open()));
     Page(MonthPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         name: loaded.name(&w),
         months: format!("{book}/months"),
         here: month_end_href(end.id),

@@ -157,7 +157,7 @@ async fn load_authorised_sheet(
 #[derive(Template)]
 #[template(path = "cash/month_end/sheet.html")]
 struct MonthSheetPage {
-    v: PageLayout,
+    layout: PageLayout,
     s: MonthSheetView,
     months: String,
     print: String,
@@ -173,7 +173,7 @@ pub(super) async fn show_sheet(ctx: RequestContext, Path(id): Path<String>, aske
     let (id, loaded) = (sheet.end.id, &sheet.loaded);
     Page(MonthSheetPage {
         id,
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
         s: build_sheet_view(&ctx, &sheet),
         months: format!("{}/months", app::cash::names::cashbook_href(loaded.book.id)),
         print: format!("{}/print", month_end_href(id)),
@@ -187,7 +187,7 @@ pub(super) async fn show_sheet(ctx: RequestContext, Path(id): Path<String>, aske
 #[derive(Template)]
 #[template(path = "cash/month_end/print.html")]
 struct MonthSheetPrintPage {
-    v: PageLayout,
+    layout: PageLayout,
     s: MonthSheetView,
     long: bool,
     ask: String,
@@ -203,11 +203,12 @@ pub(super) async fn print_sheet(ctx: RequestContext, Path(id): Path<String>, ask
         .map_err(|error| Error::Internal(error.to_string()))?;
     let long = s.lines.len() + s.differences.len() + s.corrections.len() + 2 * sheet.questions.len()
         > LINES_PER_PAPER_SHEET_MAX;
-    let v = PageLayout::for_place(&ctx, &sheet.loaded.line).with_print_style(if long { "sheet rows" } else { "sheet" });
+    let layout =
+        PageLayout::for_place(&ctx, &sheet.loaded.line).with_print_style(if long { "sheet rows" } else { "sheet" });
     Page(MonthSheetPrintPage {
         signed: load_signed_receipt(&ctx, civic::record::EntityKind::MonthEnd, sheet.end.id.uuid(), &sheet.loaded.line)
             .await,
-        v,
+        layout,
         s,
         long,
         ask: w.t1("month-ask-in-person", "name", checker.clone().unwrap_or_default()),

@@ -38,7 +38,7 @@ struct UnmatchedLineView {
 #[derive(Template)]
 #[template(path = "cash/month_end/till.html")]
 pub(super) struct AccountReconciliationPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     back: String,
     month: String,
@@ -135,7 +135,7 @@ pub(super) async fn build_reconciliation_page(
             .filter(|_| compared.matched.is_some())
             .map(|(_, one)| (one.key.clone(), describe_line(one, ctx)))
             .collect(),
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         back: month_end_href(end.id),
         month: month_name(&w, end.month),
         till: build_reconciliation_view(end, compared, &w, ctx.today),

@@ -26,7 +26,7 @@ const NEW_MATTER: &str = "new";
 #[derive(Template)]
 #[template(path = "cash/sharing/list.html")]
 struct DistributionListPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     book: String,
     register: String,
@@ -61,7 +61,7 @@ async fn build_list_page(
         }
     };
     Ok(Page(DistributionListPage {
-        v: PageLayout::for_place(ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
+        layout: PageLayout::for_place(ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
         f,
         book: app::cash::names::cashbook_href(book),
         register: if count == 0 {

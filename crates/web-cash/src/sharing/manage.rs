@@ -22,7 +22,7 @@ use web::{FormState, Page, PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "cash/sharing/manage.html")]
 pub(super) struct ManagePage {
-    v: PageLayout,
+    layout: PageLayout,
     forms: MultiFormState,
     data: DistributionData,
     facts: Vec<(String, String)>,
@@ -161,7 +161,7 @@ pub(super) async fn build_manage_page(
             .with_value("charter", terms.charter.clone().unwrap_or_default());
     }
     Ok(Page(ManagePage {
-        v: PageLayout::for_place(ctx, &data.loaded.line),
+        layout: PageLayout::for_place(ctx, &data.loaded.line),
         forms,
         data: data.clone(),
         facts: super::page::list_facts(data, &w),

@@ -14,7 +14,7 @@ use web::{ListItemLinkView, Page, PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "cash/sharing/mine.html")]
 struct OwnSharesPage {
-    v: PageLayout,
+    layout: PageLayout,
     payouts: Vec<ListItemLinkView>,
     rows: Vec<(String, String)>,
     objection: String,
@@ -79,5 +79,5 @@ pub(super) async fn show_own_shares(ctx: RequestContext) -> Result<Response> {
             Ok((payouts, rows, objection))
         })
         .await?;
-    Page(OwnSharesPage { v: PageLayout::new(&ctx), payouts, rows, objection }).render_ok()
+    Page(OwnSharesPage { layout: PageLayout::new(&ctx), payouts, rows, objection }).render_ok()
 }

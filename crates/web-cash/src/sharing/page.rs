@@ -81,7 +81,7 @@ pub(super) fn list_facts(data: &DistributionData, w: &Locale) -> Vec<(String, St
 #[derive(Template)]
 #[template(path = "cash/sharing/plan.html")]
 struct DistributionPage {
-    v: PageLayout,
+    layout: PageLayout,
     data: DistributionData,
     lead: Option<String>,
     facts: Vec<(String, String)>,
@@ -126,7 +126,7 @@ pub(super) async fn show_distribution(
         w.t2("sharing-lead", "total", w.format_money(&it.total), "each", w.format_money(&it.compute_per_share()))
     });
     Page(DistributionPage {
-        v: PageLayout::for_place(&ctx, &data.loaded.line),
+        layout: PageLayout::for_place(&ctx, &data.loaded.line),
         objection: super::build_objection_href(&data.loaded),
         data,
         lead,

@@ -25,14 +25,14 @@ const GROUND_CHARS_MAX: usize = 60;
 #[derive(Template)]
 #[template(path = "cash/sharing/import.html")]
 struct ImportPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     here: String,
     faults: Vec<String>,
 }
 
 fn build_page(ctx: &RequestContext, loaded: &CashbookWithPlace, f: FormState, faults: Vec<String>) -> Page<ImportPage> {
-    Page(ImportPage { v: PageLayout::for_place(ctx, &loaded.line), f, here: ctx.path.clone(), faults })
+    Page(ImportPage { layout: PageLayout::for_place(ctx, &loaded.line), f, here: ctx.path.clone(), faults })
 }
 
 pub(super) async fn show_import_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {

@@ -24,7 +24,7 @@ const ROWS_PER_PAGE: usize = 50;
 #[derive(Template)]
 #[template(path = "cash/sharing/rows.html")]
 struct RowsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     back: (String, String),
@@ -55,7 +55,7 @@ fn render_rows<'h>(
     log_access(ctx, shown.iter().map(|(one, ..)| *one));
     let rows = shown.into_iter().map(|(_, name, text)| (name, text)).collect();
     Page(RowsPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         f: f.clone(),
         title,
         back,

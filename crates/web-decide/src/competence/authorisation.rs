@@ -65,7 +65,7 @@ struct AuthorisationRow {
 #[derive(Template)]
 #[template(path = "decide/competence/authorisations.html")]
 struct AuthorisationsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     action: String,
@@ -122,7 +122,7 @@ async fn build_authorisations_page(
             .map(ticked)
             .collect(),
         f,
-        v: PageLayout::for_place(ctx, &village.line),
+        layout: PageLayout::for_place(ctx, &village.line),
     }))
 }
 

@@ -40,7 +40,7 @@ struct DecidingBodyView {
 #[derive(Template)]
 #[template(path = "decide/competence/body.html")]
 struct DecidingBodyPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -161,7 +161,7 @@ async fn build_deciding_body_page(
         reaches: asked(case.can_concern_single_hamlet(), reaches),
         levies: asked(case.can_raise_levy(), levies),
         f,
-        v: PageLayout::for_place(ctx, &case.line),
+        layout: PageLayout::for_place(ctx, &case.line),
     }))
 }
 

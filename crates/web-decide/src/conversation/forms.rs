@@ -27,7 +27,7 @@ const STATEMENTS_PER_PAGE: usize = 6;
 #[template(path = "decide/conversation/new.html")]
 struct NewConversationPage {
     circle: PolledAudienceNotice,
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -43,7 +43,7 @@ async fn build_new_conversation_page(
         number: about.number(),
         title: about.title(),
         f,
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
 
@@ -89,7 +89,7 @@ pub(super) async fn create_conversation(
 #[derive(Template)]
 #[template(path = "decide/conversation/answer.html")]
 struct AnswerPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     here: String,
@@ -134,7 +134,7 @@ fn build_answer_page(
         faults: law::StatementDeclineReason::ALL.iter().map(|fault| w.enum_label(*fault)).collect(),
         here,
         f,
-        v: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.line),
     })
 }
 

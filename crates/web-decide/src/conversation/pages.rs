@@ -34,7 +34,7 @@ struct StatementSectionView {
 #[derive(Template)]
 #[template(path = "decide/conversation/conversation.html")]
 struct ConversationPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     place: String,
     title: String,
@@ -159,7 +159,7 @@ pub(super) async fn show_conversation(
         keep: (open && ctx.is_allowed(Action::KeepConversation, &path)).then(|| format!("{here}/keep")),
         thanks: open && asked.has_value("said", "1"),
         added: asked.has_value("added", "1"),
-        v: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.line),
     };
     Page(page).render_ok()
 }

@@ -15,7 +15,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "decide/conversation/keep.html")]
 struct StatementReviewPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     here: String,
@@ -56,7 +56,7 @@ fn build_review_page(
             .collect(),
         finds,
         f,
-        v: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.line),
     })
 }
 

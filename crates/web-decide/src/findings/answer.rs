@@ -30,7 +30,7 @@ enum FindingAnswer {
 #[derive(Template)]
 #[template(path = "decide/findings/answer.html")]
 struct AnswerPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     action: String,
     text: String,
@@ -64,7 +64,7 @@ async fn build_page(
             .map(|own| (own.motion.to_string(), w.t1("finding-resolved", "text", &own.text))),
     );
     Ok(Page(AnswerPage {
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
         f,
         action: ctx.path.clone(),
         text: one.text,

@@ -111,7 +111,7 @@ fn load_findings(tx: &mut Tx<'_>, matter: MatterId, w: &Locale, today: Day) -> R
 #[derive(Template)]
 #[template(path = "decide/findings/sheet.html")]
 struct FindingsPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     title: String,
     findings: Vec<Finding>,
@@ -124,7 +124,7 @@ async fn show_findings(ctx: RequestContext, Path(number): Path<String>) -> Resul
     let findings = ctx.read_transaction(move |tx| load_findings(tx, id, &w, today)).await?;
     let answers = ctx.is_allowed(Action::KeepConversation, &about.place_and_ancestor_ids());
     Page(FindingsPage {
-        v: PageLayout::for_place(&ctx, &about.line),
+        layout: PageLayout::for_place(&ctx, &about.line),
         number: about.number(),
         title: about.title(),
         findings,

@@ -44,7 +44,7 @@ struct RefusedOfflineStepsView {
 #[derive(Template)]
 #[template(path = "decide/kit/join.html")]
 struct KitMergePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: MeetingId,
     /// The meeting's URL and title, once it exists.
@@ -172,7 +172,7 @@ fn build_merge_page(
         sums: waiting.then_some(sums),
         seen: loaded.revision(),
         ask_reason: !refused.is_empty() || f.error_for("reason").is_some() || !f.value("reason").is_empty(),
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         f,
         id,
         meeting,

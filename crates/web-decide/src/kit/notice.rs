@@ -10,7 +10,7 @@ use web::{PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "decide/kit/trace.html")]
 struct RecordedOfflineNoticePartial {
-    v: PageLayout,
+    layout: PageLayout,
     /// Number of phones whose offline events were applied.
     phones: usize,
     /// For organisers only: the meeting's id, and whether offline events are waiting to be applied.
@@ -30,7 +30,7 @@ pub(crate) fn render_recorded_offline_notice(
         .is_allowed(Action::KeepMeeting, path)
         .then(|| (first.meeting, withheld || kits.iter().any(OfflineKit::has_pending_offline_events)));
     Ok(RecordedOfflineNoticePartial {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         phones: kits.iter().filter(|kit| kit.entered > 0).count(),
         join,
     }

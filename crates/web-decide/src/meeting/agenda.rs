@@ -35,7 +35,7 @@ struct MatterCheckbox {
 #[derive(Template)]
 #[template(path = "decide/meeting/agenda.html")]
 struct AgendaPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     /// The meeting's id and title; `None` before it is called.
     meeting: Option<(String, String)>,
@@ -157,7 +157,7 @@ pub(super) async fn show_matter_picker(ctx: &RequestContext, f: FormState) -> Re
         fixed: None,
         told: false,
         f,
-        v: PageLayout::for_place(ctx, &line),
+        layout: PageLayout::for_place(ctx, &line),
     });
     if refused { page.render_unprocessable() } else { page.render_ok() }
 }
@@ -180,7 +180,7 @@ async fn build_agenda_page(ctx: &RequestContext, loaded: &MeetingData, f: FormSt
         fixed,
         told: meeting.state == MeetingState::Convened,
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

@@ -79,7 +79,7 @@ struct AttendanceRowView {
 #[derive(Template)]
 #[template(path = "decide/meeting/room.html")]
 struct AttendancePage {
-    v: PageLayout,
+    layout: PageLayout,
     kit: String,
     id: String,
     title: String,
@@ -313,7 +313,7 @@ async fn render_attendance_page(
         open_form,
         fault,
         said,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

@@ -149,7 +149,7 @@ fn build_choice_view(
 #[derive(Template)]
 #[template(path = "decide/meeting/call.html")]
 struct CallMeetingPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     action: String,
     back: String,
@@ -280,7 +280,7 @@ async fn build_call_meeting_page(
         earliest,
         duties: said.collect(),
         f,
-        v: PageLayout::for_place(ctx, ground.line),
+        layout: PageLayout::for_place(ctx, ground.line),
     }))
 }
 

@@ -41,7 +41,7 @@ impl PostponeOrCancelAction {
 #[derive(Template)]
 #[template(path = "decide/meeting/off.html")]
 struct PostponeOrCancelPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     action: String,
     back: String,
@@ -73,7 +73,7 @@ fn build_postpone_or_cancel_page(
             .map(|off| (off.form_value_and_label_key().0.to_owned(), w.t(off.form_value_and_label_key().1)))
             .collect(),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 

@@ -62,7 +62,7 @@ pub fn build_row_view(line: &ListedMeeting, w: &Locale, today: &Day) -> MeetingR
 #[derive(Template)]
 #[template(path = "decide/meeting/list.html")]
 struct MeetingListPage {
-    v: PageLayout,
+    layout: PageLayout,
     kit: String,
     past: bool,
     talks: Vec<(String, String)>,
@@ -157,7 +157,7 @@ pub(super) async fn list_meetings(ctx: RequestContext, fields: FormState) -> Res
         to_come_href,
         past_href,
         place: brand.name.clone(),
-        v: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
     };
     Page(page).render_ok()
 }

@@ -42,7 +42,7 @@ struct MinutesMotionView {
 #[derive(Template)]
 #[template(path = "decide/meeting/minutes.html")]
 struct MinutesPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     title: String,
@@ -56,7 +56,7 @@ struct MinutesPage {
 
 impl MinutesPage {
     fn to_pdf_sheet(&self) -> PrintableDocument {
-        let (w, t) = (&self.v.w, |key: &str| self.v.t(key));
+        let (w, t) = (&self.layout.w, |key: &str| self.layout.t(key));
         let numbered = |said: &[String]| {
             to_numbered_lines(said.iter().cloned()).into_iter().map(DocumentPart::paragraph).collect::<Vec<_>>()
         };
@@ -272,7 +272,7 @@ pub(super) async fn show_minutes(ctx: RequestContext, Path(id): Path<String>, as
         motions: motions
             .map(|one| build_motion_view(&w, &loaded, &beside, &rules, &today, one))
             .collect::<Result<_>>()?,
-        v: PageLayout::new(&ctx).with_print_style("sheet rows"),
+        layout: PageLayout::new(&ctx).with_print_style("sheet rows"),
     };
     if wants_pdf_or_docx(&asked) {
         render_pdf_or_docx(&ctx, &asked, "minutes", page.to_pdf_sheet()).await

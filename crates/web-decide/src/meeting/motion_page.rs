@@ -53,7 +53,7 @@ struct MotionView {
 #[derive(Template)]
 #[template(path = "decide/meeting/motions.html")]
 struct MotionsPage {
-    v: PageLayout,
+    layout: PageLayout,
     id: String,
     title: String,
     state: String,
@@ -253,7 +253,7 @@ pub(super) async fn render_motions_page(
             motions,
             said,
             f,
-            v: PageLayout::for_place(ctx, &loaded.line),
+            layout: PageLayout::for_place(ctx, &loaded.line),
         };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

@@ -71,7 +71,7 @@ struct AnnexView {
 #[derive(Template)]
 #[template(path = "decide/meeting/notes.html")]
 pub(super) struct NotesPage {
-    v: PageLayout,
+    layout: PageLayout,
     id: String,
     title: String,
     state: String,
@@ -194,7 +194,7 @@ pub(super) async fn build_notes_page(
         paper_form: fresh(),
         kinds: papers.iter().map(|kind| (kind.as_str().to_owned(), w.enum_label(*kind))).collect(),
         papers: of_kinds(&papers),
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     };
     match came {
         RejectedNotesForm::Fresh(about) => {

@@ -140,7 +140,7 @@ fn build_motion_views(
 #[derive(Template)]
 #[template(path = "decide/meeting/meeting.html")]
 struct MeetingPage {
-    v: PageLayout,
+    layout: PageLayout,
     kit: String,
     history: HistoryLink,
     /// The chat list section, as rendered HTML.
@@ -341,7 +341,7 @@ fn build_meeting_page(
         history: revision::build_history_link(ctx, RevisablePageKind::Talk, meeting.id, &path, revised)
             .filter(|_| !points.is_empty()),
         kit: kit_shell::render_kit_download_offer(ctx, meeting, &path)?,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     };
     Ok(Page(page))
 }

@@ -27,7 +27,7 @@ const EXCLUDED_VOTERS_SHOWN_MAX: usize = 50;
 #[derive(Template)]
 #[template(path = "decide/meeting/freeze.html")]
 struct FreezeVoterListPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     action: String,
     back: String,
@@ -133,7 +133,7 @@ async fn build_freeze_voter_list_page(
         mend: build_register_href(loaded)?,
         before: loaded.roll.is_some(),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

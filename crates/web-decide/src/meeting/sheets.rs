@@ -32,7 +32,7 @@ fn describe_quorum(w: &Locale, room: Option<QuorumHeadcount>, mode: VoteCounting
 #[derive(Template)]
 #[template(path = "decide/meeting/notice.html")]
 struct NoticePage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     title: String,
@@ -53,7 +53,7 @@ struct NoticePage {
 
 impl NoticePage {
     fn to_notice_sheet(&self) -> PrintableDocument {
-        let (v, t) = (&self.v, |key: &str| self.v.t(key));
+        let (layout, t) = (&self.layout, |key: &str| self.layout.t(key));
         let who = std::iter::once(self.who.clone()).chain(self.stand_in.clone()).collect();
         let agenda = self.agenda.iter().zip(1..).map(|(line, n)| format!("{n}. {line}")).collect();
         let mut parts = vec![DocumentPart::Facts {
@@ -72,7 +72,7 @@ impl NoticePage {
                 .chain(self.reminders.clone())
                 .map(DocumentPart::paragraph),
         );
-        let phone = v.phone.as_ref().map(|phone| v.w.t1("notice-say-phone", "phone", phone));
+        let phone = layout.phone.as_ref().map(|phone| layout.w.t1("notice-say-phone", "phone", phone));
         let ways = [Some(t("notice-say-there")), phone, Some(t("notice-say-code"))];
         parts.push(DocumentPart::Box {
             heading: t("notice-say"),
@@ -158,7 +158,7 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         } else {
             w.t1("notice-sources", "sources", w.join_list(&sources))
         },
-        v: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
     };
     if wants_pdf_or_docx(&asked) {
         render_pdf_or_docx(&ctx, &asked, "notice", page.to_notice_sheet()).await
@@ -209,7 +209,7 @@ fn build_sheet_header(loaded: &MeetingData, sheet: &str, w: &Locale, ctx: &Reque
 #[derive(Template)]
 #[template(path = "decide/meeting/tally.html")]
 struct VoteCountSheetPage {
-    v: PageLayout,
+    layout: PageLayout,
     head: SheetHeader,
     needed: Option<String>,
     motions: Vec<(String, String)>,
@@ -217,7 +217,7 @@ struct VoteCountSheetPage {
 
 impl VoteCountSheetPage {
     fn to_vote_count_sheet(&self) -> PrintableDocument {
-        let t = |key: &str| self.v.t(key);
+        let t = |key: &str| self.layout.t(key);
         let mut parts = vec![DocumentPart::paragraph(&self.head.about)];
         parts.extend(self.needed.clone().map(DocumentPart::paragraph));
         for (text, mode) in &self.motions {
@@ -259,7 +259,7 @@ pub(super) async fn show_vote_count_sheet(
         needed: describe_quorum(&w, room, mode),
         motions,
         head: build_sheet_header(&loaded, "tally-title", &w, &ctx)?,
-        v: PageLayout::new(&ctx).with_print_style("sheet rows"),
+        layout: PageLayout::new(&ctx).with_print_style("sheet rows"),
     };
     if wants_pdf(&asked) { render_pdf(&ctx, "tally", page.to_vote_count_sheet()).await } else { Page(page).render_ok() }
 }

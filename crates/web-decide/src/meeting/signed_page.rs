@@ -31,7 +31,7 @@ struct SignInRow {
 #[derive(Template)]
 #[template(path = "decide/meeting/signed-page.html")]
 struct SignInEntryPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: String,
     title: String,
@@ -93,7 +93,7 @@ fn build_sign_in_entry_page(
         pages,
         rows,
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

@@ -35,7 +35,7 @@ const HOUR_MS: i64 = 3_600_000;
 #[derive(Template)]
 #[template(path = "decide/objection/object.html")]
 struct ObjectionFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     about: String,
     f: FormState,
     action: String,
@@ -72,7 +72,7 @@ fn build_objection_page(ctx: &RequestContext, hung: &ObjectionTargetData, f: For
         },
         name,
         f,
-        v: hung.page_layout(ctx),
+        layout: hung.page_layout(ctx),
     })
 }
 
@@ -185,7 +185,7 @@ pub(super) async fn submit_objection<T: ObjectionTargetId>(
 #[derive(Template)]
 #[template(path = "decide/objection/record.html")]
 struct RecordObjectionPage {
-    v: PageLayout,
+    layout: PageLayout,
     about: String,
     f: FormState,
     action: String,
@@ -216,7 +216,7 @@ fn build_record_objection_page(
         ),
         channels: channels.iter().map(|c| (c.as_str().to_owned(), w.enum_label(*c))).collect(),
         f,
-        v: hung.page_layout(ctx),
+        layout: hung.page_layout(ctx),
     })
 }
 
@@ -264,7 +264,7 @@ pub(super) async fn record_objection<T: ObjectionTargetId>(
 #[derive(Template)]
 #[template(path = "decide/objection/answer.html")]
 struct AnswerObjectionPage {
-    v: PageLayout,
+    layout: PageLayout,
     about: String,
     f: FormState,
     action: String,
@@ -357,7 +357,7 @@ fn build_answer_page(
             .map(|o| (o.as_str().to_owned(), w.enum_label(*o)))
             .collect(),
         f,
-        v: answering.hung.page_layout(ctx),
+        layout: answering.hung.page_layout(ctx),
     })
 }
 

@@ -14,7 +14,7 @@ use web::{Page, PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "decide/objection/answers.html")]
 struct AnswersPrintPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     title: String,
@@ -49,7 +49,7 @@ pub(super) async fn print_answers<T: ObjectionTargetId>(
             .map_or_else(|| hung.summary(&w), |one| one.title.clone().unwrap_or_default()),
         number: hung.matter_number(),
         answers,
-        v: PageLayout::new(&ctx).with_print_style("sheet rows"),
+        layout: PageLayout::new(&ctx).with_print_style("sheet rows"),
     };
     Page(page).render_ok()
 }

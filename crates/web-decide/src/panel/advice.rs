@@ -61,7 +61,7 @@ async fn load_for_keeper(ctx: &RequestContext, id: &str) -> Result<(PanelData, O
 #[derive(Template)]
 #[template(path = "decide/panel/advice.html")]
 struct AdvicePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     one: Panel,
     delegates: Vec<(String, String)>,
@@ -90,7 +90,7 @@ fn list_common_ground(tx: &mut Tx<'_>, id: PanelId, matter: MatterId) -> Result<
 async fn build_page(ctx: &RequestContext, loaded: &PanelData, f: FormState) -> Result<Page<AdvicePage>> {
     let (id, matter) = (loaded.panel.id, loaded.about.matter.id);
     Ok(Page(AdvicePage {
-        v: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.line),
         f,
         one: loaded.panel.clone(),
         delegates: load_delegates(ctx, &loaded.panel).await?,

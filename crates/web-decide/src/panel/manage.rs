@@ -29,7 +29,7 @@ const CHILD_PLACES_MAX: u32 = 2_000;
 #[derive(Template)]
 #[template(path = "decide/panel/keep.html")]
 struct ManagePanelPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     here: String,
@@ -100,7 +100,7 @@ async fn build_manage_page(
         drawn,
         done: f.has_value("done", "1"),
         f,
-        v: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.line),
     }))
 }
 

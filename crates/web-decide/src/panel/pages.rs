@@ -35,7 +35,7 @@ struct VolunteerStatusView {
 #[derive(Template)]
 #[template(path = "decide/panel/panel.html")]
 struct PanelPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     place: String,
@@ -194,7 +194,7 @@ pub(super) async fn show_panel(ctx: RequestContext, Path(id): Path<String>, aske
         digest: one.booked.as_ref().map(|booked| booked.book.clone()),
         keep: ctx.is_allowed(Action::KeepPanel, &path).then(|| format!("{}/keep", loaded.href())),
         done: done.into_iter().find(|(word, _)| asked.has_value("done", word)).map(|(_, key)| w.t(key)),
-        v: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.line),
     };
     Page(page).render_ok()
 }
@@ -229,7 +229,7 @@ pub(super) async fn download_candidate_lists(ctx: RequestContext, Path(id): Path
 #[derive(Template)]
 #[template(path = "decide/panel/recount.html")]
 struct VerifyDrawPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     here: String,
     book: String,
@@ -248,7 +248,7 @@ pub(super) async fn show_verify_draw_page(ctx: RequestContext, Path(id): Path<St
         book,
         number: loaded.panel.drawn.map(|(ticket, _)| format!("{ticket:03}")).unwrap_or_default(),
         script: recount_script_path(),
-        v: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.line),
     };
     Page(page).render_ok()
 }
@@ -258,7 +258,7 @@ const CANDIDATE_LISTS_PER_ROW: usize = 2;
 #[derive(Template)]
 #[template(path = "decide/panel/print.html")]
 struct CandidateListsPrintPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     title: String,
@@ -270,7 +270,7 @@ struct CandidateListsPrintPage {
 
 impl CandidateListsPrintPage {
     fn to_pdf_sheet(&self) -> PrintableDocument {
-        let t = |key: &str| self.v.t(key);
+        let t = |key: &str| self.layout.t(key);
         let rows = self.lists.chunks(CANDIDATE_LISTS_PER_ROW).map(|some| {
             let mut row: Vec<String> = some.iter().flat_map(|(list, all)| [list.clone(), all.clone()]).collect();
             row.resize(2 * CANDIDATE_LISTS_PER_ROW, String::new());
@@ -320,7 +320,7 @@ pub(super) async fn print_candidate_lists(
         draw: w.t2("panel-draw-is", "day", w.format_full_day(&one.draw_on), "how", &one.draw_by),
         digest: one.booked.as_ref().map(|booked| booked.book.clone()).unwrap_or_default(),
         lists: (0..CANDIDATE_LISTS_PER_LOTTERY).map(list).collect(),
-        v: PageLayout::new(&ctx).with_print_style("sheet rows"),
+        layout: PageLayout::new(&ctx).with_print_style("sheet rows"),
     };
     if wants_pdf(&asked) { render_pdf(&ctx, "panel", page.to_pdf_sheet()).await } else { Page(page).render_ok() }
 }

@@ -34,7 +34,7 @@ struct ExistingBallotView {
 #[derive(Template)]
 #[template(path = "decide/poll/ballot.html")]
 struct BallotPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     said: String,
@@ -78,7 +78,7 @@ fn build_ballot_page(
         open,
         person: one.frame == SamplingFrame::Person,
         f,
-        v: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.line),
     })
 }
 

@@ -21,7 +21,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[template(path = "decide/poll/new.html")]
 struct NewPollPage {
     circle: PolledAudienceNotice,
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -36,7 +36,7 @@ async fn build_new_poll_page(ctx: &RequestContext, about: &MatterWithPlace, f: F
         title: about.title(),
         frames: SamplingFrame::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         f,
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
 

@@ -25,7 +25,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_unaudited_writ
 #[derive(Template)]
 #[template(path = "decide/poll/keep.html")]
 struct ManagePollPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     here: String,
@@ -72,7 +72,7 @@ async fn build_manage_page(
         people: found.into_iter().map(ResidentMatchView::from).collect(),
         done: f.has_value("done", "1"),
         f,
-        v: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.line),
     }))
 }
 

@@ -85,7 +85,7 @@ struct PollResultView {
 #[derive(Template)]
 #[template(path = "decide/poll/poll.html")]
 struct PollPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     place: String,
     title: String,
@@ -280,7 +280,7 @@ pub(super) async fn show_poll(ctx: RequestContext, Path(id): Path<String>, asked
         over: one.state != PollState::Open || one.until < today,
         thanks: open && asked.has_value("voted", "1"),
         person: one.frame == SamplingFrame::Person,
-        v: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.line),
     };
     Page(page).render_ok()
 }

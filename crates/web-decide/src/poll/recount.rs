@@ -35,7 +35,7 @@ pub(super) async fn download_result(ctx: RequestContext, Path(id): Path<String>)
 #[derive(Template)]
 #[template(path = "decide/poll/recount.html")]
 struct RecountPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     here: String,
     ballots: String,
@@ -57,7 +57,7 @@ pub(super) async fn show_recount(ctx: RequestContext, Path(id): Path<String>) ->
         certificate,
         names: loaded.poll.options.iter().map(|one| one.name.clone()).collect(),
         script: recount_script_path(),
-        v: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.line),
     };
     Page(page).render_ok()
 }

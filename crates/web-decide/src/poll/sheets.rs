@@ -137,7 +137,7 @@ pub(super) async fn save_typed_ballots(
 #[derive(Template)]
 #[template(path = "decide/poll/check.html")]
 struct PaperBallotCheckPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     here: String,
@@ -159,7 +159,7 @@ async fn build_paper_check_page(
         }
     }
     Ok(Page(PaperBallotCheckPage {
-        v: PageLayout::new(ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
         f,
         title: loaded.poll.title.clone(),
         here: loaded.href(),

@@ -25,7 +25,7 @@ const CORRECTION_REASON_CHARS_MAX: usize = 300;
 #[derive(Template)]
 #[template(path = "decide/posting/post.html")]
 struct PostResolutionPage {
-    v: PageLayout,
+    layout: PageLayout,
     about: String,
     f: FormState,
     action: String,
@@ -58,7 +58,7 @@ async fn build_post_resolution_page(
         back: format!("/r/{id}"),
         days: w.t2("post-days", "n", days, "down", w.format_day(&ctx.today.period_end(days).plus_days(1), &ctx.today)),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 
@@ -141,7 +141,7 @@ async fn load_authorised_posting(
 #[derive(Template)]
 #[template(path = "decide/posting/correct.html")]
 struct CorrectionFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     about: String,
     f: FormState,
     action: String,
@@ -188,7 +188,7 @@ async fn build_correction_page(
             ("no".to_owned(), w.t("correct-substantial-no")),
         ],
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 
@@ -292,7 +292,7 @@ pub(super) async fn submit_correction(
 #[derive(Template)]
 #[template(path = "decide/posting/take-down.html")]
 struct PostingTakeDownPage {
-    v: PageLayout,
+    layout: PageLayout,
     about: String,
     f: FormState,
     action: String,
@@ -314,7 +314,7 @@ fn build_take_down_page(
         until: ctx.locale().format_day(&hung.until, &ctx.today),
         over: hung.is_display_period_over(ctx.today) && hung.state == PublicNoticeState::Up,
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 

@@ -49,7 +49,7 @@ struct PostingRowView {
 #[derive(Template)]
 #[template(path = "decide/posting/list.html")]
 struct PostingListPage {
-    v: PageLayout,
+    layout: PageLayout,
     here: String,
     open: Vec<PostingRowView>,
     over: Vec<PostingRowView>,
@@ -130,7 +130,7 @@ pub(super) async fn list_postings(ctx: RequestContext, asked: FormState) -> Resu
         next: last
             .map(|(mark, line)| format!("/postings?at={code}&after={mark}.{}.{}", line.posting.until, line.posting.id)),
         going_on: after.is_some(),
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }

@@ -49,7 +49,7 @@ struct CorrectionView {
 #[derive(Template)]
 #[template(path = "decide/posting/posting.html")]
 struct PostingPage {
-    v: PageLayout,
+    layout: PageLayout,
     note: Option<String>,
     matter_href: String,
     number: String,
@@ -152,7 +152,7 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         take_down: (posts && posting.state == PublicNoticeState::Up && posting.is_display_period_over(today))
             .then(|| format!("/postings/{id}/take-down")),
         number,
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()
 }

@@ -22,7 +22,7 @@ const SMALL_FONT_THRESHOLD_CHARS: usize = 150;
 #[derive(Template)]
 #[template(path = "decide/posting/sheet.html")]
 struct PostingPrintPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     text: String,
@@ -50,11 +50,11 @@ struct PostingPrintPage {
 
 impl PostingPrintPage {
     fn to_pdf_sheet(&self) -> PrintableDocument {
-        let (v, t) = (&self.v, |key: &str| self.v.t(key));
+        let (layout, t) = (&self.layout, |key: &str| self.layout.t(key));
         let mut parts = Vec::new();
         parts.extend(self.voted.clone().map(DocumentPart::bold_paragraph));
         parts.extend(self.overturned_note.clone().map(DocumentPart::bold_paragraph));
-        parts.extend(self.why.to_printable_parts(&v.w));
+        parts.extend(self.why.to_printable_parts(&layout.w));
         parts.push(DocumentPart::labelled_values([
             (t("sheet-who-acts"), self.who_acts.clone()),
             (t("resolution-sum"), self.sum.clone().unwrap_or_default()),
@@ -62,7 +62,7 @@ impl PostingPrintPage {
             (t("sheet-effective"), self.effective.clone().unwrap_or_default()),
             (t("why-dissent"), self.why.dissent.clone().unwrap_or_default()),
         ]));
-        let phone = v.phone.as_ref().map(|phone| v.w.t1("sheet-object-phone", "phone", phone));
+        let phone = layout.phone.as_ref().map(|phone| layout.w.t1("sheet-object-phone", "phone", phone));
         let code = format!("{} {}", t("sheet-object-code"), self.number);
         let ways = [Some(t("sheet-object-said")), phone, Some(t("sheet-object-paper")), Some(code)];
         parts.extend(self.objection_call.clone().map(|heading| DocumentPart::Box {
@@ -177,7 +177,7 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
             let (left, right) = start.split_at(4);
             w.t1("sheet-record", "seal", format!("{left} {right}"))
         }),
-        v: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
     };
     if wants_pdf_or_docx(&asked) {
         render_pdf_or_docx(&ctx, &asked, "posting", page.to_pdf_sheet()).await

@@ -37,7 +37,7 @@ struct PromiseSectionView {
 #[derive(Template)]
 #[template(path = "decide/promise/list.html")]
 struct PromiseListPage {
-    v: PageLayout,
+    layout: PageLayout,
     here: String,
     whole: bool,
     asked: Vec<PromiseView>,
@@ -116,7 +116,7 @@ pub(super) async fn list_promises(ctx: RequestContext, query: FormState) -> Resu
         parts: parts.into_iter().map(part_view).collect(),
         whole: only.is_none(),
         here,
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }

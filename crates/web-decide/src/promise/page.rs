@@ -33,7 +33,7 @@ pub(super) fn format_promise_day_and_source(one: &Promise, ctx: &RequestContext)
 #[derive(Template)]
 #[template(path = "decide/promise/promise.html")]
 struct PromisePage {
-    v: PageLayout,
+    layout: PageLayout,
     saved: bool,
     history: HistoryLink,
     origin: String,
@@ -106,7 +106,7 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
         whole: (view.what != one.what).then(|| one.what.clone()),
         promise: if judges { view.with_verdict_form(one, &ctx, None) } else { view },
         links: links.into_iter().flatten().collect(),
-        v: placed.page_layout(&ctx),
+        layout: placed.page_layout(&ctx),
     };
     Page(page).render_ok()
 }

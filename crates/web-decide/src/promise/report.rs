@@ -20,7 +20,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "decide/promise/report.html")]
 struct PromiseReportPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// The form state shared by the page's three forms, which have no field in common.
     f: FormState,
     origin: String,
@@ -68,7 +68,7 @@ impl PromiseWithResponsibleRole {
             && ["due", "why", "reason"].iter().all(|field| f.error_for(field).is_none());
         let gives_up = !matches!(one.source, PromiseSource::Task(_)) && self.made_it();
         Page(PromiseReportPage {
-            v: self.placed.page_layout(ctx),
+            layout: self.placed.page_layout(ctx),
             f,
             origin: format_promise_day_and_source(one, ctx),
             promise: PromiseView::new(one, ctx, &[]),

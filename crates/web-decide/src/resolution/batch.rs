@@ -60,7 +60,7 @@ fn load_passed_motions(tx: &mut Tx<'_>, id: MeetingId) -> Result<EntityWithPlace
 #[derive(Template)]
 #[template(path = "decide/resolution/batch.html")]
 struct BatchPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: MeetingId,
     resolved: Vec<PassedMotion>,
@@ -73,9 +73,9 @@ fn build_page(
     loaded: EntityWithPlace<Vec<PassedMotion>>,
     f: FormState,
 ) -> Page<BatchPage> {
-    let v = loaded.page_layout(ctx);
+    let layout = loaded.page_layout(ctx);
     let (resolved, open) = loaded.noun.into_iter().partition(|one| one.next_step.is_some());
-    Page(BatchPage { v, f, id, resolved, open })
+    Page(BatchPage { layout, f, id, resolved, open })
 }
 
 pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {

@@ -91,7 +91,7 @@ struct MissingPriorStepView {
 #[derive(Template)]
 #[template(path = "decide/resolution/resolve.html")]
 struct NewResolutionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -129,7 +129,7 @@ fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f
             .unwrap_or_default(),
         number,
         f,
-        v: PageLayout::for_place(ctx, &passed.line),
+        layout: PageLayout::for_place(ctx, &passed.line),
     }
 }
 
@@ -263,7 +263,7 @@ pub(super) async fn create_resolution(
 #[derive(Template)]
 #[template(path = "decide/resolution/certify.html")]
 struct CertifyResolutionPage {
-    v: PageLayout,
+    layout: PageLayout,
     about: String,
     f: FormState,
     text: String,
@@ -291,7 +291,7 @@ async fn build_certify_page(
         action: format!("/r/{id}/certify"),
         again: !loaded.resolution.scans.is_empty(),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

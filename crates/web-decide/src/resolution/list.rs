@@ -18,7 +18,7 @@ const RESOLUTIONS_PER_PAGE: u32 = 20;
 #[derive(Template)]
 #[template(path = "decide/resolution/list.html")]
 struct ResolutionListPage {
-    v: PageLayout,
+    layout: PageLayout,
     here: String,
     lines: Vec<ListItemLinkView>,
     after: Option<String>,
@@ -90,7 +90,7 @@ pub(super) async fn list_resolutions(ctx: RequestContext, asked: FormState) -> R
             })
             .collect(),
         here,
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }

@@ -40,7 +40,7 @@ struct PriorStepView {
 #[derive(Template)]
 #[template(path = "decide/resolution/resolution.html")]
 struct ResolutionPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     matter_href: String,
     matter_title: String,
@@ -139,7 +139,7 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
             .then(|| format!("/r/{id}/post")),
         scans: if keeps { (1..=scans.len()).map(|n| format!("/r/{id}/scan/{n}")).collect() } else { Vec::new() },
         number,
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()
 }

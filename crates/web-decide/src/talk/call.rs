@@ -32,7 +32,7 @@ const PRESET_START_MINUTES_OF_DAY: [u16; 3] = [19 * 60, 19 * 60 + 30, 20 * 60];
 #[derive(Template)]
 #[template(path = "decide/talk/call.html")]
 struct ScheduleInformalMeetingPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     action: String,
     /// Whether the form creates a talk rather than rescheduling one.
@@ -81,7 +81,7 @@ async fn build_schedule_form(
         (day.to_string(), w.t(key), w.format_day(&day, &day))
     };
     Ok(ScheduleInformalMeetingPage {
-        v: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, line),
         f,
         action,
         new: false,

@@ -14,7 +14,7 @@ use web::{FormState, Page, PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "decide/meeting/off.html")]
 struct CancelInformalMeetingPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     action: String,
@@ -37,7 +37,7 @@ fn build_cancel_page(
         _ => &[],
     };
     Page(CancelInformalMeetingPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         f,
         title: loaded.title(&w),
         action: format!("{}/off", loaded.url()),

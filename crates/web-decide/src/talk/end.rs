@@ -13,7 +13,7 @@ use web::{FormState, Page, PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "decide/talk/end.html")]
 struct EndInformalMeetingPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     here: String,
     meta: String,
@@ -33,7 +33,7 @@ fn build_end_meeting_page(
 ) -> EndInformalMeetingPage {
     let (w, today) = (ctx.locale(), ctx.today);
     EndInformalMeetingPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         f,
         here: loaded.url(),
         meta: w.join_list(&[&loaded.title(&w), &loaded.venue()]),

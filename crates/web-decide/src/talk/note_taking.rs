@@ -75,7 +75,7 @@ pub(super) fn url_after_saving_point(talk: MeetingId, point: PointId, slip: Opti
 #[derive(Template)]
 #[template(path = "decide/talk/note.html")]
 struct NoteTakingPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     here: String,
     title: String,
@@ -106,7 +106,7 @@ async fn build_note_page(
     let matters = loaded.matters.iter().filter_map(|one| Some((one.id.to_string(), one.title.clone()?)));
     let matters = matters.chain([(String::new(), w.t("point-no-matter"))]).filter(|_| loaded.matters.len() > 1);
     Ok(Page(NoteTakingPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         f,
         here: loaded.url(),
         title: match loaded.subjects().as_slice() {

@@ -33,7 +33,7 @@ struct DiscussionPointView {
 #[template(path = "decide/talk/talk.html")]
 struct InformalMeetingPage {
     history: HistoryLink,
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     here: String,
     title: String,
@@ -128,7 +128,7 @@ pub(super) async fn show_informal_meeting(
     let page = InformalMeetingPage {
         history: revision::build_history_link(&ctx, RevisablePageKind::Talk, id, &loaded.path, revised)
             .filter(|_| !loaded.points.is_empty()),
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
         f: FormState::empty(&ctx.app),
         title: loaded.title(&w),
         meta: w.join_list(&[

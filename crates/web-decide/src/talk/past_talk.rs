@@ -21,7 +21,7 @@ const DISCUSSION_POINTS_PER_FORM_MAX: usize = 6;
 #[derive(Template)]
 #[template(path = "decide/talk/new.html")]
 struct PastInformalMeetingPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     rows: Vec<[String; 3]>,
     forms: Vec<(String, String)>,
@@ -49,7 +49,7 @@ fn build_past_meeting_page(
         place: ground.place()?.name.clone(),
         named: ground.asks_for_keeper(ctx),
         f,
-        v: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
 

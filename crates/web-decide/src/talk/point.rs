@@ -29,7 +29,7 @@ type PointPathParams = Path<(String, String)>;
 #[derive(Template)]
 #[template(path = "decide/talk/point.html")]
 struct DiscussionPointPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     back: String,
     title: String,
@@ -59,7 +59,7 @@ async fn build_point_page(
     let gone = ctx.zone.local_day_of(one.raised_at).plus_days(i32::try_from(MEDIA_RETENTION_DAYS).unwrap_or_default());
     let settles = f.error_for("outcome").or(f.error_for("reason")).is_some();
     Ok(Page(DiscussionPointPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         back: format!("{}/{}", loaded.url(), if f.has_value("then", "end") { "end" } else { "note" }),
         title: w.t1("talk-point-n", "n", n),
         line: DiscussionPointListItem::new(loaded, one, &w, today),

@@ -24,9 +24,9 @@ fn render_qr(ctx: &RequestContext, path: &str) -> Result<String> {
 }
 
 /// The ways to give an opinion: in person, by phone or by QR code.
-fn list_feedback_channels(v: &PageLayout) -> Vec<String> {
-    let phone = v.phone.as_ref().map(|phone| v.w.t1("notice-say-phone", "phone", phone));
-    [Some(v.t("talk-say-there")), phone, Some(v.t("talk-say-code"))].into_iter().flatten().collect()
+fn list_feedback_channels(layout: &PageLayout) -> Vec<String> {
+    let phone = layout.phone.as_ref().map(|phone| layout.w.t1("notice-say-phone", "phone", phone));
+    [Some(layout.t("talk-say-there")), phone, Some(layout.t("talk-say-code"))].into_iter().flatten().collect()
 }
 
 /// The CSS classes that set the type size for a sheet with these lines.
@@ -47,7 +47,7 @@ fn subjects_or_placeholder(loaded: &InformalMeetingData, w: &Locale) -> Vec<Stri
 #[derive(Template)]
 #[template(path = "decide/talk/notice.html")]
 struct NoticePage {
-    v: PageLayout,
+    layout: PageLayout,
     size: &'static str,
     back: String,
     organ: String,
@@ -68,7 +68,7 @@ fn format_cancelled_or_past_notice(loaded: &InformalMeetingData, ctx: &RequestCo
 
 pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let loaded = load::load_public_informal_meeting(&ctx, &id).await?;
-    let (w, v) = (ctx.locale(), PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"));
+    let (w, layout) = (ctx.locale(), PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"));
     let facts = vec![
         (w.t("meeting-when-label"), vec![loaded.format_start_date_and_time(&w, ctx.today)]),
         (w.t("meeting-where"), vec![loaded.venue()]),
@@ -81,10 +81,10 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         title: format_talk_form(&loaded.meeting, &w),
         off: format_cancelled_or_past_notice(&loaded, &ctx),
         facts,
-        ways: list_feedback_channels(&v),
+        ways: list_feedback_channels(&layout),
         qr: render_qr(&ctx, &loaded.url())?,
         foot: w.join_list(&[&loaded.describe_caller(&w), &w.t("talk-no-roll")]),
-        v,
+        layout,
     };
     if !wants_pdf_or_docx(&asked) {
         return Page(page).render_ok();
@@ -127,7 +127,7 @@ fn build_invitation(loaded: &InformalMeetingData, ctx: &RequestContext) -> Vec<S
 #[derive(Template)]
 #[template(path = "decide/talk/doors.html")]
 struct PrintedInvitationsPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     sentences: Vec<String>,
     copies: usize,
@@ -136,9 +136,9 @@ struct PrintedInvitationsPage {
 /// Prints a sheet of invitations to cut apart and deliver to households that get no text message.
 pub(super) async fn print_invitations(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let loaded = load::load_public_informal_meeting(&ctx, &id).await?;
-    let v = PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet rows");
+    let layout = PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet rows");
     Page(PrintedInvitationsPage {
-        v,
+        layout,
         back: loaded.url(),
         sentences: build_invitation(&loaded, &ctx),
         copies: INVITATIONS_PER_SHEET,
@@ -149,22 +149,22 @@ pub(super) async fn print_invitations(ctx: RequestContext, Path(id): Path<String
 #[derive(Template)]
 #[template(path = "week/loud.html")]
 struct LoudspeakerPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     sentences: Vec<String>,
 }
 
 pub(super) async fn show_loudspeaker_text(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let loaded = load::load_public_informal_meeting(&ctx, &id).await?;
-    let v = PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet");
-    Page(LoudspeakerPage { v, title: loaded.title(&ctx.locale()), sentences: build_invitation(&loaded, &ctx) })
+    let layout = PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet");
+    Page(LoudspeakerPage { layout, title: loaded.title(&ctx.locale()), sentences: build_invitation(&loaded, &ctx) })
         .render_ok()
 }
 
 #[derive(Template)]
 #[template(path = "decide/talk/wall.html")]
 struct NoticeBoardSummaryPage {
-    v: PageLayout,
+    layout: PageLayout,
     size: &'static str,
     back: String,
     organ: String,
@@ -182,7 +182,7 @@ struct NoticeBoardSummaryPage {
 
 impl NoticeBoardSummaryPage {
     fn into_sheet(self) -> PrintableDocument {
-        let t = |key: &str| self.v.t(key);
+        let t = |key: &str| self.layout.t(key);
         let mut parts = vec![DocumentPart::paragraph(self.lead)];
         if !self.said.is_empty() {
             parts.push(DocumentPart::Heading { text: t("talk-points") });
@@ -228,7 +228,8 @@ pub(super) async fn print_notice_board_summary(
     if loaded.meeting.state != MeetingState::Closed {
         return Ok(redirect_see_other(&loaded.url()));
     }
-    let (w, today, v) = (ctx.locale(), ctx.today, PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"));
+    let (w, today, layout) =
+        (ctx.locale(), ctx.today, PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"));
     let (mut said, mut rows) = (Vec::new(), Vec::new());
     for one in &loaded.points {
         let text = match loaded.point_conversion_label(one, &w) {
@@ -262,13 +263,13 @@ pub(super) async fn print_notice_board_summary(
             .iter()
             .any(|one| one.plan == DecisionStageState::Deliberated)
             .then(|| w.t("talk-wall-next")),
-        ways: list_feedback_channels(&v),
+        ways: list_feedback_channels(&layout),
         qr: render_qr(&ctx, &loaded.url())?,
         foot: loaded.meeting.kept_by.as_ref().map(|name| w.t1("talk-kept-by", "name", name)),
         about,
         said,
         rows,
-        v,
+        layout,
     };
     if wants_pdf_or_docx(&asked) {
         render_pdf_or_docx(&ctx, &asked, "talk", page.into_sheet()).await
@@ -280,7 +281,7 @@ pub(super) async fn print_notice_board_summary(
 #[derive(Template)]
 #[template(path = "decide/talk/slip.html")]
 struct PointReceiptPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     text: String,
     from: String,
@@ -313,7 +314,7 @@ pub(super) async fn print_point_receipt(
         }
     }
     let page = PointReceiptPage {
-        v: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet ticket"),
+        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet ticket"),
         back: if loaded.can_current_user_manage(&ctx) { format!("{}/note", loaded.url()) } else { loaded.url() },
         text: point_text_or_placeholder(one, &w),
         from: w.join_list(&[&loaded.title(&w), &loaded.venue(), &w.t1("talk-point-n", "n", n)]),

@@ -21,7 +21,7 @@ use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempot
 #[derive(Template)]
 #[template(path = "decide/topic/comparison.html")]
 struct ComparisonPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -64,7 +64,7 @@ async fn build_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormState)
         .iter()
         .filter(|one| advises && !one.notes.iter().any(|note| ctx.is_acting_for_organisation(note.organisation)));
     Ok(Page(ComparisonPage {
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
         f,
         number: about.number(),
         title: about.title(),

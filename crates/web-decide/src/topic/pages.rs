@@ -66,7 +66,7 @@ struct RecordedPriorStepView {
 #[derive(Template)]
 #[template(path = "decide/topic/prepare.html")]
 struct PrepareTopicPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     title: String,
     topic_open: bool,
@@ -292,7 +292,7 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
         option_form,
         step_form,
         number,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

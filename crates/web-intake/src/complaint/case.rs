@@ -85,7 +85,7 @@ async fn load_complaint(ctx: &RequestContext, id: &str) -> Result<ComplaintData>
 #[derive(Template)]
 #[template(path = "intake/complaint/case.html")]
 struct ComplaintPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// One form state shared by all the page's forms, which works because their field names differ.
     f: FormState,
     note: Option<String>,
@@ -145,7 +145,7 @@ fn build_complaint_page(
         prints: need.handed.is_some(),
         ways: hand_over::list_hand_over_options(&w),
         desks: pass::build_handling_level_options(loaded.escalation_targets, &loaded.line, &w),
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
     })
 }
 

@@ -65,7 +65,7 @@ pub(crate) fn save_hand_over(
 #[derive(Template)]
 #[template(path = "intake/complaint/note.html")]
 struct HandOverNotePage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     office: String,
     facts: Vec<(String, String)>,
@@ -103,6 +103,6 @@ pub(crate) fn render_hand_over_note(
             "need-gone"
         })
     });
-    let v = PageLayout::new(ctx).with_print_style("sheet rows");
-    Page(HandOverNotePage { v, back, office: format_office_name(need.desk, line, &w), facts, what }).render_ok()
+    let layout = PageLayout::new(ctx).with_print_style("sheet rows");
+    Page(HandOverNotePage { layout, back, office: format_office_name(need.desk, line, &w), facts, what }).render_ok()
 }

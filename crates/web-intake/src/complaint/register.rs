@@ -29,7 +29,7 @@ struct ComplaintRowView {
 #[derive(Template)]
 #[template(path = "intake/complaint/register.html")]
 struct ComplaintRegisterPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     note: Option<String>,
     rows: Vec<ComplaintRowView>,
@@ -83,7 +83,7 @@ pub(super) async fn list_complaints(ctx: RequestContext, fields: FormState) -> R
         rows: lines.iter().map(|line| build_row_view(&ctx, line)).collect(),
         first: after.map(|_| "/complaints".to_owned()),
         next: last.map(|need| format!("/complaints?day={}&after={}", need.raised, need.id)),
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
     })
     .render_ok()
 }

@@ -97,7 +97,7 @@ async fn load_duty_phones(ctx: &RequestContext, asked: &FormState) -> Result<Dut
 #[derive(Template)]
 #[template(path = "intake/danger/duty-phone.html")]
 struct DutyPhonePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     done: bool,
     title: String,
@@ -130,7 +130,7 @@ fn build_duty_phone_page(
         others: loaded.others.iter().map(item).collect(),
         done,
         f,
-        v: if loaded.line.is_empty() { PageLayout::new(ctx) } else { PageLayout::for_place(ctx, &loaded.line) },
+        layout: if loaded.line.is_empty() { PageLayout::new(ctx) } else { PageLayout::for_place(ctx, &loaded.line) },
     })
 }
 

@@ -17,7 +17,7 @@ const DANGERS_PER_PAGE: u32 = 50;
 #[derive(Template)]
 #[template(path = "intake/danger/list.html")]
 struct DangerListPage {
-    v: PageLayout,
+    layout: PageLayout,
     part: String,
     sets_phone: bool,
 }
@@ -46,7 +46,7 @@ pub(super) async fn list_dangers(ctx: RequestContext, asked: FormState) -> Resul
     Page(DangerListPage {
         part: render_danger_rows(&ctx, &line, after, DANGERS_PER_PAGE).await?,
         sets_phone: office.is_some() || ctx.is_allowed(Action::StepIn, &path),
-        v: if line.is_empty() { PageLayout::new(&ctx) } else { PageLayout::for_place(&ctx, &line) },
+        layout: if line.is_empty() { PageLayout::new(&ctx) } else { PageLayout::for_place(&ctx, &line) },
     })
     .render_ok()
 }

@@ -79,7 +79,7 @@ fn find_reporter(ctx: &RequestContext) -> Option<(ResidentId, String)> {
 #[derive(Template)]
 #[template(path = "intake/danger/report.html")]
 struct ReportDangerPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     numbers: Vec<EmergencyNumber>,
     /// Links and names of the places to choose from; `None` once the place is known.
@@ -130,7 +130,7 @@ async fn build_report_danger_page(
         who: who.unwrap_or_default(),
         max: NEED_TEXT_MAX,
         f,
-        v: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
 

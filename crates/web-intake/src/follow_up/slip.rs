@@ -49,7 +49,7 @@ pub(super) async fn submit_verdict(ctx: RequestContext, Path(code): Path<String>
 #[derive(Template)]
 #[template(path = "intake/follow_up/again.html")]
 struct PhoneFormErrorPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     part: String,
     back: String,
@@ -78,5 +78,5 @@ pub(super) async fn save_follow_up_phone(
         return Ok(done);
     }
     let part = render_follow_up_partial(&ctx, subject, f.clone()).await?;
-    Page(PhoneFormErrorPage { v: PageLayout::new(&ctx), f, part, back }).render_unprocessable()
+    Page(PhoneFormErrorPage { layout: PageLayout::new(&ctx), f, part, back }).render_unprocessable()
 }

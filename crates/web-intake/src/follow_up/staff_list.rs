@@ -26,7 +26,7 @@ struct FollowUpRow {
 #[derive(Template)]
 #[template(path = "intake/follow_up/carry.html")]
 struct FollowUpListPage {
-    v: PageLayout,
+    layout: PageLayout,
     done: bool,
     at: String,
     rows: Vec<FollowUpRow>,
@@ -65,7 +65,7 @@ pub(super) async fn list_follow_ups(ctx: RequestContext, asked: FormState) -> Re
     };
     let rows = all.into_iter().map(row).collect();
     Page(FollowUpListPage {
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
         done: asked.has_value("done", "1"),
         at: own.code.to_string(),
         rows,

@@ -65,7 +65,7 @@ async fn load_authorised_idea(ctx: &RequestContext, id: &str) -> Result<(IdeaDat
 #[derive(Template)]
 #[template(path = "intake/idea/option.html")]
 struct IdeaOptionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     href: String,
     /// The committee's public text. The resident's own words are shown only on the need's page.
@@ -89,7 +89,7 @@ fn build_option_page(ctx: &RequestContext, loaded: &IdeaData, f: FormState) -> P
             Some((format!("/m/{}/prepare", one.number.as_ref()?), w.t1("idea-prepare", "title", one.title.as_ref()?)))
         }),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 

@@ -31,7 +31,7 @@ struct IdeaRowView {
 #[derive(Template)]
 #[template(path = "intake/idea/pool.html")]
 struct IdeaListPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     code: String,
     lines: Vec<IdeaRowView>,
@@ -93,7 +93,7 @@ pub(super) async fn list_ideas(ctx: RequestContext, asked: FormState) -> Result<
         lines: rows.iter().filter_map(|one| build_row_view(one, &w, ctx.today)).collect(),
         next: last.map(|(number, _)| format!("{here}&after={number}")),
         first: paged.then_some(here),
-        v: PageLayout::for_place(&ctx, &places),
+        layout: PageLayout::for_place(&ctx, &places),
     })
     .render_ok()
 }

@@ -36,7 +36,7 @@ struct BatchRow {
 #[derive(Template)]
 #[template(path = "intake/need/batch.html")]
 struct BatchPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     saved: bool,
     rows: Vec<BatchRow>,
@@ -80,7 +80,7 @@ fn build_page(ctx: &RequestContext, line: &[Place], rows: Vec<BatchRow>, f: Form
         .collect();
     let categories =
         std::iter::once((String::new(), w.t("choose"))).chain(w.enum_select_options(Category::ALL)).collect();
-    Page(BatchPage { v: PageLayout::for_place(ctx, line), f, saved, rows, sortings, categories })
+    Page(BatchPage { layout: PageLayout::for_place(ctx, line), f, saved, rows, sortings, categories })
 }
 
 pub(super) async fn show_batch_form(ctx: RequestContext, query: FormState) -> Result<Response> {

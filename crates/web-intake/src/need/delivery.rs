@@ -60,7 +60,7 @@ fn build_row_view(line: &answer::ListedAnswer, calls: bool, w: &Locale, today: D
 #[derive(Template)]
 #[template(path = "intake/need/answers.html")]
 struct UndeliveredAnswersPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     note: Option<String>,
     place: String,
@@ -110,7 +110,7 @@ async fn build_answers_page(
         ticks: ground.private,
         place: code,
         places: ground.places,
-        v: PageLayout::new(ctx).with_compact_table_style().with_place_header_and_phone(&brand),
+        layout: PageLayout::new(ctx).with_compact_table_style().with_place_header_and_phone(&brand),
     }))
 }
 
@@ -124,7 +124,7 @@ pub(super) async fn list_undelivered_answers(ctx: RequestContext, fields: FormSt
 #[derive(Template)]
 #[template(path = "intake/need/answers-paper.html")]
 struct DeliveryPrintPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     place: String,
     day: String,
@@ -138,13 +138,13 @@ pub(super) async fn print_delivery_list(ctx: RequestContext, fields: FormState) 
     let (w, today) = (ctx.locale(), ctx.today);
     let brand = build_place_header(&ground.line);
     let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
-    let v = PageLayout::new(&ctx).with_place_header_and_phone(&brand).with_print_style("sheet rows");
+    let layout = PageLayout::new(&ctx).with_place_header_and_phone(&brand).with_print_style("sheet rows");
     let page = DeliveryPrintPage {
         back: format!("/needs/answers?v={code}"),
         place: brand.name.clone(),
         day: w.format_full_day(&today),
         rows: lines.iter().map(|line| build_row_view(line, false, &w, today)).collect(),
-        v,
+        layout,
     };
     Page(page).render_ok()
 }

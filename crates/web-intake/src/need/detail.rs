@@ -182,7 +182,7 @@ struct NeedMatterView {
 #[derive(Template)]
 #[template(path = "intake/need/need.html")]
 struct NeedPage {
-    v: PageLayout,
+    layout: PageLayout,
     note: Option<String>,
     href: String,
     back: String,
@@ -422,7 +422,7 @@ fn build_need_page(
         categories: list_checkbox_options::<Category>(&w),
         pressings: list_checkbox_options::<PriorityReason>(&w),
         adoptions: w.enum_select_options(AdoptionDecision::ALL),
-        v: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, line),
     }))
 }
 

@@ -14,7 +14,7 @@ use web::{Page, PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "intake/need/door.html")]
 struct DoorPage {
-    v: PageLayout,
+    layout: PageLayout,
     action: &'static str,
     at: String,
     /// The address of the place picker.
@@ -31,7 +31,7 @@ pub(super) fn render_door(
 ) -> Result<Response> {
     let village = civic::people::place::find_village(&ground.line).map_or(code, |village| &village.code);
     Page(DoorPage {
-        v: PageLayout::new(ctx).with_place_header_and_phone(&build_place_header(&ground.line)),
+        layout: PageLayout::new(ctx).with_place_header_and_phone(&build_place_header(&ground.line)),
         action: raiser.form_path(),
         at: code.to_string(),
         change: format!("{}?under={village}", raiser.form_path()),

@@ -88,7 +88,7 @@ async fn render_need_form(ctx: RequestContext, fields: FormState, help: bool) ->
 #[derive(Template)]
 #[template(path = "intake/need/form.html")]
 pub(super) struct NeedFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     action: &'static str,
     title: String,
@@ -199,7 +199,7 @@ pub(super) fn build_form_page(
         } else {
             Vec::new()
         },
-        v: PageLayout::new(ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
         f,
     })
 }

@@ -40,7 +40,7 @@ struct PlaceLink {
 #[derive(Template)]
 #[template(path = "intake/need/choose.html")]
 struct PlacePickerPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     whole: Option<PlaceLink>,
     places: Vec<PlaceLink>,
@@ -99,7 +99,7 @@ pub(super) async fn show_place_picker(
             .map(|p| view(p, if is_village_or_hamlet_code(&p.code) { "at" } else { "under" }))
             .collect(),
         up: line.get(1).map(|place| view(place, "under")),
-        v: PageLayout::for_place(ctx, &line),
+        layout: PageLayout::for_place(ctx, &line),
     };
     Page(page).render_ok()
 }

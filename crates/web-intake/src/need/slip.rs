@@ -216,7 +216,7 @@ struct ReceiptMatterView {
 #[derive(Template)]
 #[template(path = "intake/need/slip.html")]
 struct NeedReceiptPage {
-    v: PageLayout,
+    layout: PageLayout,
     sent: bool,
     /// Whether a photo was sent. The page does not show the photo, because a stranger may find the receipt.
     pictured: bool,
@@ -391,7 +391,7 @@ async fn render_need_receipt_page(
         alikes: alikes.iter().filter_map(|matter| SimilarMatterView::new(matter, &w, false)).collect(),
         form: FormState::empty(&ctx.app),
         back: back.unwrap_or_else(|| FormState::empty(&ctx.app)),
-        v: build_receipt_page_layout(ctx, &need, &line),
+        layout: build_receipt_page_layout(ctx, &need, &line),
     };
     Page(page).render_with_status(status)
 }
@@ -410,7 +410,7 @@ fn render_qr_code(ctx: &RequestContext, code: ReceiptCode, w: &Locale) -> Result
 #[derive(Template)]
 #[template(path = "intake/need/paper.html")]
 struct ReceiptPrintPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     code: String,
     qr: String,
@@ -425,8 +425,8 @@ struct ReceiptPrintPage {
 /// The page layout of a receipt (slip). A complaint's receipt shows the county's phone number, because calling the
 /// village would reveal the author.
 fn build_receipt_page_layout(ctx: &RequestContext, need: &Need, line: &[Place]) -> PageLayout {
-    let v = PageLayout::for_place(ctx, strip_hamlet_from_ancestors(line));
-    if need.is_complaint() { PageLayout { phone: ctx.county.phone.clone(), ..v } } else { v }
+    let layout = PageLayout::for_place(ctx, strip_hamlet_from_ancestors(line));
+    if need.is_complaint() { PageLayout { phone: ctx.county.phone.clone(), ..layout } } else { layout }
 }
 
 /// A restore is the one way in which a true code becomes unknown, so the answer names the latest ones.
@@ -457,7 +457,7 @@ pub(super) async fn print_need_receipt(ctx: RequestContext, Path(code): Path<Str
     } else {
         w.t1("need-slip-how", "site", site)
     };
-    let v = build_receipt_page_layout(&ctx, &need, &line).with_print_style("sheet ticket");
+    let layout = build_receipt_page_layout(&ctx, &need, &line).with_print_style("sheet ticket");
     let page = ReceiptPrintPage {
         signed: load_signed_receipt(&ctx, civic::record::EntityKind::Need, need.id.uuid(), &line).await,
         back: format!("/s/{}", code.to_digit_string()),
@@ -468,7 +468,7 @@ pub(super) async fn print_need_receipt(ctx: RequestContext, Path(code): Path<Str
         due: need.due.as_ref().map(|due| describe_deadline(&need, w.format_full_day(&due.day), &w)),
         how,
         words: need.text_excerpt(),
-        v,
+        layout,
     };
     Page(page).render_ok()
 }
@@ -556,19 +556,19 @@ pub(super) async fn withdraw_need(
 #[derive(Template)]
 #[template(path = "intake/need/look-up.html")]
 struct CodeLookupPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
 }
 
 pub(super) async fn show_code_lookup_form(ctx: RequestContext) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    Page(CodeLookupPage { v: PageLayout::new(&ctx), f: FormState::empty(&ctx.app) }).render_ok()
+    Page(CodeLookupPage { layout: PageLayout::new(&ctx), f: FormState::empty(&ctx.app) }).render_ok()
 }
 
 fn show_code_not_found(ctx: &RequestContext, code: &str, sentence: &str) -> Result<Response> {
     let mut f = FormState::empty(&ctx.app).with_value("code", code);
     f.add_error("code", sentence.to_owned());
-    Page(CodeLookupPage { v: PageLayout::new(ctx), f }).render_with_status(StatusCode::NOT_FOUND)
+    Page(CodeLookupPage { layout: PageLayout::new(ctx), f }).render_with_status(StatusCode::NOT_FOUND)
 }
 
 /// Looks up a receipt code or public number. It uses POST to keep codes out of URLs, which proxies log.
@@ -619,5 +619,5 @@ pub(super) async fn look_up_code(ctx: RequestContext, fields: FormState) -> Resu
     };
     let mut f = fields.clone();
     f.add_error("code", sentence);
-    Page(CodeLookupPage { v: PageLayout::new(&ctx), f }).render_unprocessable()
+    Page(CodeLookupPage { layout: PageLayout::new(&ctx), f }).render_unprocessable()
 }

@@ -125,7 +125,7 @@ struct NeedRowView {
 #[derive(Template)]
 #[template(path = "intake/need/list.html")]
 struct NeedListPage {
-    v: PageLayout,
+    layout: PageLayout,
     passed: bool,
     /// The banner of open dangers, as rendered HTML.
     dangers: String,
@@ -258,7 +258,7 @@ pub(super) async fn list_needs(ctx: RequestContext, fields: FormState) -> Result
             PlaceLevel::Village | PlaceLevel::Hamlet => format!("/need/help?at={code}"),
             _ => format!("/need/help?under={code}"),
         }),
-        v: PageLayout::new(&ctx).with_compact_table_style().with_place_header_and_phone(&brand),
+        layout: PageLayout::new(&ctx).with_compact_table_style().with_place_header_and_phone(&brand),
     };
     Page(page).render_ok()
 }

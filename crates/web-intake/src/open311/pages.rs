@@ -38,7 +38,7 @@ pub(super) fn describe_endpoint_problem(problem: EndpointProblem, detail: Option
 #[derive(Template)]
 #[template(path = "intake/open311/partners.html")]
 struct PartnersPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     rows: Vec<ListItemLinkView>,
     organisations: Vec<(String, String)>,
@@ -72,7 +72,7 @@ pub(super) async fn list_partners(ctx: RequestContext, asked: FormState) -> Resu
     let mut organisations = vec![(String::new(), w.t("referral-choose"))];
     organisations.extend(listed.into_iter().map(|one| (one.organisation.id.to_string(), one.organisation.name)));
     let rows = partners.iter().filter_map(row).collect();
-    Page(PartnersPage { rows, organisations, f: FormState::default(), v: PageLayout::new(&ctx) }).render_ok()
+    Page(PartnersPage { rows, organisations, f: FormState::default(), layout: PageLayout::new(&ctx) }).render_ok()
 }
 
 /// The data for one organisation's partner page.
@@ -115,7 +115,7 @@ pub(super) async fn load_partner(ctx: &RequestContext, id: &str) -> Result<Partn
 #[derive(Template)]
 #[template(path = "intake/open311/partner.html")]
 pub(super) struct PartnerPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     note: Option<String>,
     /// A newly issued key, shown only in this response.
@@ -192,7 +192,7 @@ pub(super) fn build_partner_page(ctx: &RequestContext, loaded: &PartnerData, f: 
         offers: [first("partner-code-none")].into_iter().chain(offers).collect(),
         requests: loaded.requests.iter().map(request).collect(),
         f: prefill_partner_forms(f, loaded),
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
     })
 }
 

@@ -28,7 +28,7 @@ fn list_own_support(tx: &mut Tx<'_>, ctx: &RequestContext, id: IdeaId) -> Result
 #[derive(Template)]
 #[template(path = "intake/proposal/proposal.html")]
 struct ProposalPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: IdeaId,
     one: Proposal,
@@ -48,7 +48,7 @@ struct ProposalPage {
 
 impl ProposalPage {
     fn translate_for_kind(&self, key: &str) -> String {
-        self.v.t(&format!("proposal-{key}-{}", self.one.kind.as_str()))
+        self.layout.t(&format!("proposal-{key}-{}", self.one.kind.as_str()))
     }
 }
 
@@ -103,7 +103,7 @@ pub(super) async fn show_proposal(ctx: RequestContext, Path(id): Path<String>, a
             let helps_here =
                 helped.is_some_and(|own| own.resident.home.contains(&one.place)) && one.kind == ProposalKind::Option;
             Ok(ProposalPage {
-                v: loaded.page_layout(&ctx),
+                layout: loaded.page_layout(&ctx),
                 f: FormState::empty(&ctx.app),
                 id: links.id,
                 meta: w.join_list(&[

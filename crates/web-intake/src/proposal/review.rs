@@ -29,7 +29,7 @@ const fn level_of(post: Option<StaffRole>) -> GovernmentLevel {
 #[derive(Template)]
 #[template(path = "intake/proposal/review.html")]
 struct ReviewPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: IdeaId,
     one: Proposal,
@@ -65,7 +65,7 @@ async fn build_page(
         );
     }
     let refusal = one.check_can_be_reviewed_by(level).err().map(|refusal| w.refusal_message(&refusal, &ctx.today));
-    Ok(Page(ReviewPage { v: loaded.page_layout(ctx), f, id: idea.id, one, refusal, choices, twins }))
+    Ok(Page(ReviewPage { layout: loaded.page_layout(ctx), f, id: idea.id, one, refusal, choices, twins }))
 }
 
 pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {

@@ -67,7 +67,7 @@ async fn load_target(ctx: &RequestContext, f: &FormState) -> Result<ProposalTarg
 #[derive(Template)]
 #[template(path = "intake/proposal/new.html")]
 struct NewProposalPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     heading: &'static str,
     is_petition: bool,
@@ -78,7 +78,7 @@ struct NewProposalPage {
 fn build_page(ctx: &RequestContext, target: &ProposalTarget, f: FormState) -> Page<NewProposalPage> {
     let is_petition = target.kind == ProposalKind::Petition;
     Page(NewProposalPage {
-        v: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.line),
         f,
         heading: if is_petition { "petition-new" } else { "proposal-new" },
         is_petition,

@@ -14,7 +14,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "intake/proposal/signatures.html")]
 struct SignaturesPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: IdeaId,
     title: String,
@@ -35,7 +35,7 @@ pub(super) async fn list_signers(ctx: RequestContext, Path(id): Path<String>) ->
         .map(|(who, name, home)| (who.to_string(), format!("{} {home}", name.unwrap_or_default())))
         .collect();
     Page(SignaturesPage {
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
         f: FormState::empty(&ctx.app),
         id,
         title: one.title.clone(),

@@ -18,7 +18,7 @@ use web::{FormState, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "intake/proposal/slip.html")]
 struct ProposalStateSection {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     text: String,
     link: Option<(IdeaId, &'static str)>,
@@ -45,7 +45,8 @@ pub(crate) fn render_proposal_state(ctx: &RequestContext, need: &Need, id: IdeaI
     };
     // The staff's page of the need shows this section too, and must not learn the code.
     let appeal = (ctx.route.starts_with("/s/") && one.appeal(ctx.today).is_ok()).then(|| need.code.to_digit_string());
-    Ok(ProposalStateSection { v: PageLayout::new(ctx), f: FormState::empty(&ctx.app), text, link, appeal }.render()?)
+    Ok(ProposalStateSection { layout: PageLayout::new(ctx), f: FormState::empty(&ctx.app), text, link, appeal }
+        .render()?)
 }
 
 pub(super) async fn appeal_to_county(ctx: RequestContext, Path(code): Path<String>, f: FormState) -> Result<Response> {

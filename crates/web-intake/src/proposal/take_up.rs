@@ -72,7 +72,7 @@ fn triage_if_new(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal, owner: A
 #[derive(Template)]
 #[template(path = "intake/proposal/take-up.html")]
 struct TakeUpPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: IdeaId,
     one: Proposal,
@@ -82,7 +82,7 @@ struct TakeUpPage {
 fn build_page(ctx: &RequestContext, loaded: &PlacedProposal, f: FormState) -> Page<TakeUpPage> {
     let (idea, one) = loaded.noun.clone();
     let heading = ctx.locale().t(&format!("proposal-take-up-{}", one.kind.as_str()));
-    Page(TakeUpPage { v: loaded.page_layout(ctx), f, id: idea.id, one, heading })
+    Page(TakeUpPage { layout: loaded.page_layout(ctx), f, id: idea.id, one, heading })
 }
 
 pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {

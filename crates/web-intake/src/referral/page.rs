@@ -19,7 +19,7 @@ use web::{FormState, Page, PageLayout, RequestContext, serve_private_photo};
 #[derive(Template)]
 #[template(path = "intake/referral/referral.html")]
 pub(super) struct ReferralPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     note: Option<String>,
     href: String,
@@ -101,7 +101,7 @@ pub(super) fn build_referral_page(
         },
         offices,
         f,
-        v: PageLayout::for_place(ctx, &held.line),
+        layout: PageLayout::for_place(ctx, &held.line),
     }))
 }
 

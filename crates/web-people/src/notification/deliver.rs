@@ -22,7 +22,7 @@ struct PaperNotificationView {
 #[derive(Template)]
 #[template(path = "people/notification/list.html")]
 struct PaperNotificationListPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     notes: Vec<PaperNotificationView>,
 }
@@ -30,7 +30,7 @@ struct PaperNotificationListPage {
 #[derive(Template)]
 #[template(path = "people/notification/print.html")]
 struct PrintNotificationsPage {
-    v: PageLayout,
+    layout: PageLayout,
     notes: Vec<PaperNotificationView>,
 }
 
@@ -70,12 +70,12 @@ async fn load_paper_notification_views(ctx: &RequestContext) -> Result<Vec<Paper
 
 pub(super) async fn list_paper_notifications(ctx: RequestContext) -> Result<Response> {
     let notes = load_paper_notification_views(&ctx).await?;
-    Page(PaperNotificationListPage { v: PageLayout::new(&ctx), f: FormState::empty(&ctx.app), notes }).render_ok()
+    Page(PaperNotificationListPage { layout: PageLayout::new(&ctx), f: FormState::empty(&ctx.app), notes }).render_ok()
 }
 
 pub(super) async fn print_paper_notifications(ctx: RequestContext) -> Result<Response> {
     let notes = load_paper_notification_views(&ctx).await?;
-    Page(PrintNotificationsPage { v: PageLayout::new(&ctx).with_print_style("sheet"), notes }).render_ok()
+    Page(PrintNotificationsPage { layout: PageLayout::new(&ctx).with_print_style("sheet"), notes }).render_ok()
 }
 
 /// Marks the ticked notes as delivered.
@@ -84,7 +84,7 @@ pub(super) async fn mark_notifications_delivered(ctx: RequestContext, mut f: For
     if f.value("note").is_empty() {
         f.add_error("note", ctx.locale().t("field-choose"));
         let notes = load_paper_notification_views(&ctx).await?;
-        return Page(PaperNotificationListPage { v: PageLayout::new(&ctx), f, notes }).render_unprocessable();
+        return Page(PaperNotificationListPage { layout: PageLayout::new(&ctx), f, notes }).render_unprocessable();
     }
     let own = ctx.clone();
     let write = move |tx: &mut Tx<'_>| {

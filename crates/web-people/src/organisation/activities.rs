@@ -29,7 +29,7 @@ const PLACE_OPTIONS_MAX: u32 = 200;
 #[derive(Template)]
 #[template(path = "people/organisation/activity.html")]
 struct ActivityFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     name: String,
     action: String,
@@ -80,7 +80,7 @@ fn build_activity_page(
         open_to: ActivityAudience::ALL.iter().map(|o| (o.as_str().to_owned(), w.enum_label(*o))).collect(),
         places: places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect(),
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 
@@ -164,7 +164,7 @@ pub(super) async fn new(ctx: RequestContext, Path(id): Path<String>, mut f: Form
 #[derive(Template)]
 #[template(path = "people/organisation/activity-keep.html")]
 struct ManageActivityPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     g: FormState,
     id: String,
@@ -217,7 +217,7 @@ fn build_manage_activity_page(
         struck: activity.state == ActivityState::Struck,
         f,
         g,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 

@@ -131,7 +131,7 @@ struct AssociationNeedAssessmentView {
 #[template(path = "people/organisation/coverage.html")]
 struct AssociationCoveragePage {
     may_set_rule: bool,
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     rows: Vec<CoverageRowView>,
     county: Option<CoverageRowView>,
@@ -214,7 +214,7 @@ pub(super) async fn show_association_coverage(ctx: RequestContext, asked: FormSt
         here: format!("/coverage?at={at}"),
         judge: ctx.is_allowed(Action::KeepOrganisation, &path).then(|| format!("/coverage/judge?at={at}")),
         register: format!("/organisations?at={at}"),
-        v: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
     };
     Page(page).render_ok()
 }
@@ -267,7 +267,7 @@ fn build_need_assessment_views(
 #[derive(Template)]
 #[template(path = "people/organisation/judge.html")]
 struct NeedAssessmentFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     kinds: Vec<(String, String)>,
     places: Vec<(String, String)>,
@@ -289,7 +289,7 @@ async fn build_need_assessment_page(ctx: &RequestContext, f: FormState) -> Resul
         answers: ["yes", "no"].map(|word| (word.to_owned(), w.t(&format!("coverage-judge-{word}")))).to_vec(),
         back: format!("/coverage?at={at}"),
         f,
-        v: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
 

@@ -52,7 +52,7 @@ pub(crate) async fn load_place_choices(ctx: &RequestContext, typed: &str) -> Res
 #[derive(Template)]
 #[template(path = "people/organisation/new.html")]
 struct NewOrganisationPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     kinds: Vec<(String, String)>,
     places: Vec<(String, String)>,
@@ -76,7 +76,7 @@ async fn build_new_organisation_page(
             .collect(),
         back: format!("/organisations?at={at}"),
         f,
-        v: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
 
@@ -151,7 +151,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
 #[derive(Template)]
 #[template(path = "people/organisation/keep.html")]
 struct ManageOrganisationPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     g: FormState,
     name: String,
@@ -176,7 +176,7 @@ fn build_manage_page(
         states: next.map(|s| (s.as_str().to_owned(), w.t(&format!("organisation-to-{}", s.as_str())))).collect(),
         f,
         g,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 

@@ -68,7 +68,7 @@ fn find_host_or_guest(ctx: &RequestContext, one: &Activity, host: &Organisation)
 #[derive(Template)]
 #[template(path = "people/organisation/invitation.html")]
 struct ActivityPage {
-    v: PageLayout,
+    layout: PageLayout,
     one: Activity,
     host: String,
     facts: Vec<(&'static str, String)>,
@@ -101,7 +101,7 @@ pub(super) async fn show_activity(ctx: RequestContext, Path(id): Path<String>) -
     facts.retain(|(_, text)| !text.is_empty());
     let reads_files = find_host_or_guest(&ctx, &one, &host.noun).is_some()
         || ctx.is_allowed(Action::KeepOrganisation, &host.place_path());
-    Page(ActivityPage { v: host.page_layout(&ctx), one, host: host.noun.name, facts, reads_files }).render_ok()
+    Page(ActivityPage { layout: host.page_layout(&ctx), one, host: host.noun.name, facts, reads_files }).render_ok()
 }
 
 pub(super) async fn download_file(ctx: RequestContext, Path((id, file)): Path<(String, String)>) -> Result<Response> {

@@ -71,7 +71,7 @@ fn build_activity_view(line: &activity::ListedActivity, w: &Locale, today: Day, 
 #[derive(Template)]
 #[template(path = "people/organisation/organisation.html")]
 struct OrganisationPage {
-    v: PageLayout,
+    layout: PageLayout,
     name: String,
     meta: String,
     facts: Vec<(String, String)>,
@@ -230,7 +230,7 @@ pub(super) async fn show_organisation(
         activity: reports
             .then(|| format!("/organisations/{id}/activity"))
             .filter(|href| ctx.is_link_target_active(href)),
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
 }

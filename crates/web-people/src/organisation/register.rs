@@ -39,7 +39,7 @@ struct FilterLinkView {
 #[derive(Template)]
 #[template(path = "people/organisation/register.html")]
 struct OrganisationListPage {
-    v: PageLayout,
+    layout: PageLayout,
     total: i64,
     branches: i64,
     kinds: Vec<FilterLinkView>,
@@ -156,7 +156,7 @@ pub(super) async fn list_organisations(ctx: RequestContext, asked: FormState) ->
             .filter(|href| ctx.is_link_target_active(href)),
         coverage: format!("/coverage?at={at}"),
         at,
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }

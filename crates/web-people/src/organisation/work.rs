@@ -105,7 +105,7 @@ fn parse_cursor(text: &str) -> Option<(bool, Option<Day>, Uuid)> {
 #[derive(Template)]
 #[template(path = "people/organisation/work.html")]
 struct OrganisationTaskListPage {
-    v: PageLayout,
+    layout: PageLayout,
     saved: bool,
     /// Rendered HTML of the list of unresolved danger reports.
     dangers: String,
@@ -155,7 +155,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
         more,
         contact: loaded.noun.contact.clone().unwrap_or_else(|| ctx.locale().t("office-phone-none")),
         actions,
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
 }
@@ -163,14 +163,14 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
 #[derive(Template)]
 #[template(path = "people/organisation/contact.html")]
 struct ContactPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
 }
 
 pub(super) async fn show_contact_form(ctx: RequestContext) -> Result<Response> {
     let (loaded, _) = load_own_organisation(&ctx).await?;
     let f = FormState::empty(&ctx.app).with_value("contact", loaded.noun.contact.clone().unwrap_or_default());
-    Page(ContactPage { v: loaded.page_layout(&ctx), f }).render_ok()
+    Page(ContactPage { layout: loaded.page_layout(&ctx), f }).render_ok()
 }
 
 pub(super) async fn update_contact(ctx: RequestContext, f: FormState) -> Result<Response> {
@@ -183,7 +183,7 @@ pub(super) async fn update_contact(ctx: RequestContext, f: FormState) -> Result<
     })
     .await;
     f.respond_or_redisplay_form(written, "contact", &ctx, async |f| {
-        Ok(Page(ContactPage { v: loaded.page_layout(&ctx), f }))
+        Ok(Page(ContactPage { layout: loaded.page_layout(&ctx), f }))
     })
     .await
 }

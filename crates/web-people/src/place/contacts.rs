@@ -39,7 +39,7 @@ impl ContactView {
 #[derive(Template)]
 #[template(path = "people/place/contacts.html")]
 struct ContactsPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     at: String,
     parts: Vec<(String, Vec<ContactView>)>,
@@ -126,7 +126,7 @@ pub(super) async fn show_contacts(ctx: RequestContext, asked: FormState) -> Resu
         title: w.t1("contacts-title", "place", name),
         at,
         parts,
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     })
     .render_ok()
 }

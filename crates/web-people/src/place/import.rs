@@ -18,7 +18,7 @@ const PREVIEW_ROWS_MAX: usize = 200;
 #[derive(Template)]
 #[template(path = "people/place/import.html")]
 struct ImportPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     faults: Vec<String>,
     /// Whether the uploaded table was parsed without errors.
@@ -31,8 +31,8 @@ struct ImportPage {
 
 impl ImportPage {
     fn blank(ctx: &RequestContext, county: &Place, f: FormState) -> Self {
-        let v = PageLayout::for_place(ctx, std::slice::from_ref(county));
-        Self { v, f, faults: Vec::new(), read: false, notes: Vec::new(), added: Vec::new(), count: 0 }
+        let layout = PageLayout::for_place(ctx, std::slice::from_ref(county));
+        Self { layout, f, faults: Vec::new(), read: false, notes: Vec::new(), added: Vec::new(), count: 0 }
     }
 }
 

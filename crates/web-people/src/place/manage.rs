@@ -87,7 +87,7 @@ struct ChildPlaceView {
 #[derive(Template)]
 #[template(path = "people/place/arrange.html")]
 struct ManagePlacesPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// An empty form state, used by every form on the page except one that failed validation.
     fresh: FormState,
     /// The HTML id prefix and state of the form that failed validation, if any.
@@ -122,7 +122,7 @@ impl ManagePlacesPage {
     /// The options for the place that succeeds a dissolved one: any sibling place, or none.
     fn successor_options(&self, id: &str) -> Vec<(String, String)> {
         let beside = self.below.iter().filter(|one| one.id != id).map(|one| (one.id.clone(), one.name.clone()));
-        std::iter::once((String::new(), self.v.t("places-became-none"))).chain(beside).collect()
+        std::iter::once((String::new(), self.layout.t("places-became-none"))).chain(beside).collect()
     }
 }
 
@@ -143,7 +143,7 @@ fn build_manage_page(
         href: deeper.then(|| href(p)),
     };
     ManagePlacesPage {
-        v: PageLayout::for_place(ctx, &above.line),
+        layout: PageLayout::for_place(ctx, &above.line),
         fresh: FormState::empty(&ctx.app),
         back,
         code: above.own.code.to_string(),

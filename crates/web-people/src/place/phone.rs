@@ -20,7 +20,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "people/place/phone.html")]
 struct OfficePhonePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     code: String,
     /// Whether the place is a village, which gets the form. A township or the county gets a list of its child places
@@ -40,7 +40,7 @@ fn build_phone_page(ctx: &RequestContext, at: &ParentPlace, f: FormState, done: 
     };
     let below = at.below.iter().filter(|one| one.is_valid_on(ctx.today)).map(item).collect();
     Page(OfficePhonePage {
-        v: PageLayout::for_place(ctx, &at.line),
+        layout: PageLayout::for_place(ctx, &at.line),
         f,
         code: at.own.code.to_string(),
         village: at.own.kind.level() == PlaceLevel::Village,

@@ -62,7 +62,7 @@ async fn parse_base_form(ctx: &RequestContext, f: &mut FormState) -> Result<Opti
 #[derive(Template)]
 #[template(path = "people/practice_base/new.html")]
 struct NewBasePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     places: Vec<(String, String)>,
     themes: Vec<(String, String)>,
@@ -84,7 +84,7 @@ async fn build_new_practice_base_page(
         organisations: load_organisation_options(ctx, &path).await?,
         back: format!("/bases?at={at}"),
         f,
-        v: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
 
@@ -124,7 +124,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
 #[derive(Template)]
 #[template(path = "people/practice_base/keep.html")]
 struct ManageBasePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     g: FormState,
     id: String,
@@ -161,7 +161,7 @@ async fn build_manage_page(
         ended: one.state == PracticeBaseState::Ended,
         f,
         g,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 

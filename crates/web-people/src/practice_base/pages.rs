@@ -21,7 +21,7 @@ const BASES_PER_PAGE: u32 = 30;
 #[derive(Template)]
 #[template(path = "people/practice_base/list.html")]
 struct BaseListPage {
-    v: PageLayout,
+    layout: PageLayout,
     here: String,
     lines: Vec<ListItemLinkView>,
     first: Option<String>,
@@ -72,7 +72,7 @@ pub(super) async fn list_bases(ctx: RequestContext, asked: FormState) -> Result<
             .then(|| format!("/bases/new?at={at}"))
             .filter(|href| ctx.is_link_target_active(href)),
         here,
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }
@@ -93,7 +93,7 @@ pub(super) fn load_base(tx: &mut Tx<'_>, id: BaseId) -> Result<PracticeBaseWithP
 #[derive(Template)]
 #[template(path = "people/practice_base/base.html")]
 struct PracticeBasePage {
-    v: PageLayout,
+    layout: PageLayout,
     name: String,
     meta: String,
     stands: String,
@@ -146,7 +146,7 @@ pub(super) async fn show_base(ctx: RequestContext, Path(id): Path<String>) -> Re
         all: format!("/bases?at={at}"),
         keep: (ctx.is_allowed(Action::KeepOrganisation, &path) || ctx.is_acting_for_organisation(loaded.noun.host))
             .then(|| format!("/bases/{id}/keep")),
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
 }

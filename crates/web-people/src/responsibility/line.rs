@@ -40,7 +40,7 @@ async fn load_authorised_responsibility(ctx: &RequestContext, id: &str) -> Resul
 #[derive(Template)]
 #[template(path = "people/responsibility/line.html")]
 struct ResponsibilityPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// The state of the form that hands the responsibility over to another body.
     f: FormState,
     /// The form that ends the responsibility.
@@ -54,7 +54,7 @@ struct ResponsibilityPage {
 fn build_responsibility_page(ctx: &RequestContext, loaded: &ResponsibilityData) -> ResponsibilityPage {
     let ResponsibilityData { own, about, candidates, .. } = loaded;
     ResponsibilityPage {
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
         f: FormState::empty(&ctx.app).with_value("day", own.line.from.max(ctx.today).to_string()),
         g: FormState::empty(&ctx.app).with_value("day", ctx.today.to_string()),
         back: about.url(),

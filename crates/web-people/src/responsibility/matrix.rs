@@ -44,7 +44,7 @@ async fn load_authorised_matrix(
 #[derive(Template)]
 #[template(path = "people/responsibility/matrix.html")]
 struct MatrixPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     saved: bool,
     here: String,
@@ -82,7 +82,7 @@ fn build_matrix_page(
         choices: ResponsibilityRole::ALL.iter().map(|role| (role.as_str().to_owned(), w.enum_label(*role))).collect(),
         offices: build_office_options(loaded.candidates.as_deref().unwrap_or_default(), &about.line, &w),
         f,
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
     })
 }
 

@@ -19,7 +19,7 @@ const COLUMN_HEADER_TRANSLATION_KEYS: [&str; 3] = ["matrix-role", "matrix-office
 #[derive(Template)]
 #[template(path = "people/responsibility/sheet.html")]
 struct MatrixSheetPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     title: String,
@@ -43,10 +43,10 @@ impl MatrixSheetPage {
         parts.push(DocumentPart::Box {
             heading: String::new(),
             lines: Vec::new(),
-            note: self.v.t("matrix-scan"),
+            note: self.layout.t("matrix-scan"),
             qr: self.qr,
         });
-        let title = self.v.t("matrix-title");
+        let title = self.layout.t("matrix-title");
         PrintableDocument {
             name: title.clone(),
             organ: self.organ,
@@ -80,7 +80,7 @@ pub(super) async fn print_matrix(
     tables.extend((!past.is_empty()).then(|| (w.t("matrix-history"), past)));
     let qr = paper::qr::render_svg(&ctx.absolute_url_for(&about.url()), &w.t("matrix-title"));
     let page = MatrixSheetPage {
-        v: PageLayout::for_place(&ctx, &about.line).with_print_style("sheet rows"),
+        layout: PageLayout::for_place(&ctx, &about.line).with_print_style("sheet rows"),
         back: about.url(),
         organ: format_letterhead(&about.line),
         title: about.title,

@@ -16,7 +16,7 @@ use web::{FormState, Page, PageLayout, RequestContext, derive_idempotency_key, f
 #[derive(Template)]
 #[template(path = "people/roll/card.html")]
 struct SignInCardPage {
-    v: PageLayout,
+    layout: PageLayout,
     name: String,
     place: String,
     code: String,
@@ -73,7 +73,7 @@ pub(super) async fn issue_card(ctx: RequestContext, Path(id): Path<String>, mut 
     let w = ctx.locale();
     let to = ctx.absolute_url_for("/sign-in?by=card");
     let qr = paper::qr::render_svg(&to, &w.t("card-qr")).map_err(|e| Error::Internal(e.to_string()))?;
-    let v = PageLayout::for_place(&ctx, &person.line).with_print_style("sheet ticket");
+    let layout = PageLayout::for_place(&ctx, &person.line).with_print_style("sheet ticket");
     let page = SignInCardPage {
         name: person.resident.name.clone(),
         place: person.full_place_name(),
@@ -82,7 +82,7 @@ pub(super) async fn issue_card(ctx: RequestContext, Path(id): Path<String>, mut 
         back,
         qr,
         address: to.split_once("://").map_or(to.clone(), |(_, rest)| rest.to_owned()),
-        v,
+        layout,
     };
     Page(page).render_ok()
 }

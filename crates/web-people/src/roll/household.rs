@@ -100,7 +100,7 @@ struct MemberView {
 #[derive(Template)]
 #[template(path = "people/roll/household.html")]
 struct HouseholdPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: String,
     code: String,
@@ -134,7 +134,7 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, f: FormState
         })
         .collect();
     HouseholdPage {
-        v: PageLayout::for_place(ctx, &home.line),
+        layout: PageLayout::for_place(ctx, &home.line),
         f,
         id: home.household.id.to_string(),
         code: village.map(|p| p.code.to_string()).unwrap_or_default(),

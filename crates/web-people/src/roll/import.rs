@@ -32,7 +32,7 @@ const PREVIEW_ROWS_MAX: usize = 200;
 #[derive(Template)]
 #[template(path = "people/roll/import.html")]
 struct ImportPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     code: String,
     name: String,
@@ -42,7 +42,7 @@ struct ImportPage {
 #[derive(Template)]
 #[template(path = "people/roll/preview.html")]
 struct PreviewPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     code: String,
     name: String,
@@ -59,7 +59,7 @@ struct PreviewPage {
 
 fn build_import_page(ctx: &RequestContext, village: &VillageContext, f: FormState, faults: &[RowError]) -> ImportPage {
     ImportPage {
-        v: village.page_layout(ctx),
+        layout: village.page_layout(ctx),
         f,
         code: village.own.code.to_string(),
         name: village.own.name.clone(),
@@ -204,7 +204,7 @@ fn build_preview_page(
     ];
     let f = f.with_replaced_value("digest", encode_hex(&plan.digest())).with_new_idempotency_key(&ctx.app);
     PreviewPage {
-        v: village.page_layout(ctx),
+        layout: village.page_layout(ctx),
         f,
         code: village.own.code.to_string(),
         name: village.own.name.clone(),

@@ -15,15 +15,19 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "people/roll/lost-phone.html")]
 struct LostPhonePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     done: bool,
 }
 
 pub(super) async fn show_lost_phone_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    Page(LostPhonePage { v: PageLayout::new(&ctx), f: FormState::empty(&ctx.app), done: asked.has_value("done", "1") })
-        .render_ok()
+    Page(LostPhonePage {
+        layout: PageLayout::new(&ctx),
+        f: FormState::empty(&ctx.app),
+        done: asked.has_value("done", "1"),
+    })
+    .render_ok()
 }
 
 /// The officer types name and number as the resident gives them, so the page shows nothing from the roll.
@@ -49,7 +53,7 @@ pub(super) async fn detach_lost_phone(ctx: RequestContext, mut f: FormState) -> 
         f.add_error("seen", w.t("lost-phone-unseen"));
     }
     let Some((id, who, post)) = found.filter(|_| f.is_valid()) else {
-        return Page(LostPhonePage { v: PageLayout::new(&ctx), f, done: false }).render_unprocessable();
+        return Page(LostPhonePage { layout: PageLayout::new(&ctx), f, done: false }).render_unprocessable();
     };
     let own = ctx.clone();
     idempotent_write(&ctx, post, &f, move |uow| {

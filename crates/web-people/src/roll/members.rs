@@ -82,7 +82,7 @@ struct MemberView {
 #[derive(Template)]
 #[template(path = "people/roll/members.html")]
 struct MembersPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     code: String,
     here: String,
@@ -280,7 +280,7 @@ async fn build_members_page(
             _ => "members-people-hint",
         }),
         f,
-        v: village.page_layout(ctx),
+        layout: village.page_layout(ctx),
         done,
     }))
 }

@@ -111,7 +111,7 @@ struct HouseholdView {
 #[derive(Template)]
 #[template(path = "people/roll/list.html")]
 struct HouseholdListPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     code: String,
     counts: (i64, i64),
@@ -127,7 +127,7 @@ struct HouseholdListPage {
 #[derive(Template)]
 #[template(path = "people/roll/villages.html")]
 struct VillagesPage {
-    v: PageLayout,
+    layout: PageLayout,
     villages: Vec<(String, String)>,
 }
 
@@ -165,7 +165,7 @@ async fn list_households(ctx: RequestContext, fields: FormState) -> Result<Respo
             return Ok(redirect_see_other(&format!("/roll?village={}", one.code)));
         }
         let villages = villages.iter().map(|v| (format!("/roll?village={}", v.code), v.name.clone())).collect();
-        return Page(VillagesPage { v: PageLayout::new(&ctx), villages }).render_ok();
+        return Page(VillagesPage { layout: PageLayout::new(&ctx), villages }).render_ok();
     }
     let (village, _) = load_authorised_village(&ctx, fields.value("village")).await?;
     if let Some(file) = ExportFormat::from_query(&fields) {
@@ -250,7 +250,7 @@ async fn build_household_list_page(
         .collect();
     let f = f.with_value("q", text).with_value("hamlet", hamlet.map(|h| h.to_string()).unwrap_or_default());
     Ok(Page(HouseholdListPage {
-        v: village.page_layout(ctx).with_compact_table_style(),
+        layout: village.page_layout(ctx).with_compact_table_style(),
         f,
         code: village.own.code.to_string(),
         counts,

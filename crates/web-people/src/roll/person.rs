@@ -97,7 +97,7 @@ struct MembershipView {
 #[derive(Template)]
 #[template(path = "people/roll/person.html")]
 struct PersonPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: String,
     name: String,
@@ -150,7 +150,7 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, f: FormState, do
         )
     });
     PersonPage {
-        v: PageLayout::for_place(ctx, &person.line),
+        layout: PageLayout::for_place(ctx, &person.line),
         f,
         id: person.resident.id.to_string(),
         name: if person.resident.name.is_empty() { w.t("roll-erased") } else { person.resident.name.clone() },

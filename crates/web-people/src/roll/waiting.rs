@@ -42,7 +42,7 @@ struct NameChangeRequestView {
 #[derive(Template)]
 #[template(path = "people/roll/waiting.html")]
 struct PendingRequestsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     code: String,
     accounts: Vec<RegistrationView>,
@@ -116,7 +116,7 @@ async fn build_pending_page(
     let known = ["yes", "no", "name"];
     let done = known.into_iter().find(|d| *d == asked.value("done")).map(|d| w.t(&format!("waiting-done-{d}")));
     Ok(PendingRequestsPage {
-        v: village.page_layout(ctx),
+        layout: village.page_layout(ctx),
         f,
         code: village.own.code.to_string(),
         accounts,

@@ -15,7 +15,7 @@ use web::{
 #[derive(Template)]
 #[template(path = "people/sign_in/who.html")]
 struct ChooseResidentPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     people: Vec<(String, String)>,
     /// The signed data of a form that the user submitted before signing in, kept so that it can be resubmitted
@@ -32,9 +32,9 @@ pub(super) fn render_choice_with_pending_form(
     carried: &str,
 ) -> Result<Response> {
     let people = serves.iter().map(|(id, name)| (id.to_string(), name.clone())).collect();
-    let mut v = PageLayout::new(ctx);
-    v.csrf = ctx.csrf_token_for_session(token);
-    Page(ChooseResidentPage { v, back: "/".to_owned(), people, carried: carried.to_owned() }).render_ok()
+    let mut layout = PageLayout::new(ctx);
+    layout.csrf = ctx.csrf_token_for_session(token);
+    Page(ChooseResidentPage { layout, back: "/".to_owned(), people, carried: carried.to_owned() }).render_ok()
 }
 
 pub(super) async fn show_resident_choice(ctx: RequestContext, fields: FormState) -> Result<Response> {
@@ -46,7 +46,7 @@ pub(super) async fn show_resident_choice(ctx: RequestContext, fields: FormState)
         return Ok(redirect_see_other(back));
     }
     let people = serves.into_iter().map(|(id, name)| (id.to_string(), name)).collect();
-    Page(ChooseResidentPage { v: PageLayout::new(&ctx), back: back.to_owned(), people, carried: String::new() })
+    Page(ChooseResidentPage { layout: PageLayout::new(&ctx), back: back.to_owned(), people, carried: String::new() })
         .render_ok()
 }
 

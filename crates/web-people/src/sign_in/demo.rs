@@ -26,7 +26,7 @@ const CLOCK_ADVANCE_OPTIONS_DAYS: [u32; 3] = [1, 5, 16];
 #[derive(Template)]
 #[template(path = "people/sign_in/demo.html")]
 struct DemoPage {
-    v: PageLayout,
+    layout: PageLayout,
     roles: Vec<DemoRoleView>,
     days: Option<AdvanceClockView>,
     /// URL of an informal meeting (talk) that the facilitator can hold today.
@@ -107,7 +107,7 @@ async fn build_demo_page(ctx: &RequestContext, enough: bool) -> Result<DemoPage>
         steps: CLOCK_ADVANCE_OPTIONS_DAYS.iter().map(|n| (*n, w.t1("demo-days-pass", "days", *n))).collect(),
         enough,
     });
-    Ok(DemoPage { v: PageLayout::new(ctx), roles, days, talk, noted })
+    Ok(DemoPage { layout: PageLayout::new(ctx), roles, days, talk, noted })
 }
 
 pub(super) async fn advance_demo_clock(ctx: RequestContext, fields: FormState) -> Result<Response> {

@@ -19,7 +19,7 @@ use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
 #[derive(Template)]
 #[template(path = "people/sign_in/app.html")]
 struct EnrolAuthenticatorAppPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     qr: String,
     address: String,
@@ -48,7 +48,7 @@ fn build_authenticator_app_page(
         .map_err(|error| Error::Internal(error.to_string()))?;
     let groups: Vec<String> =
         key.to_base32().as_bytes().chunks(4).map(|group| String::from_utf8_lossy(group).into_owned()).collect();
-    Ok(Page(EnrolAuthenticatorAppPage { v: PageLayout::new(ctx), f, qr, address, key: groups.join(" ") }))
+    Ok(Page(EnrolAuthenticatorAppPage { layout: PageLayout::new(ctx), f, qr, address, key: groups.join(" ") }))
 }
 
 pub(super) async fn show_authenticator_app_form(ctx: RequestContext) -> Result<Response> {

@@ -15,7 +15,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "people/sign_in/factor_rule.html")]
 struct SecondFactorPolicyPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     done: bool,
     state: String,
@@ -43,7 +43,7 @@ async fn build_second_factor_policy_page(ctx: &RequestContext, f: FormState) -> 
         StaffRole::ALL.iter().filter(|post| can_see_personal_data(**post)).map(|post| w.enum_label(*post)).collect();
     let required = rule.as_ref().map_or(SecondFactorRequirement::Nobody, |rule| rule.required);
     Ok(Page(SecondFactorPolicyPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         done: f.has_value("done", "1"),
         state: match &rule {
             Some(rule) => {

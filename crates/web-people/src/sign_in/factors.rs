@@ -38,7 +38,7 @@ struct IdentityProviderView {
 #[derive(Template)]
 #[template(path = "people/sign_in/factors.html")]
 pub(super) struct FactorsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     notes: Vec<String>,
     back: String,
@@ -88,7 +88,7 @@ pub(super) async fn build_factors_page(
         href: provider::link_or_reauthenticate_url(ctx, link.is_some(), &back),
     });
     Ok(Page(FactorsPage {
-        v: build_layout_with_return_url(ctx, "/factors"),
+        layout: build_layout_with_return_url(ctx, "/factors"),
         notes: [done, owed, reset].into_iter().flatten().collect(),
         back,
         confirmed: confirm::is_recently_reauthenticated(ctx),

@@ -105,7 +105,7 @@ impl SignInMethod {
 #[derive(Template)]
 #[template(path = "people/sign_in/sign_in.html")]
 struct SignInPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     by: SignInMethod,
     back: String,
@@ -129,7 +129,7 @@ impl SignInPage {
         let provider =
             ctx.app.setup().provider.as_ref().map(|known| provider::provider_display_name(known, &ctx.locale()));
         Self {
-            v: PageLayout::new(ctx),
+            layout: PageLayout::new(ctx),
             f,
             by,
             back,
@@ -143,7 +143,7 @@ impl SignInPage {
     }
 
     fn with_note(self, ctx: &RequestContext, note: String) -> Self {
-        Self { v: build_layout_with_return_url(ctx, "/sign-in?by=staff"), note: Some(note), ..self }
+        Self { layout: build_layout_with_return_url(ctx, "/sign-in?by=staff"), note: Some(note), ..self }
     }
 }
 

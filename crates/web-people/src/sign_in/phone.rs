@@ -32,7 +32,7 @@ const VILLAGE_OPTIONS_MAX: u32 = 1000;
 #[derive(Template)]
 #[template(path = "people/sign_in/code.html")]
 struct EnterSmsCodePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     phone: String,
     shown: String,
@@ -44,7 +44,7 @@ struct EnterSmsCodePage {
 #[derive(Template)]
 #[template(path = "people/sign_in/register.html")]
 struct RegisterPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     villages: Vec<(String, String)>,
 }
@@ -68,7 +68,7 @@ fn build_enter_sms_code_page(
     demo_code: Option<String>,
 ) -> EnterSmsCodePage {
     EnterSmsCodePage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         phone: phone.to_owned(),
         shown: mask_phone(phone),
@@ -214,7 +214,7 @@ async fn build_register_page(ctx: &RequestContext, f: FormState) -> Result<Regis
         Some(village) => f.with_replaced_value("village", village.id.to_string()),
         None => f,
     };
-    Ok(RegisterPage { v: PageLayout::new(ctx), f, villages: options })
+    Ok(RegisterPage { layout: PageLayout::new(ctx), f, villages: options })
 }
 
 /// Registers an account with a verified phone, a name and a village. The village then has to confirm it.

@@ -42,7 +42,7 @@ pub(super) fn issue_recovery_codes(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestCo
 #[derive(Template)]
 #[template(path = "people/sign_in/recovery.html")]
 struct RecoveryCodesPage {
-    v: PageLayout,
+    layout: PageLayout,
     login: String,
     codes: Vec<String>,
 }
@@ -54,7 +54,7 @@ pub(super) fn render_recovery_sheet(
     codes: Vec<String>,
 ) -> Result<Response> {
     Page(RecoveryCodesPage {
-        v: super::build_layout_with_return_url(ctx, "/factors"),
+        layout: super::build_layout_with_return_url(ctx, "/factors"),
         login: login.unwrap_or_default(),
         codes,
     })

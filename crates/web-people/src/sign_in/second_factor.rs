@@ -26,7 +26,7 @@ pub(super) struct PendingSecondFactor {
 #[derive(Template)]
 #[template(path = "people/sign_in/second.html")]
 struct SecondFactorPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     has_app: bool,
     passkey: PasskeyScriptData,
@@ -57,7 +57,7 @@ impl PendingSecondFactor {
         let mut f = FormState::default().with_value(SENT, fields.value(SENT));
         f.add_refusal_errors(refusal.as_slice(), "code", &ctx.locale(), &ctx.today);
         let page = Page(SecondFactorPage {
-            v: build_layout_with_return_url(ctx, "/sign-in?by=staff"),
+            layout: build_layout_with_return_url(ctx, "/sign-in?by=staff"),
             f,
             has_app: proof::keys_of_kind(&self.keys, CredentialKind::App).next().is_some(),
             passkey: PasskeyScriptData::new(ctx, &self.ticket, SECOND_FACTOR_TICKET_PURPOSE, &self.keys),

@@ -60,7 +60,7 @@ pub(super) async fn sign_in_with_password(ctx: RequestContext, mut fields: FormS
 #[derive(Template)]
 #[template(path = "people/sign_in/password.html")]
 struct PasswordPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     action: String,
     login: String,
@@ -82,7 +82,7 @@ fn build_password_form_page(
 ) -> PasswordPage {
     let login = account.login.clone().unwrap_or_default();
     PasswordPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         action: action.to_owned(),
         login,

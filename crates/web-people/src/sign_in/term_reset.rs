@@ -15,7 +15,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "people/sign_in/term_reset.html")]
 struct ResetFactorsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: String,
     login: String,
@@ -48,7 +48,7 @@ pub(super) async fn show_reset_form(ctx: RequestContext, Path(id): Path<String>,
     let is_held = |kind: &&CredentialKind| held.iter().any(|one| one.kind == **kind);
     let kinds: Vec<String> = CredentialKind::ALL.iter().filter(is_held).map(|kind| w.enum_label(*kind)).collect();
     let page = ResetFactorsPage {
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
         f: FormState::empty(&ctx.app),
         id: term.id.to_string(),
         login: account.login.unwrap_or_default(),

@@ -120,7 +120,7 @@ async fn complete_flow(ctx: &RequestContext, openid: String, back: Option<String
 #[derive(Template)]
 #[template(path = "people/sign_in/wechat.html")]
 struct WechatPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     is_offered: bool,
     linked_on: Option<String>,
@@ -136,7 +136,7 @@ pub(super) async fn show_link(ctx: RequestContext) -> Result<Response> {
         .is_inside_wechat()
         .then(|| SignInTicket::new(&ctx, Vec::new()).seal(&ctx, &ticket::bind_purpose_to_current_session(&ctx, FLOW)));
     Page(WechatPage {
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
         f: FormState::empty(&ctx.app),
         is_offered,
         linked_on: link.map(|(day, _)| ctx.locale().format_full_day(&day)),

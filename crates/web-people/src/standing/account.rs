@@ -69,7 +69,7 @@ struct AppointmentView {
 #[derive(Template)]
 #[template(path = "people/standing/account.html")]
 struct AccountPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: String,
     name: String,
@@ -112,7 +112,7 @@ fn build_account_page(
         credentials: kinds.join(&w.t("comma")),
         own: ctx.account()? == staff.account.id,
         was_reset: f.has_value("done", "reset"),
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         id: staff.account.id.to_string(),
         name: staff.account.name.clone().unwrap_or_else(|| w.t("standing-closed")),

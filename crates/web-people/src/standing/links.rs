@@ -54,7 +54,7 @@ fn list_staff_needing_password_link(
 #[derive(Template)]
 #[template(path = "people/standing/links.html")]
 struct PasswordLinksFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     code: String,
     /// A sentence giving the number of officers without a password, and how many of those have a link.
@@ -76,7 +76,7 @@ struct PasswordLinkHandout {
 #[derive(Template)]
 #[template(path = "people/standing/slips.html")]
 struct PasswordHandoutsPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     how: String,
     slips: Vec<PasswordLinkHandout>,
@@ -95,7 +95,7 @@ async fn render_password_links_form(
         text: String::new(),
     };
     let page = PasswordLinksFormPage {
-        v: PageLayout::for_place(ctx, &seat.line),
+        layout: PageLayout::for_place(ctx, &seat.line),
         f: FormState::empty(&ctx.app),
         code: seat.own.code.to_string(),
         counts: ctx.locale().t2("links-counts", "n", all.len(), "linked", all.iter().filter(|one| one.linked).count()),
@@ -155,9 +155,9 @@ pub(super) async fn print_password_links(ctx: RequestContext, f: FormState) -> R
         &App::county_time_zone(&ctx.county),
         &ctx.today,
     );
-    let (v, back) = (
+    let (layout, back) = (
         PageLayout::for_place(&ctx, &seat.line).with_print_style("sheet rows"),
         format!("/standings?at={}", seat.own.code),
     );
-    Page(PasswordHandoutsPage { v, back, how: w.t1("links-how", "until", until), slips }).render_ok()
+    Page(PasswordHandoutsPage { layout, back, how: w.t1("links-how", "until", until), slips }).render_ok()
 }

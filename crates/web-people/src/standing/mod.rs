@@ -113,7 +113,7 @@ type CommitteeView = (String, String, Vec<(String, String)>);
 #[derive(Template)]
 #[template(path = "people/standing/list.html")]
 struct AppointmentListPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// An empty form state, used by every form on the page except one that failed validation.
     fresh: FormState,
     /// The HTML id prefix and state of the form that failed validation, if any.
@@ -206,7 +206,7 @@ fn build_list_page(
         posts: given.iter().map(|post| (post.as_str().to_owned(), staff_role_label(&w, Some(*post)))).collect(),
         bodies,
         duties: seat.duties.clone(),
-        v: PageLayout::for_place(ctx, &seat.line),
+        layout: PageLayout::for_place(ctx, &seat.line),
         fresh: default_form_state(ctx),
         back,
         done,

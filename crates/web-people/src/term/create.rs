@@ -94,7 +94,7 @@ async fn load_authorised_terms(ctx: &RequestContext, id: &str) -> Result<Account
 #[derive(Template)]
 #[template(path = "people/term/list.html")]
 struct AccountTermListPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: String,
     name: String,
@@ -132,7 +132,7 @@ fn build_account_term_list_page(
         gives: one.state != OrganisationState::Dissolved,
         named: one.kind.can_store_contact_person(),
         f,
-        v: loaded.placed.page_layout(ctx),
+        layout: loaded.placed.page_layout(ctx),
     })
 }
 

@@ -42,7 +42,7 @@ async fn load_authorised_term(ctx: &RequestContext, id: &str) -> Result<AccountT
 #[derive(Template)]
 #[template(path = "people/term/term.html")]
 struct AccountTermPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// The state of the form that hands the term over to a successor.
     f: FormState,
     /// The state of the form that changes the term's last day.
@@ -68,7 +68,7 @@ fn build_account_term_page(ctx: &RequestContext, loaded: &AccountTermData) -> Ac
     let AccountTermData { term, account, placed, .. } = loaded;
     let w = ctx.locale();
     AccountTermPage {
-        v: placed.page_layout(ctx),
+        layout: placed.page_layout(ctx),
         f: default_term_form(ctx, ctx.today),
         g: FormState::empty(&ctx.app).with_value("until", term.until.to_string()),
         h: FormState::empty(&ctx.app),

@@ -202,7 +202,7 @@ impl ChatListReview {
 #[derive(Template)]
 #[template(path = "chat_list/list.html")]
 pub(super) struct ChatListPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     action: String,
     title: String,
@@ -226,7 +226,7 @@ impl ChatListPage {
     fn group_entries_by_heading<'r>(&self, review: &'r ChatListReview) -> Vec<(String, &'r [EntryRowView])> {
         let all = [("chat-list-odd", &review.odd), ("chat-list-clear", &review.clear)];
         let some = all.into_iter().filter(|(_, rows)| !rows.is_empty());
-        some.map(|(key, rows)| (self.v.w.t1(key, "n", rows.len()), rows.as_slice())).collect()
+        some.map(|(key, rows)| (self.layout.w.t1(key, "n", rows.len()), rows.as_slice())).collect()
     }
 }
 
@@ -288,6 +288,6 @@ pub(super) fn build_chat_list_page(
         about,
         review,
         f,
-        v: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.line),
     })
 }

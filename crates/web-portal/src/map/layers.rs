@@ -40,7 +40,7 @@ struct LayerDetailView {
 #[derive(Template)]
 #[template(path = "map/layers.html")]
 pub(super) struct LayersPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     note: Option<String>,
     shown: Option<LayerDetailView>,
@@ -142,7 +142,7 @@ pub(super) async fn build_layers_page(
             }))
             .collect(),
         f,
-        v: PageLayout::for_place(ctx, &[root]),
+        layout: PageLayout::for_place(ctx, &[root]),
     }))
 }
 

@@ -29,7 +29,7 @@ const PIN_DISTANCE_PIXELS_MIN: f64 = 34.0;
 #[derive(Template)]
 #[template(path = "map/map.html")]
 struct MapPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     at: String,
     svg: String,
@@ -142,7 +142,7 @@ pub(super) async fn show_map(ctx: RequestContext, Path(code): Path<String>, aske
         bare,
         keeps: line.last().is_some_and(|root| ctx.is_allowed(Action::KeepLayers, &[root.id])),
         places: line.iter().skip(1).chain(&below).map(|one| (one.code.to_string(), one.name.clone())).collect(),
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }

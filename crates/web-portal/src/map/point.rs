@@ -70,7 +70,7 @@ async fn load_facility_location(ctx: &RequestContext, number: &str) -> Result<Lo
 #[derive(Template)]
 #[template(path = "map/point.html")]
 struct LocationFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     back: String,
     about: String,
@@ -81,7 +81,7 @@ fn build_location_form_page(ctx: &RequestContext, loaded: &LocationFormData, f: 
     let w = ctx.locale();
     let datums = GeodeticDatum::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one)));
     Page(LocationFormPage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         f,
         back: loaded.href.clone(),
         about: loaded.title.clone(),

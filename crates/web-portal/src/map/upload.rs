@@ -46,7 +46,7 @@ fn describe_read_error(error: &atlas::Error, w: &Locale) -> String {
 #[derive(Template)]
 #[template(path = "map/preview.html")]
 struct PreviewPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     svg: String,
     facts: Vec<String>,
@@ -197,7 +197,7 @@ pub(super) async fn upload_layer(ctx: RequestContext, mut f: FormState) -> Resul
     let make = ctx.read_transaction(move |tx| Ok(prepare_import(tx, &lent, with)?)).await?;
     let made = run_blocking(move || Ok::<_, Error>((make(Arc::unwrap_or_clone(reading)), turn))).await?.0;
     let mut page = PreviewPage {
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
         f,
         svg: String::new(),
         facts: Vec::new(),

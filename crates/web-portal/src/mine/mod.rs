@@ -40,7 +40,7 @@ struct AppointmentView {
 #[derive(Template)]
 #[template(path = "people/mine/mine.html")]
 struct PersonalPage {
-    v: PageLayout,
+    layout: PageLayout,
     done: Option<String>,
     name: String,
     home: String,
@@ -161,7 +161,7 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
         followed: crate::lifecycle::matter::follow::list_followed_matters(&ctx).await?,
         told: told.iter().map(|one| web::parts::notification::format_notification(&w, one)).collect(),
         asking,
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
     };
     Page(page).render_ok()
 }

@@ -25,7 +25,7 @@ struct AccessLogLineView {
 #[derive(Template)]
 #[template(path = "people/mine/openings.html")]
 struct AccessLogPage {
-    v: PageLayout,
+    layout: PageLayout,
     lines: Vec<AccessLogLineView>,
     kept_days: i32,
 }
@@ -58,7 +58,7 @@ pub(super) async fn show_access_log(ctx: RequestContext) -> Result<Response> {
     Page(AccessLogPage {
         lines: build_access_log_views(&ctx, seen),
         kept_days: ACCESS_LOG_RETENTION_DAYS,
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
     })
     .render_ok()
 }

@@ -39,7 +39,7 @@ async fn load_authorised_moderation_review(
 #[derive(Template)]
 #[template(path = "moderation/clearance.html")]
 struct ModerationReviewPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     one: FindingClearance,
     why: String,
@@ -61,7 +61,7 @@ fn build_moderation_review_page(
     by: (AccountId, StaffRole),
     f: FormState,
 ) -> Page<ModerationReviewPage> {
-    let (v, w) = (loaded.page_layout(ctx), ctx.locale());
+    let (layout, w) = (loaded.page_layout(ctx), ctx.locale());
     let (one, held, name) = loaded.noun;
     Page(ModerationReviewPage {
         why: w.join_list(&[name.as_deref().unwrap_or_default(), &w.enum_label(one.harm), one.harm.legal_basis()]),
@@ -74,7 +74,7 @@ fn build_moderation_review_page(
         text: held.text,
         one,
         f,
-        v,
+        layout,
     })
 }
 

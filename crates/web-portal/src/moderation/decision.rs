@@ -52,7 +52,7 @@ struct MatchingSentenceView {
 #[derive(Template)]
 #[template(path = "moderation/decision.html")]
 struct RemovalDecisionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     one: TakedownRequest,
     state: String,
@@ -69,7 +69,7 @@ async fn build_decision_page(
     f: FormState,
     first: bool,
 ) -> Result<Page<RemovalDecisionPage>> {
-    let (v, w, one) = (loaded.page_layout(ctx), ctx.locale(), loaded.noun);
+    let (layout, w, one) = (loaded.page_layout(ctx), ctx.locale(), loaded.noun);
     let further: String = f.value("q").chars().take(REMOVAL_TEXT_CHARS_MAX).collect();
     let words = build_search_terms(&format!("{}\n{further}", one.words));
     let (place, asked) = (one.place, words.clone());
@@ -95,7 +95,7 @@ async fn build_decision_page(
         found.sort_by_key(|sentence| !sentence.on);
         found.truncate(LISTED_SENTENCES_MAX);
     }
-    Ok(Page(RemovalDecisionPage { v, f, state: w.enum_label(one.state), one, found, more }))
+    Ok(Page(RemovalDecisionPage { layout, f, state: w.enum_label(one.state), one, found, more }))
 }
 
 /// Shows a removal request with the published sentences that match it.

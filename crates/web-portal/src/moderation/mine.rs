@@ -70,7 +70,7 @@ struct HeldTextView {
 #[derive(Template)]
 #[template(path = "moderation/mine.html")]
 struct MyHeldTextsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     named: Vec<MentionView>,
     held: Vec<HeldTextView>,
@@ -100,7 +100,7 @@ pub(super) async fn show_my_held_texts(ctx: RequestContext) -> Result<Response> 
         Ok::<_, Error>((who.map(|who| list_mentions(tx, who)).transpose()?.unwrap_or_default(), views))
     };
     let (named, held) = ctx.read_transaction(read).await?;
-    Page(MyHeldTextsPage { v: PageLayout::new(&ctx), f: FormState::empty(&ctx.app), named, held }).render_ok()
+    Page(MyHeldTextsPage { layout: PageLayout::new(&ctx), f: FormState::empty(&ctx.app), named, held }).render_ok()
 }
 
 /// Records whether the person named in a withheld sentence consents to its publication.

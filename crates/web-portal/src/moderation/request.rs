@@ -31,7 +31,7 @@ const PLACE_QUERY_ROWS_MAX: u32 = 1000;
 #[derive(Template)]
 #[template(path = "moderation/request.html")]
 struct RemovalRequestPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     places: Vec<(String, String)>,
     days: i32,
@@ -68,7 +68,7 @@ async fn build_removal_request_page(
     let open = found.first().is_some_and(|one| one.kind.level() != PlaceLevel::Village);
     let choose = open.then(|| (String::new(), ctx.locale().t("field-choose")));
     let places = choose.into_iter().chain(found.into_iter().map(|one| (one.code.to_string(), one.name))).collect();
-    Ok(Page(RemovalRequestPage { v: PageLayout::new(ctx), f, places, days: REMOVAL_ANSWER_DEADLINE_DAYS }))
+    Ok(Page(RemovalRequestPage { layout: PageLayout::new(ctx), f, places, days: REMOVAL_ANSWER_DEADLINE_DAYS }))
 }
 
 pub(super) async fn show_removal_request_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
@@ -188,7 +188,7 @@ pub(super) async fn create_removal_request(ctx: RequestContext, mut f: FormState
 #[derive(Template)]
 #[template(path = "moderation/slip.html")]
 struct RemovalReceiptPage {
-    v: PageLayout,
+    layout: PageLayout,
     state: String,
     code: String,
     /// The answer or, while there is none, the responsible office and its deadline.
@@ -210,6 +210,11 @@ pub(super) async fn show_removal_receipt(ctx: RequestContext, Path(code): Path<S
     let w = ctx.locale();
     let said =
         one.answer.unwrap_or_else(|| w.t2("removal-owed", "office", office, "day", w.format_day(&one.due, &ctx.today)));
-    Page(RemovalReceiptPage { v: PageLayout::new(&ctx), state: w.enum_label(one.state), code: code.to_string(), said })
-        .render_ok()
+    Page(RemovalReceiptPage {
+        layout: PageLayout::new(&ctx),
+        state: w.enum_label(one.state),
+        code: code.to_string(),
+        said,
+    })
+    .render_ok()
 }

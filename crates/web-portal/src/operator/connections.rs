@@ -18,7 +18,7 @@ const VALUE_BYTES_MAX: usize = 200;
 #[derive(Template)]
 #[template(path = "operator/connections.html")]
 struct ServicesPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     part: &'static str,
     is_set: bool,
@@ -87,7 +87,7 @@ fn build_page(
         CARRIER_TEMPLATES.map(|one| (format!("template-{}", one.name), carrier.format_template(&one)))
     };
     Page(ServicesPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         part,
         is_set: stored.is_some(),
         f: stored.into_iter().flatten().fold(f, |f, (name, value)| f.with_value(&name, value)),

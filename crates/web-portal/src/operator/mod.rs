@@ -52,7 +52,7 @@ struct RouteStatisticsView {
 #[derive(Template)]
 #[template(path = "operator/operator.html")]
 struct OperatorPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     done: Option<String>,
     version: String,
@@ -155,7 +155,7 @@ async fn show_operator_page(ctx: RequestContext, fields: FormState) -> Result<Re
                 broken: of.broken,
             })
             .collect(),
-        v: PageLayout::new(&ctx).with_compact_table_style(),
+        layout: PageLayout::new(&ctx).with_compact_table_style(),
     };
     Page(page).render_ok()
 }

@@ -14,7 +14,7 @@ use web::{FormState, Page, PageLayout, RequestContext};
 #[derive(Template)]
 #[template(path = "pile/pile.html")]
 pub(super) struct ScanBatchPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     heading: String,
     title: String,
@@ -106,7 +106,7 @@ pub(super) async fn build_scan_batch_page(
         pages,
         sums,
         f,
-        v: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.line),
     }))
 }
 

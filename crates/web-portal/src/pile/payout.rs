@@ -67,7 +67,7 @@ pub(super) async fn render_review(
         photo: id.to_string(),
         dated: true,
         f: f.with_value("day", ctx.today.to_string()),
-        v: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.line),
     });
     if is_valid { page.render_ok() } else { page.render_unprocessable() }
 }

@@ -70,7 +70,7 @@ pub(super) fn find_mark_to_undo(photos: &[ScannedSheetPhoto], asked: &FormState)
 #[derive(Template)]
 #[template(path = "pile/ask.html")]
 struct UncertainMarkPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     here: String,
     heading: String,
@@ -166,7 +166,7 @@ pub(super) async fn render_uncertain_mark(
         cut,
         answers,
         f: FormState::empty(&ctx.app),
-        v: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.line),
     };
     Page(page).render_ok()
 }

@@ -61,7 +61,7 @@ pub(super) struct ScannedRowView {
 #[derive(Template)]
 #[template(path = "pile/rows.html")]
 pub(super) struct SignInSheetReviewPage {
-    pub v: PageLayout,
+    pub layout: PageLayout,
     pub f: FormState,
     pub here: String,
     pub heading: String,
@@ -157,7 +157,7 @@ pub(super) async fn render_sign_in_review(
         dated: false,
         differences,
         f,
-        v: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.line),
     });
     if ok { page.render_ok() } else { page.render_unprocessable() }
 }

@@ -42,7 +42,7 @@ pub(super) fn mark_signers_present(tx: &mut Tx<'_>, about: Uuid, photo: &Scanned
 #[derive(Template)]
 #[template(path = "pile/signers.html")]
 struct SignersQuestionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     here: String,
     how: String,
@@ -78,7 +78,7 @@ pub(super) fn render_signers_question(
         rows,
         undo,
         f: FormState::empty(&ctx.app),
-        v: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.line),
     })
     .render_ok()
 }

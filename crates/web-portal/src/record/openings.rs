@@ -28,7 +28,7 @@ struct AccessCountRow {
 #[derive(Template)]
 #[template(path = "record/openings.html")]
 struct AccessCountsPage {
-    v: PageLayout,
+    layout: PageLayout,
     rows: Vec<AccessCountRow>,
     /// Column headings for `times`.
     spans: [String; 3],
@@ -77,5 +77,5 @@ async fn show_access_counts(ctx: RequestContext, asked: FormState) -> Result<Res
         });
         return export_whole_table(file, "openings", head, rows.collect()).await;
     }
-    Page(AccessCountsPage { v: PageLayout::new(&ctx), rows, spans }).render_ok()
+    Page(AccessCountsPage { layout: PageLayout::new(&ctx), rows, spans }).render_ok()
 }

@@ -21,7 +21,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "record/record.html")]
 struct AuditLogPage {
-    v: PageLayout,
+    layout: PageLayout,
     count: i64,
 
     /// The latest hash of the audit log's hash chain, in groups of eight hex digits for reading aloud and comparing.
@@ -50,7 +50,7 @@ async fn show_audit_log(ctx: RequestContext, asked: web::FormState) -> Result<Re
             export_file_name(&ctx),
             head.map(|(seq, hash)| format!(" --seal {seq}:{}", hash.to_hex())).unwrap_or_default()
         ),
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
     };
     Page(page).render_ok()
 }

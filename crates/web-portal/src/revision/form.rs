@@ -17,7 +17,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_ph
 #[derive(Template)]
 #[template(path = "revision/correct.html")]
 struct CorrectionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     history: String,
@@ -58,7 +58,7 @@ fn build_correction_page(
     };
     let ways = [(RevisionKind::Withdrawn, "revision-withdraw"), (RevisionKind::Replaced, "revision-replace")];
     Page(CorrectionPage {
-        v: PageLayout::for_place(ctx, &source.line),
+        layout: PageLayout::for_place(ctx, &source.line),
         f,
         about: w.join_list(&[&w.enum_label(source.kind), &source.title]),
         history: source.here.clone(),

@@ -37,7 +37,7 @@ type SelectOption = (String, String, bool);
 #[derive(Template)]
 #[template(path = "search/search.html")]
 struct SearchPage {
-    v: PageLayout,
+    layout: PageLayout,
     q: String,
     places: Vec<SelectOption>,
     kinds: Vec<SelectOption>,
@@ -149,9 +149,9 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
     let mut seals: Vec<&'static str> = hits.rows.iter().filter_map(|hit| hit.stage).map(StrEnum::as_str).collect();
     seals.sort_unstable();
     seals.dedup();
-    let v = PageLayout::for_place(&ctx, &line).with_money_entries(None).await?;
+    let layout = PageLayout::for_place(&ctx, &line).with_money_entries(None).await?;
     let page = SearchPage {
-        functions: if after.is_none() { crate::help::search_functions_and_tasks(&v, &q) } else { Vec::new() },
+        functions: if after.is_none() { crate::help::search_functions_and_tasks(&layout, &q) } else { Vec::new() },
         places: line
             .iter()
             .map(|place| (place.code.to_string(), place.name.clone(), place.code.to_string() == at))
@@ -185,7 +185,7 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
             .map(|(own, wide)| w.t2("search-widened", "place", &own.name, "wider", &wide.name)),
         first: after.map(|_| format!("/search?{}", build_query_string(&here))),
         raise: if line.len() > 1 { format!("/need?at={at}") } else { "/need".to_owned() },
-        v,
+        layout,
         q,
         asked,
         said,

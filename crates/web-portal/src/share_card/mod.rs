@@ -168,7 +168,7 @@ impl ShareCardData {
 #[derive(Template)]
 #[template(path = "share_card/card.html")]
 struct CardPage {
-    v: PageLayout,
+    layout: PageLayout,
     tags: String,
     /// URL of the card's image; `None` if the server has no Chinese font, in which case the page offers only the text.
     src: Option<String>,
@@ -182,7 +182,7 @@ async fn show_card(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let folders = ctx.app.setup().fonts.clone();
     let drawn = run_blocking(move || Fonts::find_in_folders_cached(&folders)).await.is_ok();
     let page = CardPage {
-        v: PageLayout::for_place(&ctx, &one.line),
+        layout: PageLayout::for_place(&ctx, &one.line),
         tags: one.render_open_graph_tags(&ctx)?,
         src: drawn.then(|| one.share_card_href(".jpg")),
         text: format!("{}\n{}\n{}", one.title, one.lines.join("\n"), ctx.absolute_url_for(&one.to)),

@@ -86,7 +86,7 @@ struct EntryConditionView {
 #[derive(Template)]
 #[template(path = "stage/gate.html")]
 struct StageEntryConditionsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -237,7 +237,7 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
         conditions,
         number,
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

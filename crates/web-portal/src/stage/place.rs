@@ -46,7 +46,7 @@ struct ActionLink {
 #[derive(Template)]
 #[template(path = "stage/place.html")]
 struct StagePage {
-    v: PageLayout,
+    layout: PageLayout,
     stage: &'static str,
     name: String,
     what: String,
@@ -98,7 +98,7 @@ async fn show_place_stage(
     let here = format!("{}/stages/{}", brand.href, stage.as_str());
     let more = truncate_to_page(&mut rows, MATTERS_PER_PAGE);
     let next = rows.last().filter(|_| more);
-    let v = PageLayout::new(&ctx).with_place_header_and_phone(&brand);
+    let layout = PageLayout::new(&ctx).with_place_header_and_phone(&brand);
     let page = StagePage {
         stage: stage.as_str(),
         name: w.enum_label(stage),
@@ -107,13 +107,13 @@ async fn show_place_stage(
             .iter()
             .map(|one| (one.as_str(), w.enum_label(*one), format!("{}/stages/{}", brand.href, one.as_str())))
             .collect(),
-        ways: build_action_links(&v, stage, &own.code.to_string(), near, &open),
+        ways: build_action_links(&layout, stage, &own.code.to_string(), near, &open),
         note: w.t(&format!("stage-note-{}", stage.as_str())),
         lines: build_matter_rows(&rows, &ctx),
         after: next.map(|last| format!("{here}?after={}.{}", last.moved_at.millis(), last.matter.id.public_alias())),
         first: after.map(|_| here.clone()),
         here,
-        v,
+        layout,
     };
     Page(page).render_ok()
 }
@@ -175,28 +175,34 @@ fn load_open_activities(tx: &mut Tx<'_>, stage: Stage, line: &[Place], today: Da
 
 /// Links to what a resident can do in a stage, then to related lists. Actions on a single matter are on that matter's
 /// page.
-fn build_action_links(v: &PageLayout, stage: Stage, code: &str, near: bool, open: &OpenActivities) -> Vec<ActionLink> {
-    let way = |href: String, key: &str| ActionLink { href, text: v.t(key) };
+fn build_action_links(
+    layout: &PageLayout,
+    stage: Stage,
+    code: &str,
+    near: bool,
+    open: &OpenActivities,
+) -> Vec<ActionLink> {
+    let way = |href: String, key: &str| ActionLink { href, text: layout.t(key) };
     let raise = || near.then(|| way(format!("/need?at={code}"), "place-raise"));
     let mut ways = Vec::new();
     match stage {
         Stage::Decide => {
             ways.extend(open.polls.iter().map(|(id, title)| ActionLink {
                 href: format!("/polls/{id}"),
-                text: v.w.t1("poll-vote-about", "title", title),
+                text: layout.w.t1("poll-vote-about", "title", title),
             }));
             ways.extend(open.conversations.iter().map(|(id, title)| ActionLink {
                 href: format!("/conversations/{id}"),
-                text: v.w.t1("conversation-answer-about", "title", title),
+                text: layout.w.t1("conversation-answer-about", "title", title),
             }));
             ways.extend(open.panels.iter().map(|(id, title)| ActionLink {
                 href: format!("/panels/{id}"),
-                text: v.w.t1("panel-join-about", "title", title),
+                text: layout.w.t1("panel-join-about", "title", title),
             }));
             ways.extend(raise());
             ways.extend(open.told.iter().map(|(id, title)| ActionLink {
                 href: format!("/polls/{id}"),
-                text: v.w.t1("poll-told-about", "title", title),
+                text: layout.w.t1("poll-told-about", "title", title),
             }));
             ways.push(way(format!("/meetings?at={code}"), "place-meetings-all"));
             ways.push(way(format!("/resolutions?at={code}"), "resolutions-title"));
@@ -207,7 +213,7 @@ fn build_action_links(v: &PageLayout, stage: Stage, code: &str, near: bool, open
         Stage::Build => {
             ways.extend(open.projects.iter().map(|(id, name)| ActionLink {
                 href: format!("/projects/{id}/pledge"),
-                text: v.w.t1("stage-way-pledge", "name", name),
+                text: layout.w.t1("stage-way-pledge", "name", name),
             }));
             // With no projects, offer to raise a need instead.
             ways.extend(raise().filter(|_| open.projects.is_empty()));
@@ -217,11 +223,11 @@ fn build_action_links(v: &PageLayout, stage: Stage, code: &str, near: bool, open
         Stage::Manage => {
             ways.extend(open.rosters.iter().map(|(id, name, n)| ActionLink {
                 href: format!("/rosters/{id}"),
-                text: v.w.t2("stage-way-turn", "name", name, "n", *n),
+                text: layout.w.t2("stage-way-turn", "name", name, "n", *n),
             }));
             ways.extend(open.facilities.iter().map(|(number, name)| ActionLink {
                 href: format!("/f/{number}/report"),
-                text: v.w.t1("stage-way-report", "name", name),
+                text: layout.w.t1("stage-way-report", "name", name),
             }));
             ways.extend(raise().filter(|_| open.facilities.is_empty()));
             ways.push(way(format!("/facilities?at={code}"), "facility-list-title"));
@@ -229,12 +235,12 @@ fn build_action_links(v: &PageLayout, stage: Stage, code: &str, near: bool, open
         Stage::Evaluate => {
             ways.extend(open.surveys.iter().map(|(id, title)| ActionLink {
                 href: format!("/surveys/{id}"),
-                text: v.w.t1("survey-answer-about", "title", title),
+                text: layout.w.t1("survey-answer-about", "title", title),
             }));
-            ways.push(way(v.opinion.clone(), "need-opinion-title"));
+            ways.push(way(layout.opinion.clone(), "need-opinion-title"));
         }
         Stage::Share => {
-            ways.push(way(v.opinion.clone(), "stage-way-say"));
+            ways.push(way(layout.opinion.clone(), "stage-way-say"));
             ways.push(way("/mine/honours".to_owned(), "mine-honours"));
             ways.push(way(format!("/cases?at={code}"), "cases-title"));
             ways.push(way(format!("/p/{code}/honours"), "honours-title"));

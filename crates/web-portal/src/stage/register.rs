@@ -36,7 +36,7 @@ struct WaiverRowView {
 #[derive(Template)]
 #[template(path = "stage/waivers.html")]
 struct WaiverRegisterPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     places: Vec<(String, String)>,
     at: String,
@@ -99,7 +99,7 @@ async fn list_waivers(ctx: RequestContext, mut f: FormState) -> Result<Response>
         condition,
         here,
         f,
-        v: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
     };
     if page.f.is_valid() { Page(page).render_ok() } else { Page(page).render_unprocessable() }
 }

@@ -29,7 +29,7 @@ struct SectionView {
 #[derive(Template)]
 #[template(path = "week/sheet.html")]
 struct WeeklyNewsSheetPage {
-    v: PageLayout,
+    layout: PageLayout,
     head: String,
     title: String,
     tags: String,
@@ -94,7 +94,7 @@ pub(super) async fn show_weekly_news_sheet(ctx: RequestContext, Path(code): Path
         pictures: pair.map(|pair| pair.render_html(&w, today)).transpose()?.unwrap_or_default(),
         replace: w.t1("week-replace", "day", w.format_day(&today.plus_days(DUE_SOON_DAYS), &today)),
         qr: qr.map_err(|error| Error::Internal(error.to_string()))?,
-        v: PageLayout::for_place(&ctx, &line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &line).with_print_style("sheet"),
     };
     Page(page).render_ok()
 }
@@ -102,7 +102,7 @@ pub(super) async fn show_weekly_news_sheet(ctx: RequestContext, Path(code): Path
 #[derive(Template)]
 #[template(path = "week/loud.html")]
 struct LoudspeakerScriptPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     sentences: Vec<String>,
 }
@@ -124,7 +124,7 @@ pub(super) async fn show_weekly_loudspeaker_script(ctx: RequestContext, Path(cod
         sentences.push(w.t("week-none"));
     }
     Page(LoudspeakerScriptPage {
-        v: PageLayout::for_place(&ctx, &week.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &week.line).with_print_style("sheet"),
         title: w.t1("week-of", "name", &week.name),
         sentences,
     })

@@ -16,7 +16,7 @@ const HOUR_MS: i64 = 3_600_000;
 #[derive(Template)]
 #[template(path = "week/subscription.html")]
 struct SubscriptionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     done: Option<String>,
     has_household: bool,
@@ -45,7 +45,7 @@ async fn build_subscription_page(
     let current =
         phone.map(|phone| ctx.locale().t1("subscription-current", "end", phone.chars().skip(7).collect::<String>()));
     Ok(Page(SubscriptionPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         done,
         has_household: home.is_some(),
@@ -93,7 +93,7 @@ pub(super) async fn update_subscription(ctx: RequestContext, mut f: FormState) -
 #[derive(Template)]
 #[template(path = "week/stop.html")]
 struct UnsubscribePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     done: bool,
 }
@@ -101,14 +101,14 @@ struct UnsubscribePage {
 pub(super) async fn show_unsubscribe_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let f = FormState::empty(&ctx.app).with_value("phone", ctx.own_phone().await?);
-    Page(UnsubscribePage { v: PageLayout::new(&ctx), f, done: asked.has_value("done", "1") }).render_ok()
+    Page(UnsubscribePage { layout: PageLayout::new(&ctx), f, done: asked.has_value("done", "1") }).render_ok()
 }
 
 /// Unsubscribes a phone number without sign-in. The response does not reveal whether the number was subscribed.
 pub(super) async fn unsubscribe(ctx: RequestContext, mut f: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let Some(phone) = parse_phone_field(&ctx, &mut f) else {
-        return Page(UnsubscribePage { v: PageLayout::new(&ctx), f, done: false }).render_unprocessable();
+        return Page(UnsubscribePage { layout: PageLayout::new(&ctx), f, done: false }).render_unprocessable();
     };
     let (subject, now) = (ctx.hashed_rate_limit_key("stop", &ctx.client), ctx.now);
     idempotent_unaudited_write(&ctx.to_anonymous(), &f, UnauditedWriteReason::Preference, move |tx| {

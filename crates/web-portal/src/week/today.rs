@@ -19,7 +19,7 @@ const ANNOUNCEMENTS_MAX: u32 = 8;
 #[derive(Template)]
 #[template(path = "week/today.html")]
 struct DailyLoudspeakerScriptPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     /// Each news item as a list of sentences.
     pieces: Vec<Vec<String>>,
@@ -53,7 +53,7 @@ pub(super) async fn show_daily_loudspeaker_script(ctx: RequestContext, Path(code
     }
     let title = w.join_list(&[&week.name, &w.format_full_day(&today)]);
     Page(DailyLoudspeakerScriptPage {
-        v: PageLayout::for_place(&ctx, &week.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &week.line).with_print_style("sheet"),
         title,
         pieces,
     })

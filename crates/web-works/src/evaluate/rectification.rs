@@ -36,7 +36,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "evaluate/rectify.html")]
 struct NewRectificationPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -58,7 +58,7 @@ fn build_new_rectification_page(
             .map(|one| (one.as_str().to_owned(), w.enum_label(*one)))
             .collect(),
         f,
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
     })
 }
 
@@ -124,7 +124,7 @@ async fn load_authorised_rectification(
 #[derive(Template)]
 #[template(path = "evaluate/rectification.html")]
 struct RectificationPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -174,7 +174,7 @@ fn build_detail_page(ctx: &RequestContext, loaded: &RectificationData, f: FormSt
         recheck: (one.state == RectificationState::Done && !own && ctx.is_allowed(Action::Recheck, &path))
             .then(|| format!("/rectifications/{}/recheck", one.id)),
         f,
-        v: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.line),
     })
 }
 

@@ -26,7 +26,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "share/benefit.html")]
 struct BenefitFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -49,7 +49,7 @@ async fn build_form_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormS
             .collect(),
         corrects: !before.is_empty(),
         f,
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
 

@@ -44,7 +44,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "share/case-form.html")]
 struct CaseStudyFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -82,7 +82,7 @@ async fn build_form_page(
             .filter(|case| case.state == CaseStudyState::Draft && ctx.acting_organisation().is_none())
             .map(|_| format!("/m/{}/case/publish", about.number())),
         f,
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
 
@@ -167,7 +167,7 @@ async fn publish_case_study(ctx: RequestContext, Path(number): Path<String>, f: 
 #[derive(Template)]
 #[template(path = "share/case.html")]
 struct CaseStudyPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     place: String,
     title: String,
@@ -230,7 +230,7 @@ async fn show_case_study(ctx: RequestContext, Path(id): Path<String>) -> Result<
             .collect(),
         correct: (one.state == CaseStudyState::Published && ctx.is_allowed(Action::WriteCase, &path))
             .then(|| format!("/m/{}/case", about.number())),
-        v: PageLayout::for_place(&ctx, &about.line),
+        layout: PageLayout::for_place(&ctx, &about.line),
     };
     Page(page).render_ok()
 }
@@ -245,7 +245,7 @@ struct CaseStudyRowView {
 #[derive(Template)]
 #[template(path = "share/cases.html")]
 struct CaseLibraryPage {
-    v: PageLayout,
+    layout: PageLayout,
     here: String,
     said: String,
     at: String,
@@ -316,7 +316,7 @@ async fn list_case_studies(ctx: RequestContext, asked: FormState) -> Result<Resp
         said,
         at,
         category,
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
     };
     Page(page).render_ok()
 }

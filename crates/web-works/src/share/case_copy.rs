@@ -16,7 +16,7 @@ const FACILITY_OPTIONS_MAX: u32 = 300;
 #[derive(Template)]
 #[template(path = "share/case-copy.html")]
 struct CopyPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     case: CaseStudy,
     /// The value of an option is the end of its form's URL.
@@ -80,5 +80,5 @@ pub(super) async fn show_copy_choices(
             return Ok(redirect_see_other(&format!("/f/{}/{}", f.value("facility"), f.value("model"))));
         }
     }
-    Page(CopyPage { v: PageLayout::new(&ctx), f, case, models, facilities }).render_ok()
+    Page(CopyPage { layout: PageLayout::new(&ctx), f, case, models, facilities }).render_ok()
 }

@@ -75,7 +75,7 @@ fn build_honour_view(one: &Honour, w: &Locale, today: Day, here: &str, agree: &s
 #[derive(Template)]
 #[template(path = "share/honour-form.html")]
 struct HonourFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     /// Id of the honour whose form was submitted, or `"f"` if it was the form for a new honour.
     at: String,
@@ -118,7 +118,7 @@ async fn build_form_page(
         at: at.map_or_else(|| "f".to_owned(), |id| id.to_string()),
         fresh: default_form_state(ctx),
         runs: ctx.is_feature_active(civic::retirement::RetirableFeature::Honour),
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
 
@@ -235,7 +235,7 @@ async fn remove_honour(
 #[derive(Template)]
 #[template(path = "share/honour-mine.html")]
 struct OwnHonoursPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     there: Vec<HonourView>,
     pause: Option<String>,
@@ -260,7 +260,7 @@ async fn build_own_honours_page(ctx: &RequestContext, f: FormState) -> Result<Pa
         })
         .collect();
     let pause = pause.map(|until| w.t1("honour-pause", "day", w.format_full_day(&until)));
-    Ok(Page(OwnHonoursPage { there, pause, f, v: PageLayout::new(ctx) }))
+    Ok(Page(OwnHonoursPage { there, pause, f, layout: PageLayout::new(ctx) }))
 }
 
 async fn list_own_honours(ctx: RequestContext) -> Result<Response> {
@@ -315,7 +315,7 @@ struct HonourBoardItemView {
 #[derive(Template)]
 #[template(path = "share/honours.html")]
 struct HonourBoardPage {
-    v: PageLayout,
+    layout: PageLayout,
     place: String,
     lines: Vec<HonourBoardItemView>,
     after: Option<String>,
@@ -351,7 +351,7 @@ async fn show_honour_board(ctx: RequestContext, Path(code): Path<String>, asked:
                 title: line.title,
             })
             .collect(),
-        v: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
     };
     Page(page).render_ok()
 }

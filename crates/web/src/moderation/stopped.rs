@@ -44,7 +44,7 @@ impl FormResubmissionData {
 #[derive(Template)]
 #[template(path = "moderation/stopped.html")]
 struct BlockedFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     /// Each flagged sentence, with the reasons why it was flagged. Empty if the text only needs a second reader.
     sentences: Vec<(String, Vec<String>)>,
@@ -161,7 +161,7 @@ fn render_blocked_form_page(
         stopped.parts.iter().filter(|part| part.alarms.iter().any(|one| one.harm != HarmKind::Collection)).count();
     let mended = (texts.len() == harmful).then_some((mended, texts));
     Page(BlockedFormPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         sentences,
         typed,

@@ -21,7 +21,7 @@ pub fn find_reply_phone_number(tx: &mut Tx<'_>, subject: TicketId) -> Result<Opt
 #[derive(Template)]
 #[template(path = "intake/follow_up/slip.html")]
 struct FollowUpPartial {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     digits: String,
     asks: bool,
@@ -64,7 +64,7 @@ pub async fn render_follow_up_partial(ctx: &RequestContext, subject: TicketId, f
         known: known && f.is_valid(),
         unfolded: known || !f.is_valid(),
         f,
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
     };
     part.render().map_err(|error| Error::Internal(error.to_string()))
 }

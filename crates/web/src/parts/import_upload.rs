@@ -50,7 +50,7 @@ impl RowQuestion {
 #[derive(Template)]
 #[template(path = "build/import/upload.html")]
 struct ImportUploadPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     heading: String,
     about: String,
@@ -68,7 +68,7 @@ pub type ReportSection = (String, Vec<(String, String)>);
 #[derive(Template)]
 #[template(path = "build/import/report.html")]
 struct ImportReportPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     heading: String,
     back: (String, String),
@@ -121,7 +121,7 @@ impl<'a> ImportPageConfig<'a> {
         let Self { words, back, line, ledgers, accounts, .. } = self;
         let [heading, about, columns] = words.map(|key| ctx.locale().t(key));
         Page(ImportUploadPage {
-            v: PageLayout::for_place(ctx, line),
+            layout: PageLayout::for_place(ctx, line),
             f,
             heading,
             about,
@@ -158,9 +158,9 @@ impl<'a> ImportPageConfig<'a> {
             let more = lines.split_off(SECTION_LINES_MAX).len();
             lines.push((String::new(), w.t1("import-and-more", "n", more)));
         }
-        let (v, action) = (PageLayout::for_place(ctx, self.line), ctx.path.clone());
+        let (layout, action) = (PageLayout::for_place(ctx, self.line), ctx.path.clone());
         Page(ImportReportPage {
-            v,
+            layout,
             f: f.with_new_idempotency_key(&ctx.app),
             heading: w.t(heading),
             back: self.back,

@@ -10,7 +10,7 @@ use store::UnitOfWork;
 #[derive(Template)]
 #[template(path = "intake/transcript.html")]
 struct TranscriptPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     href: String,
 }
@@ -30,7 +30,7 @@ where
     let (heard, to) = (f.value("heard").to_owned(), href.clone());
     let written = idempotent_write(ctx, post, &f, move |uow| write(uow, &heard).map(|()| to.clone())).await;
     f.respond_or_redisplay_form(written, "heard", ctx, async |f| {
-        Ok(Page(TranscriptPage { v: PageLayout::new(ctx), f, href }))
+        Ok(Page(TranscriptPage { layout: PageLayout::new(ctx), f, href }))
     })
     .await
 }

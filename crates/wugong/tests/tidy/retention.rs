@@ -177,14 +177,14 @@ const OF_A_PERSON: &[&str] = &[
 ];
 
 /// What says on a page for what that is asked and how long it is kept.
-const SAYS_WHY: &[&str] = &["::kept(v,", "-names-kept\")", "honour-note\")", "waiver-note\")", "-phone-kept\")"];
+const SAYS_WHY: &[&str] = &["::kept(layout,", "-names-kept\")", "honour-note\")", "waiver-note\")", "-phone-kept\")"];
 
 /// Forms that ask for something of a person and do not say for what and until when (个保法 art. 17).
 fn silent_forms<'a>(templates: impl Iterator<Item = (&'a str, &'a str)>) -> Vec<String> {
     let mut found = Vec::new();
     for (path, text) in templates {
         let asked =
-            OF_A_PERSON.iter().find(|label| text.contains("<form") && text.contains(&format!("v.t(\"{label}\")")));
+            OF_A_PERSON.iter().find(|label| text.contains("<form") && text.contains(&format!("layout.t(\"{label}\")")));
         if let Some(label) = asked
             && !SAYS_WHY.iter().any(|says| text.contains(says))
         {
@@ -199,7 +199,7 @@ fn a_form_that_asks_for_something_of_a_person_says_for_what_and_until_when() {
     let templates: Vec<(&str, &str)> = tree::texts(&["html"]).map(|(file, text)| (file.path.as_str(), text)).collect();
     for label in OF_A_PERSON {
         assert!(
-            templates.iter().any(|(_, text)| text.contains(&format!("v.t(\"{label}\")"))),
+            templates.iter().any(|(_, text)| text.contains(&format!("layout.t(\"{label}\")"))),
             "no page asks for {label}"
         );
     }
@@ -208,7 +208,7 @@ fn a_form_that_asks_for_something_of_a_person_says_for_what_and_until_when() {
 
 #[test]
 fn a_form_that_says_nothing_is_found() {
-    let asks = r#"<form>{{ field::text(f, "chair", v.t("room-chair"), need = true) }}"#;
-    let says = format!("{asks}<p>{{{{ v.t(\"room-names-kept\") }}}}</p>");
+    let asks = r#"<form>{{ field::text(f, "chair", layout.t("room-chair"), need = true) }}"#;
+    let says = format!("{asks}<p>{{{{ layout.t(\"room-names-kept\") }}}}</p>");
     finds(&silent_forms([("a.html", asks), ("b.html", says.as_str())].into_iter()), &["a.html: asks for room-chair"]);
 }

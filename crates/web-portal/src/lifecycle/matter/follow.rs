@@ -17,7 +17,7 @@ use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempot
 #[derive(Template)]
 #[template(path = "lifecycle/matter/follow.html")]
 struct FollowPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     saved: bool,
     number: PublicNumber,
@@ -62,8 +62,8 @@ async fn build_page(ctx: &RequestContext, number: PublicNumber, f: FormState, sa
     });
     let (line, followed, matter) = read.await?;
     let current = followed.iter().find(|one| one.matter == matter.id).map(|one| describe_number(ctx, one));
-    let (v, finished) = (PageLayout::for_place(ctx, &line), is_finished(&matter));
-    Ok(Page(FollowPage { v, f, saved, number, title: matter.title.unwrap_or_default(), current, finished }))
+    let (layout, finished) = (PageLayout::for_place(ctx, &line), is_finished(&matter));
+    Ok(Page(FollowPage { layout, f, saved, number, title: matter.title.unwrap_or_default(), current, finished }))
 }
 
 pub(super) async fn show_follow_form(

@@ -94,7 +94,7 @@ pub async fn export_matter_list(
 #[derive(Template)]
 #[template(path = "lifecycle/matter/list.html")]
 struct MatterListPage {
-    v: PageLayout,
+    layout: PageLayout,
     action: String,
     here: String,
     state: String,
@@ -181,7 +181,7 @@ async fn list_matters(ctx: RequestContext, Path(code): Path<String>, fields: For
         states,
         state,
         action,
-        v: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
     };
     Page(page).render_ok()
 }
@@ -190,7 +190,7 @@ async fn list_matters(ctx: RequestContext, Path(code): Path<String>, fields: For
 #[template(path = "lifecycle/matter/matter.html")]
 struct MatterPage {
     history: HistoryLink,
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     title: String,
     place: String,
@@ -344,7 +344,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         owed,
         trail: loaded.trail.render_html(&w, ctx.today)?,
         number,
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()
 }

@@ -55,7 +55,7 @@ fn build_matter_href(matter: &Matter) -> String {
 #[derive(Template)]
 #[template(path = "lifecycle/picture/publish.html")]
 struct PublishPhotoPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     back: String,
     about: String,
@@ -72,7 +72,7 @@ fn build_publish_page(ctx: &RequestContext, loaded: &PublishPhotoContext, f: For
     let PublishPhotoContext { need, living, line, .. } = loaded;
     let (back, shown) = (format!("/needs/{}", need.id), find_published_picture(living, need).is_some());
     Page(PublishPhotoPage {
-        v: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, line),
         f,
         about: living.title.clone().unwrap_or_else(|| ctx.locale().t("needs-one")),
         possible: living.can_publish_media_of_need(need) && (need.photo.is_some() || need.point.is_some()),

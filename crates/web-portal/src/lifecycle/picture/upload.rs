@@ -55,7 +55,7 @@ pub(super) async fn download_photo(
 #[derive(Template)]
 #[template(path = "lifecycle/picture/add.html")]
 struct AddPicturePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     back: String,
     about: String,
@@ -69,7 +69,7 @@ fn build_add_picture_page(ctx: &RequestContext, loaded: &PictureUploadContext, f
         None => w.enum_label(side),
     };
     Page(AddPicturePage {
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
         f,
         back: loaded.href.clone(),
         about: loaded.matter.title.clone().unwrap_or_default(),

@@ -34,7 +34,7 @@ struct DeskRowView {
 #[derive(Template)]
 #[template(path = "lifecycle/work/desk.html")]
 struct DeskPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// The URLs and labels of what the user begins most often.
     shortcuts: Vec<(String, String)>,
     /// The HTML of the open dangers.
@@ -212,7 +212,7 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         // The periodic disclosures stand on a new village's desk from its first day, so the desk is never quite empty.
         setup: if today.len() < TODAY_ROWS { super::setup::find_next_step(ctx, place).await? } else { None },
         kit: web_decide::kit_shell::render_unscheduled_kit_offer(ctx, None)?,
-        v: PageLayout::for_place(ctx, &loaded.line).with_compact_table_style(),
+        layout: PageLayout::for_place(ctx, &loaded.line).with_compact_table_style(),
         shortcuts,
         today,
         later,

@@ -12,7 +12,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_unaudited_writ
 #[derive(Template)]
 #[template(path = "lifecycle/work/digest.html")]
 struct DigestSettingsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     /// The sentence that confirms a change.
     done: Option<String>,
@@ -30,7 +30,7 @@ pub(super) async fn show_digest_form(ctx: RequestContext, asked: FormState) -> R
     let f = FormState::empty(&ctx.app)
         .with_value("phone", phone.unwrap_or_default())
         .with_value("bills", if bills { "1" } else { "" });
-    Page(DigestSettingsPage { v: PageLayout::new(&ctx), f, done }).render_ok()
+    Page(DigestSettingsPage { layout: PageLayout::new(&ctx), f, done }).render_ok()
 }
 
 /// Saves the phone number. An empty field deletes it.
@@ -40,7 +40,7 @@ pub(super) async fn save_digest_settings(ctx: RequestContext, mut f: FormState) 
     let phone = civic::text::parse_phone(f.value("phone"));
     if phone.is_none() && !f.value("phone").trim().is_empty() {
         f.add_error("phone", ctx.locale().t("digest-phone-wrong"));
-        return Page(DigestSettingsPage { v: PageLayout::new(&ctx), f, done: None }).render_unprocessable();
+        return Page(DigestSettingsPage { layout: PageLayout::new(&ctx), f, done: None }).render_unprocessable();
     }
     let bills = f.has_value("bills", "1");
     idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Preference, move |tx| {

@@ -194,7 +194,7 @@ struct SortHeaderView {
 #[derive(Template)]
 #[template(path = "lifecycle/work/work.html")]
 struct WorkPage {
-    v: PageLayout,
+    layout: PageLayout,
     /// HTML of the list of unresolved danger reports.
     dangers: String,
     caption: String,
@@ -304,7 +304,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
         parts: parts.into_iter().filter(|(_, lines)| !lines.is_empty()).collect(),
         file: wanted.href("/work.csv", wanted.tab, wanted.sort, &code),
         none: w.t(if wanted.tab == TaskListTab::All { "work-none" } else { "work-none-tab" }),
-        v: PageLayout::for_place(&ctx, &loaded.line).with_compact_table_style(),
+        layout: PageLayout::for_place(&ctx, &loaded.line).with_compact_table_style(),
     };
     Page(page).render_ok()
 }

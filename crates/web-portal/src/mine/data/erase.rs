@@ -16,7 +16,7 @@ use web::{FormState, Page, PageLayout, RequestContext, end_session, idempotent_w
 #[derive(Template)]
 #[template(path = "people/mine/erase.html")]
 struct ErasePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     resident: bool,
     stays: Vec<PersonalDataKindView>,
@@ -26,7 +26,7 @@ struct ErasePage {
 fn build_erase_page(ctx: &RequestContext, f: FormState) -> Result<ErasePage> {
     let resident = current_account_and_resident(ctx)?.1.is_some();
     Ok(ErasePage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         resident,
         stays: build_data_kind_views(ctx, |one| one.erasure == ErasurePolicy::Stays),

@@ -40,7 +40,7 @@ fn has_staff_or_organisation_role(ctx: &RequestContext) -> bool {
 #[derive(Template)]
 #[template(path = "people/mine/data.html")]
 struct MyDataPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     done: Option<String>,
     all: MyDataSections,
@@ -64,7 +64,7 @@ async fn build_data_page(ctx: &RequestContext, f: FormState, done: Option<String
         asked: kept.rows.asked.as_ref().map(|a| a.name.clone()),
         consents: build_consent_views(ctx, &kept),
         in_office: has_staff_or_organisation_role(ctx),
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         done,
     })

@@ -44,7 +44,7 @@ struct DossierRow {
 #[derive(Template)]
 #[template(path = "record/dossier/dossier.html")]
 struct DossierPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -123,7 +123,7 @@ async fn render_dossier_page(ctx: &RequestContext, number: &str, f: FormState) -
             .collect(),
         papers,
         f,
-        v: PageLayout::for_place(ctx, &line),
+        layout: PageLayout::for_place(ctx, &line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

@@ -61,7 +61,7 @@ struct PlaceLink {
 #[derive(Template)]
 #[template(path = "record/rules.html")]
 struct RulesPage {
-    v: PageLayout,
+    layout: PageLayout,
     place: String,
     here: String,
     groups: Vec<DecisionBodyRules>,
@@ -79,7 +79,7 @@ struct RulesPage {
 #[derive(Template)]
 #[template(path = "record/pack.html")]
 pub(super) struct RulePackPage {
-    v: PageLayout,
+    layout: PageLayout,
     pack: RulePackView,
     note: String,
     example: bool,
@@ -182,7 +182,7 @@ pub(super) async fn list_rules(ctx: RequestContext, fields: FormState) -> Result
         others,
         above: line.iter().skip(1).map(link).collect(),
         below: below.iter().filter(|_| own.kind.level() != PlaceLevel::Hamlet).map(link).collect(),
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }
@@ -319,7 +319,7 @@ pub(super) async fn build_pack_page(
         standing,
         rules: pack.rules.iter().map(|rule| build_rule_view(&w, pack, rule, &today)).collect(),
         calendars,
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
     }))
 }
 

@@ -45,7 +45,7 @@ struct DefectRow {
 #[derive(Template)]
 #[template(path = "build/acceptance/new.html")]
 pub(super) struct NewAcceptancePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     title: String,
@@ -101,7 +101,7 @@ pub(super) async fn build_form_page(
         lines,
         defects,
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

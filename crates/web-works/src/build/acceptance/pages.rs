@@ -57,7 +57,7 @@ struct AcceptanceView {
 #[derive(Template)]
 #[template(path = "build/acceptance/show.html")]
 struct AcceptancesPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -196,7 +196,7 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, f: F
             .collect(),
         enter: (ready && ctx.is_allowed(Action::AcceptWorks, &path)).then(|| format!("/projects/{id}/acceptance/new")),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }
@@ -223,7 +223,7 @@ pub(super) async fn load_acceptance_with_project(ctx: &RequestContext, id: &str)
 #[derive(Template)]
 #[template(path = "build/acceptance/print.html")]
 struct AcceptancePrintPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     title: String,
@@ -242,12 +242,12 @@ struct AcceptancePrintPage {
 
 impl AcceptancePrintPage {
     fn to_printable_sheet(&self) -> PrintableDocument {
-        let t = |key: &str| self.v.t(key);
+        let t = |key: &str| self.layout.t(key);
         let mut parts = vec![
-            DocumentPart::paragraph(self.v.w.join_list(&[&self.number, &self.when])),
+            DocumentPart::paragraph(self.layout.w.join_list(&[&self.number, &self.when])),
             DocumentPart::bold_paragraph(&self.head),
         ];
-        parts.extend(self.tables.iter().map(|one| one.to_printable_part(&self.v.w)));
+        parts.extend(self.tables.iter().map(|one| one.to_printable_part(&self.layout.w)));
         parts.extend(self.picture.clone().map(|svg| DocumentPart::Picture {
             svg,
             alt: t("acceptance-picture"),
@@ -323,7 +323,7 @@ pub(super) async fn print_acceptance(
         ]
         .map(|key| w.t(key))
         .to_vec(),
-        v: PageLayout::new(&ctx).with_print_style("sheet"),
+        layout: PageLayout::new(&ctx).with_print_style("sheet"),
     };
     if wants_pdf(&asked) {
         render_pdf(&ctx, "acceptance", page.to_printable_sheet()).await

@@ -24,7 +24,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "build/award/claim.html")]
 struct NewClaimPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     title: String,
@@ -89,7 +89,7 @@ fn build_claim_form_page(ctx: &RequestContext, asked: &ClaimFormContext, f: Form
         later: shown.later,
         accounts: ReceivingAccountKind::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         f,
-        v: PageLayout::new(ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
     })
 }
 

@@ -105,7 +105,7 @@ impl BridgeLoanStatus {
 #[template(path = "build/award/bridge.html")]
 struct BridgeLoanPage {
     is_cause_overturned: bool,
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     title: String,
@@ -169,7 +169,7 @@ fn build_bridge_loan_page(ctx: &RequestContext, asked: &BridgeLoanFormContext, f
             .map(|one| w.t1("bridge-repay", "money", w.format_money(&one.repayable))),
         resolutions: asked.resolutions.iter().map(|one| (one.id.to_string(), one.text.clone())).collect(),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 

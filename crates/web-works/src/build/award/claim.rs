@@ -100,7 +100,7 @@ struct PaymentView {
 #[derive(Template)]
 #[template(path = "build/award/one.html")]
 struct ClaimPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     id: String,
     number: String,
@@ -273,7 +273,7 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, f: Form
             .map(|payment| (payment.position.to_string(), w.t1("payment-n", "n", payment.position)))
             .collect(),
         open: (f.error_for("reason").is_some(), f.error_for("because").is_some() || f.error_for("position").is_some()),
-        v: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.line),
         f,
     };
     if page.f.errors().is_empty() { Page(page).render_ok() } else { Page(page).render_unprocessable() }

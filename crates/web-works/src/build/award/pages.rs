@@ -127,7 +127,7 @@ struct ClaimListItem {
 #[derive(Template)]
 #[template(path = "build/award/show.html")]
 struct ProjectAwardsPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     title: String,
     project: String,
@@ -205,7 +205,7 @@ pub(super) async fn show_project_awards(ctx: RequestContext, Path(id): Path<Stri
                 when: w.format_day(&one.claimed_on, &today),
             })
             .collect(),
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()
 }
@@ -213,7 +213,7 @@ pub(super) async fn show_project_awards(ctx: RequestContext, Path(id): Path<Stri
 #[derive(Template)]
 #[template(path = "build/award/schemes.html")]
 struct SchemesPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     schemes: Vec<SchemeView>,
     reckoned: bool,
@@ -283,7 +283,7 @@ pub(super) async fn list_award_schemes(ctx: RequestContext, mut asked: FormState
         schemes: schemes.iter().map(|one| build_scheme_view(&w, &rules, one, &known)).collect(),
         reckoned,
         f: asked,
-        v: PageLayout::for_place(&ctx, &line).with_money_entries(None).await?,
+        layout: PageLayout::for_place(&ctx, &line).with_money_entries(None).await?,
     };
     Page(page).render_ok()
 }

@@ -21,7 +21,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "build/award/pay.html")]
 struct PaymentPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     title: String,
@@ -63,7 +63,7 @@ fn build_payment_page(ctx: &RequestContext, found: &ClaimData, f: FormState) -> 
             })
             .collect(),
         f,
-        v: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.line),
     })
 }
 

@@ -100,7 +100,7 @@ fn recalculate_award(tx: &mut store::Tx<'_>, rules: &Rules, id: UpkeepAwardId) -
 #[derive(Template)]
 #[template(path = "build/award/upkeep.html")]
 struct UpkeepAwardPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     href: String,
     about: String,
@@ -158,7 +158,7 @@ async fn build_page(ctx: &RequestContext, data: &FacilityData, f: FormState) -> 
         ])
     };
     Ok(Page(UpkeepAwardPage {
-        v: data.page_layout(ctx),
+        layout: data.page_layout(ctx),
         f,
         href: data.href(),
         about: data.caption(&w),

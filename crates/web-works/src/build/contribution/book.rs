@@ -64,7 +64,7 @@ struct LedgerView {
 #[template(path = "build/contribution/book.html")]
 struct ContributionBookPage {
     is_cause_overturned: bool,
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     title: String,
     project: String,
@@ -437,7 +437,7 @@ pub(super) async fn show_contribution_book(
         keep: ctx.is_allowed(Action::KeepBook, &path).then(|| format!("/projects/{id}/gifts")),
         first: only.map(|_| format!("/projects/{id}/book")),
         after,
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()
 }

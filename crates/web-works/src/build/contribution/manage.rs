@@ -46,7 +46,7 @@ struct PendingContributionView {
 #[derive(Template)]
 #[template(path = "build/contribution/list.html")]
 struct PendingContributionsPage {
-    v: PageLayout,
+    layout: PageLayout,
     about: String,
     title: String,
     back: String,
@@ -97,7 +97,7 @@ pub(super) async fn list_pending_contributions(
             .collect(),
         items: rows.iter().map(|one| build_item_view(one, &w, ctx.today)).collect(),
         full,
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()
 }
@@ -105,7 +105,7 @@ pub(super) async fn list_pending_contributions(
 #[derive(Template)]
 #[template(path = "build/contribution/enter.html")]
 struct EntryFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     title: String,
@@ -145,7 +145,7 @@ fn build_entry_page(
             ("pledged".to_owned(), w.t("gift-only-pledged")),
         ],
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 
@@ -298,7 +298,7 @@ async fn load_authorised_contribution(ctx: &RequestContext, id: &str) -> Result<
 #[derive(Template)]
 #[template(path = "build/contribution/gift.html")]
 struct ContributionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     project: String,
@@ -379,7 +379,7 @@ fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, f: Fo
         unname: one.named.then(|| at("unname")),
         accounts: receiving_account_options(&w),
         f,
-        v: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.line),
     })
 }
 

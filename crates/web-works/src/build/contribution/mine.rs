@@ -31,7 +31,7 @@ struct ContributionView {
 #[derive(Template)]
 #[template(path = "build/contribution/mine.html")]
 struct OwnContributionsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     contributions: Vec<ContributionView>,
     full: bool,
@@ -94,7 +94,7 @@ async fn build_list_page(ctx: &RequestContext, f: FormState) -> Result<Page<OwnC
             }
         })
         .collect();
-    Ok(Page(OwnContributionsPage { contributions, full, f, v: PageLayout::new(ctx) }))
+    Ok(Page(OwnContributionsPage { contributions, full, f, layout: PageLayout::new(ctx) }))
 }
 
 pub(super) async fn list_own_contributions(ctx: RequestContext) -> Result<Response> {

@@ -26,7 +26,7 @@ const HOUR_MS: i64 = 3_600_000;
 #[derive(Template)]
 #[template(path = "build/contribution/pledge.html")]
 struct PledgePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     title: String,
@@ -62,7 +62,7 @@ fn build_pledge_page(ctx: &RequestContext, loaded: &ProjectData, f: FormState) -
         choices: ContributionKind::parse(f.value("kind"))
             .map(|kind| ContributionFormOptions::new(&loaded.project, kind, &w)),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 
@@ -130,7 +130,7 @@ pub(super) async fn create_pledge(ctx: RequestContext, Path(id): Path<String>, m
 #[derive(Template)]
 #[template(path = "build/contribution/sheet.html")]
 struct PledgeSheetPage {
-    v: PageLayout,
+    layout: PageLayout,
     organ: String,
     title: String,
     number: String,
@@ -143,7 +143,7 @@ const ROW_HEIGHT_MM: u32 = 13;
 
 impl PledgeSheetPage {
     fn to_printable_sheet(&self) -> PrintableDocument {
-        let t = |key: &str| self.v.t(key);
+        let t = |key: &str| self.layout.t(key);
         let head = ["who", "money", "work", "things", "named", "sign"].map(|key| t(&format!("pledge-sheet-{key}")));
         PrintableDocument {
             name: format!("{} {}", t("pledge-sheet"), self.number),
@@ -182,7 +182,7 @@ pub(super) async fn print_pledge_sheet(
         title: loaded.project.plan.title.clone(),
         number: loaded.matter_number(),
         back: format!("/projects/{}", loaded.project.id),
-        v: PageLayout::new(&ctx).with_print_style("sheet rows"),
+        layout: PageLayout::new(&ctx).with_print_style("sheet rows"),
     };
     if wants_pdf(&asked) { render_pdf(&ctx, "pledge", page.to_printable_sheet()).await } else { Page(page).render_ok() }
 }

@@ -22,7 +22,7 @@ const HOUSEHOLD_WORKS_PER_PAGE: u32 = 30;
 #[derive(Template)]
 #[template(path = "build/doorstep/list.html")]
 struct HouseholdWorksListPage {
-    v: PageLayout,
+    layout: PageLayout,
     here: String,
     /// The county's cost cap, and the URL of the rule that sets it.
     cap: Option<(String, String)>,
@@ -66,7 +66,7 @@ pub(super) async fn list_household_works(ctx: RequestContext, asked: FormState) 
         first: after.map(|_| here.clone()),
         after: rows.last().filter(|_| more).map(|RowWithExtraColumn(last, _)| format!("{here}&after={}", last.id)),
         here,
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }

@@ -65,7 +65,7 @@ async fn load_new_household_works_context(
 #[derive(Template)]
 #[template(path = "build/doorstep/new.html")]
 struct NewHouseholdWorksPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     talk: String,
     when: String,
@@ -96,7 +96,7 @@ fn build_form_page(
         points: ground.points.clone(),
         matters,
         f,
-        v: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.line),
     })
 }
 

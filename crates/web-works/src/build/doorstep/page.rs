@@ -28,7 +28,7 @@ const SPLIT_CHECK_RECENT_WORKS_MAX: u32 = 200;
 #[derive(Template)]
 #[template(path = "build/doorstep/job.html")]
 pub(super) struct HouseholdWorksPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     history: HistoryLink,
     here: String,
@@ -156,7 +156,7 @@ pub(super) async fn build_household_works_page(
         looks: one.state == HouseholdWorksState::Done && ctx.is_allowed(Action::CheckAccount, &path),
         here,
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

@@ -47,7 +47,7 @@ struct IncomeFormRow {
 #[derive(Template)]
 #[template(path = "build/final_account/new.html")]
 pub(super) struct NewFinalAccountPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     title: String,
@@ -161,7 +161,7 @@ pub(super) fn build_form_page(
         cash,
         resolutions,
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 

@@ -110,7 +110,7 @@ fn describe_public_notice_period(one: &FinalAccount, w: &Locale, today: Day) -> 
 #[derive(Template)]
 #[template(path = "build/final_account/show.html")]
 struct FinalAccountsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     note: Option<String>,
     here: String,
@@ -219,7 +219,7 @@ pub(super) async fn render_final_accounts(
         enter: (ready && ctx.is_allowed(Action::KeepAccount, &path)).then(|| format!("/projects/{id}/account/new")),
         open: f.error_for("opinion").is_some(),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }
@@ -253,7 +253,7 @@ pub(super) async fn load_final_account_with_project(
 #[derive(Template)]
 #[template(path = "build/final_account/print.html")]
 struct FinalAccountPrintPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     title: String,
@@ -272,11 +272,11 @@ struct FinalAccountPrintPage {
 
 impl FinalAccountPrintPage {
     fn to_printable_sheet(&self) -> PrintableDocument {
-        let t = |key: &str| self.v.t(key);
+        let t = |key: &str| self.layout.t(key);
         let head = [self.number.as_str(), &self.state, self.when.as_deref().unwrap_or_default()];
-        let mut parts = vec![DocumentPart::bold_paragraph(self.v.w.join_list(&head))];
+        let mut parts = vec![DocumentPart::bold_paragraph(self.layout.w.join_list(&head))];
         parts.extend(self.gaps.iter().map(DocumentPart::bold_paragraph));
-        parts.extend(self.tables.iter().map(|one| one.to_printable_part(&self.v.w)));
+        parts.extend(self.tables.iter().map(|one| one.to_printable_part(&self.layout.w)));
         parts.push(DocumentPart::paragraph(t("project-three-apart")));
         parts.push(DocumentPart::bold_paragraph(&self.rest));
         parts.extend(self.rest_use.clone().map(DocumentPart::paragraph));
@@ -339,7 +339,7 @@ pub(super) async fn print_final_account(
         signs: ["final-account-sign-writer", "acceptance-sign-committee", "final-account-sign-supervision"]
             .map(|key| w.t(key))
             .to_vec(),
-        v: PageLayout::new(&ctx).with_print_style("sheet"),
+        layout: PageLayout::new(&ctx).with_print_style("sheet"),
     };
     if wants_pdf(&asked) {
         render_pdf(&ctx, "final-account", page.to_printable_sheet()).await

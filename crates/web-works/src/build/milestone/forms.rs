@@ -42,7 +42,7 @@ async fn load_authorised_milestone(ctx: &RequestContext, id: &str) -> Result<Mil
 #[derive(Template)]
 #[template(path = "build/milestone/milestone.html")]
 struct MilestonePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     project: String,
@@ -66,7 +66,7 @@ fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, f: FormStat
         open: !checks && one.state == MilestoneState::Planned,
         verdicts: if checks && one.state == MilestoneState::Reached { verdicts.into() } else { Vec::new() },
         f,
-        v: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.line),
     })
 }
 

@@ -82,7 +82,7 @@ fn build_roster_item(
 #[derive(Template)]
 #[template(path = "build/milestone/list.html")]
 struct MilestoneListPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -156,7 +156,7 @@ async fn build_list_page(ctx: &RequestContext, loaded: &ProjectData, f: FormStat
         }),
         project,
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

@@ -52,7 +52,7 @@ struct TenderView {
 #[derive(Template)]
 #[template(path = "build/procedure/procedure.html")]
 pub(super) struct ProcedurePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     number: String,
     title: String,
@@ -248,7 +248,7 @@ pub(super) fn build_procedure_page(
         tender: procedure.tender.as_ref().map(|tender| build_tender_view(ctx, known, tender)),
         project,
         f: fill_defaults(f, known, today),
-        v: PageLayout::for_place(ctx, &known.loaded.line),
+        layout: PageLayout::for_place(ctx, &known.loaded.line),
     })
 }
 

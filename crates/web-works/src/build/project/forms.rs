@@ -30,7 +30,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "build/project/form.html")]
 pub(super) struct ProjectFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     rows: BudgetRowsView,
     number: String,
@@ -130,7 +130,7 @@ pub(super) async fn build_form_page(
         }),
         number,
         f,
-        v: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
 
@@ -311,7 +311,7 @@ pub(super) async fn update_project_draft(
 #[derive(Template)]
 #[template(path = "build/project/order.html")]
 pub(super) struct ChangeOrderPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     rows: BudgetRowsView,
     about: String,
@@ -344,7 +344,7 @@ pub(super) async fn build_change_order_page(
         action: format!("/projects/{}/change", loaded.project.id),
         import: format!("/projects/{}/budget/import", loaded.project.id),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

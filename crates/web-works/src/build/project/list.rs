@@ -18,7 +18,7 @@ const PROJECTS_PER_PAGE: u32 = 30;
 #[derive(Template)]
 #[template(path = "build/project/list.html")]
 struct ProjectListPage {
-    v: PageLayout,
+    layout: PageLayout,
     at: String,
     state: String,
     states: Vec<(String, String)>,
@@ -80,7 +80,7 @@ pub(super) async fn list_projects(ctx: RequestContext, asked: FormState) -> Resu
         state,
         here,
         at,
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }

@@ -204,7 +204,7 @@ struct ProjectPage {
     /// HTML of the responsibility matrix.
     matrix: String,
     history: HistoryLink,
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     title: String,
     state: String,
@@ -428,7 +428,7 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         moves: (plans
             && (loaded.is_cause_overturned || !matches!(one.state, ProjectState::Accepted | ProjectState::Stopped)))
         .then(|| format!("/projects/{id}/state")),
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()
 }

@@ -19,7 +19,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "build/project/state.html")]
 struct ProjectStatePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     title: String,
@@ -71,7 +71,7 @@ async fn build_state_page(ctx: &RequestContext, loaded: &ProjectData, f: FormSta
         edit: (one.state == ProjectState::Draft).then(|| at("edit")),
         replacements: replacements.map(|all| super::forms::list_resolution_options(ctx, &all)),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 

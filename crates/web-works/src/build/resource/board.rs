@@ -18,7 +18,7 @@ const ROWS_PER_PAGE: usize = 20;
 #[derive(Template)]
 #[template(path = "build/resource/board.html")]
 struct BoardPage {
-    v: PageLayout,
+    layout: PageLayout,
     area: String,
     may_offer: bool,
     may_want: bool,
@@ -56,7 +56,7 @@ pub(super) async fn show_board(ctx: RequestContext, asked: FormState) -> Result<
         projects.into_iter().map(|(id, name, text)| ListItemLinkView { href: format!("/projects/{id}"), name, text });
     let (area, is_organisation) = (find_area(&line)?, ctx.acting_organisation().is_some());
     Page(BoardPage {
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
         area: area.name.clone(),
         may_offer: is_organisation
             || ctx.principal().resident

@@ -28,7 +28,7 @@ struct AgreementView {
 #[derive(Template)]
 #[template(path = "build/resource/resource.html")]
 struct ResourcePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     one: Resource,
     title: String,
@@ -139,7 +139,7 @@ fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, f: FormStat
         )
     };
     Ok(Page(ResourcePage {
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
         f,
         title: w.t2(
             "resource-title",

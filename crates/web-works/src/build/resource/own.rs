@@ -57,14 +57,14 @@ struct QuestionView {
 #[derive(Template)]
 #[template(path = "build/resource/own.html")]
 struct OwnOffersPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     offers: Vec<(ResourceId, String, Vec<QuestionView>)>,
 }
 
 impl OwnOffersPage {
     fn format_withdraw_label(&self, questions: &[QuestionView]) -> String {
-        self.v.t(if questions.iter().any(|one| one.ends_with_offer) {
+        self.layout.t(if questions.iter().any(|one| one.ends_with_offer) {
             "offer-withdraw-agreed"
         } else {
             "resource-withdraw"
@@ -131,8 +131,12 @@ pub(super) async fn list_own_offers(ctx: RequestContext) -> Result<Response> {
         }
         Ok(offers)
     });
-    Page(OwnOffersPage { offers: read.await?, v: PageLayout::for_place(&ctx, &line), f: FormState::empty(&ctx.app) })
-        .render_ok()
+    Page(OwnOffersPage {
+        offers: read.await?,
+        layout: PageLayout::for_place(&ctx, &line),
+        f: FormState::empty(&ctx.app),
+    })
+    .render_ok()
 }
 
 pub(super) async fn answer_or_withdraw(ctx: RequestContext, f: FormState) -> Result<Response> {

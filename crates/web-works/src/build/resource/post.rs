@@ -30,7 +30,7 @@ type Options = Vec<(String, String)>;
 #[derive(Template)]
 #[template(path = "build/resource/post.html")]
 struct PostPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     is_offer: bool,
     trades: Options,
@@ -48,7 +48,7 @@ fn build_page(ctx: &RequestContext, is_offer: bool, options: Options, f: FormSta
         )
     });
     Page(PostPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         is_offer,
         trades: with_blank(trades.collect()),

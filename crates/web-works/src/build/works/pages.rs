@@ -44,7 +44,7 @@ struct DiaryNoteView {
 #[derive(Template)]
 #[template(path = "build/works/list.html")]
 struct ConstructionDiaryPage {
-    v: PageLayout,
+    layout: PageLayout,
     number: String,
     title: String,
     project: String,
@@ -164,7 +164,7 @@ pub(super) async fn list_diary_notes(
                 ..build_note_view(note, &loaded, &w, ctx.today, history(note.id))
             })
             .collect(),
-        v: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.line),
     };
     Page(page).render_ok()
 }
@@ -172,7 +172,7 @@ pub(super) async fn list_diary_notes(
 #[derive(Template)]
 #[template(path = "build/works/new.html")]
 struct NewNotePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     title: String,
@@ -224,7 +224,7 @@ fn build_form_page(
         lines,
         milestones,
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 

@@ -40,7 +40,7 @@ fn diary_url(note: &WorksDiaryNote) -> String {
 #[derive(Template)]
 #[template(path = "build/works/spoken.html")]
 struct TranscribePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     back: String,
@@ -61,7 +61,7 @@ fn build_transcribe_page(
         href: format!("/works/{}", note.id),
         progress: note.progress.clone(),
         f,
-        v: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 

@@ -25,7 +25,7 @@ use web::{
 #[derive(Template)]
 #[template(path = "evaluate/survey/answer.html")]
 struct AnswerPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     questions: Vec<QuestionView>,
@@ -57,7 +57,7 @@ fn build_answer_page(ctx: &RequestContext, data: &SurveyData, page: usize, f: Fo
     }
     let place_code = data.line.first().map(|own| own.code.to_string()).unwrap_or_default();
     Page(AnswerPage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         data: data.clone(),
         questions,
@@ -167,7 +167,7 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
 #[derive(Template)]
 #[template(path = "evaluate/survey/paper.html")]
 struct PaperPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     questions: Vec<QuestionView>,
@@ -175,7 +175,7 @@ struct PaperPage {
 
 fn build_paper_page(ctx: &RequestContext, data: &SurveyData, f: FormState) -> Page<PaperPage> {
     Page(PaperPage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         data: data.clone(),
         questions: QuestionView::list_as_printed(&data.survey, &ctx.locale()),

@@ -30,7 +30,7 @@ pub(super) fn list_grade_labels(w: &Locale) -> [String; 4] {
 #[derive(Template)]
 #[template(path = "evaluate/survey/appraisal_new.html")]
 pub(super) struct NewAppraisalPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     meetings: Vec<(String, String)>,
     holders: Vec<Subject>,
@@ -89,7 +89,7 @@ pub(super) async fn build_new_page(ctx: &RequestContext, host: &Host, f: FormSta
         ))
     };
     Ok(Page(NewAppraisalPage {
-        v: PageLayout::for_place(ctx, &host.line),
+        layout: PageLayout::for_place(ctx, &host.line),
         f,
         meetings: meetings.into_iter().filter_map(describe).collect(),
         holders,
@@ -140,7 +140,7 @@ struct HolderFields {
 #[derive(Template)]
 #[template(path = "evaluate/survey/appraisal_count.html")]
 pub(super) struct AppraisalCountPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     note: String,
@@ -194,7 +194,7 @@ pub(super) async fn build_count_page(
         Some(n) => w.t1("survey-appraisal-present", "n", n),
     };
     Ok(Page(AppraisalCountPage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         data: data.clone(),
         note,

@@ -92,7 +92,7 @@ fn authorise_host<'h>(
 #[derive(Template)]
 #[template(path = "evaluate/survey/choose.html")]
 pub(super) struct ChoicePage {
-    pub v: PageLayout,
+    pub layout: PageLayout,
     pub title: String,
     pub note: String,
     pub links: Vec<ListItemLinkView>,
@@ -119,7 +119,7 @@ async fn show_matters(ctx: &RequestContext, host: &Host, template: SurveyTemplat
     });
     let links: Vec<_> = links.collect();
     let note = w.t(if links.is_empty() { "survey-no-matter" } else { "survey-which-matter" });
-    Page(ChoicePage { v: PageLayout::for_place(ctx, &host.line), title: w.enum_label(template), note, links })
+    Page(ChoicePage { layout: PageLayout::for_place(ctx, &host.line), title: w.enum_label(template), note, links })
         .render_ok()
 }
 
@@ -157,7 +157,7 @@ pub(super) async fn show_templates(ctx: RequestContext, asked: FormState) -> Res
         }));
     }
     Page(ChoicePage {
-        v: PageLayout::for_place(&ctx, &host.line),
+        layout: PageLayout::for_place(&ctx, &host.line),
         title: w.t("survey-begin"),
         note: String::new(),
         links,

@@ -89,5 +89,5 @@ pub(super) async fn list_brands(ctx: RequestContext, asked: FormState) -> Result
         w.t(if all.is_empty() { "brands-none" } else { "brands-order" }),
         all.iter().map(|one| build_link(one, &w)).collect(),
     );
-    Page(ChoicePage { v: PageLayout::for_place(&ctx, &line), title: w.t("brands-title"), note, links }).render_ok()
+    Page(ChoicePage { layout: PageLayout::for_place(&ctx, &line), title: w.t("brands-title"), note, links }).render_ok()
 }

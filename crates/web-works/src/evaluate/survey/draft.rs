@@ -29,7 +29,7 @@ pub(super) const SAMPLE_SIZE_MAX: u32 = 9_999_999;
 #[derive(Template)]
 #[template(path = "evaluate/survey/paste.html")]
 pub(super) struct PastePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     places: Vec<(String, String)>,
 }
@@ -42,7 +42,11 @@ async fn list_place_options(ctx: &RequestContext, host: &Host) -> Result<Vec<(St
 }
 
 pub(super) async fn build_paste_page(ctx: &RequestContext, host: &Host, f: FormState) -> Result<Page<PastePage>> {
-    Ok(Page(PastePage { v: PageLayout::for_place(ctx, &host.line), f, places: list_place_options(ctx, host).await? }))
+    Ok(Page(PastePage {
+        layout: PageLayout::for_place(ctx, &host.line),
+        f,
+        places: list_place_options(ctx, host).await?,
+    }))
 }
 
 /// Reads the file or the pasted text, and returns that text. Without both, the questions of `kept` stay.
@@ -119,7 +123,7 @@ pub(super) async fn create_draft(ctx: &RequestContext, host: &Host, f: FormState
 #[derive(Template)]
 #[template(path = "evaluate/survey/draft.html")]
 pub(super) struct DraftPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     /// What keeps the survey from opening, and what was left out or guessed.
@@ -171,7 +175,7 @@ pub(super) async fn build_draft_page(ctx: &RequestContext, data: &SurveyData, f:
         ("until", today.plus_days(14).to_string()),
     ];
     Ok(Page(DraftPage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f: presets.into_iter().fold(
             f,
             |f, (name, value)| if f.all_values(name).next().is_some() { f } else { f.with_value(name, value) },

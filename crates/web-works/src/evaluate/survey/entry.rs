@@ -24,7 +24,7 @@ const EVIDENCE_MAX: usize = 6;
 #[derive(Template)]
 #[template(path = "evaluate/survey/entry.html")]
 struct EntryPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     is_open: bool,
@@ -119,7 +119,7 @@ fn build_page(
         .filter_map(|one| Some((one.id.to_string(), format!("{} {}", one.title.as_ref()?, one.number.as_ref()?))))
         .collect();
     Page(EntryPage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         data: data.clone(),
         is_open: data.survey.check_accepts_entries(ctx.today).is_ok(),

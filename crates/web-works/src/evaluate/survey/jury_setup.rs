@@ -140,7 +140,7 @@ async fn load_setting(
 #[derive(Template)]
 #[template(path = "evaluate/survey/jury_setup.html")]
 pub(super) struct JurySetupPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     about: String,
@@ -162,7 +162,7 @@ pub(super) async fn build_page(
         .into_iter()
         .skip(usize::from(host.body.role != StaffRole::County));
     Ok(Page(JurySetupPage {
-        v: PageLayout::for_place(ctx, &host.line),
+        layout: PageLayout::for_place(ctx, &host.line),
         f,
         title: w.enum_label(template),
         about: describe_template(template, &w),

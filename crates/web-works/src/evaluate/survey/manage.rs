@@ -25,7 +25,7 @@ use web::{
 #[derive(Template)]
 #[template(path = "evaluate/survey/keep.html")]
 struct ManageSurveyPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     can_draw: bool,
@@ -76,7 +76,7 @@ async fn build_manage_page(ctx: &RequestContext, data: &SurveyData, f: FormState
     let noted =
         if is_frozen { tally.areas.values().map(|own| i64::from(own.fieldwork.handed_out)).sum() } else { parts.paper };
     Ok(Page(ManageSurveyPage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         data: data.clone(),
         can_draw: one.check_accepts_answers(today) == Err(SurveyRefusal::NotDrawn),

@@ -19,7 +19,7 @@ use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, redirect_se
 #[derive(Template)]
 #[template(path = "evaluate/survey/survey.html")]
 pub(super) struct SurveyPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     place: String,
@@ -201,7 +201,7 @@ pub(super) async fn build_survey_page(
         is_withheld,
         can_recount: files.iter().any(|(href, _)| href.ends_with("=result")),
         can_release_roll: super::visit::can_release_roll(ctx, data),
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         data: data.clone(),
         place: format_full_place_name(&data.line),
         status,

@@ -100,7 +100,7 @@ fn layout_questionnaire(one: &Survey, area: usize, w: &Locale) -> Vec<DraftScann
 #[derive(Template)]
 #[template(path = "evaluate/survey/grid_sheet.html")]
 struct GridSheetPage {
-    v: PageLayout,
+    layout: PageLayout,
     data: SurveyData,
     note: String,
     heads: Vec<String>,
@@ -120,7 +120,7 @@ fn print_grid(ctx: &RequestContext, data: SurveyData) -> Result<Response> {
         .filter(|(_, one, _)| one.state != SubjectState::Entered || data.is_hosted_by(ctx));
     let (rows, is_signed) = (subjects.map(|(.., name)| name).collect(), jury.is_some());
     let note = w.t(if is_signed { "survey-grid-marks" } else { "survey-grid-votes" });
-    Page(GridSheetPage { v: data.layout(ctx).with_print_style("sheet"), data, note, heads, rows, is_signed })
+    Page(GridSheetPage { layout: data.layout(ctx).with_print_style("sheet"), data, note, heads, rows, is_signed })
         .render_ok()
 }
 
@@ -140,7 +140,7 @@ pub(super) async fn print_sheet(ctx: RequestContext, Path(id): Path<String>, ask
             text: String::new(),
         });
         return Page(ChoicePage {
-            v: data.layout(&ctx),
+            layout: data.layout(&ctx),
             title: w.t("survey-sheet"),
             note: w.t("survey-sheet-by-area"),
             links: links.collect(),

@@ -117,7 +117,7 @@ struct ThemeView {
 #[derive(Template)]
 #[template(path = "evaluate/survey/results.html")]
 struct ResultsSection {
-    v: PageLayout,
+    layout: PageLayout,
     caveat: String,
     rows: Vec<ResultView>,
     themes: Vec<ThemeView>,
@@ -265,7 +265,7 @@ pub(super) async fn render_results(ctx: &RequestContext, data: &SurveyData) -> R
     let all = localise_questionnaire(one, &w);
     let [for_host, _] = one.details.open_remarks;
     Ok(ResultsSection {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         caveat: w.t(if has_estimates {
             "survey-caveat-sample"
         } else if one.is_sample() {

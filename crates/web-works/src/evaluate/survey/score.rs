@@ -99,7 +99,7 @@ async fn belongs_to_place(ctx: &RequestContext, seat: &Seat, entry: &Subject) ->
 #[derive(Template)]
 #[template(path = "evaluate/survey/score.html")]
 struct ScorePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     name: String,
@@ -130,7 +130,7 @@ async fn build_page(ctx: &RequestContext, data: &SurveyData, seats: &[Seat], f: 
     let (id, ids, words) = (data.survey.id, subject.evidence.clone(), w.clone());
     let typed = seat.is_typed.then(|| w.t1("survey-score-typed", "name", &seat.judge.name));
     Ok(Page(ScorePage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         data: data.clone(),
         name,
@@ -178,7 +178,7 @@ fn show_subjects(ctx: &RequestContext, data: &SurveyData, seats: &[Seat]) -> Res
     );
     notes.dedup();
     links.push(ListItemLinkView { href: data.url(), name: data.title(), text: w.t("survey-plan") });
-    Page(ChoicePage { v: data.layout(ctx), title: w.t("survey-score"), note: notes.join(" "), links }).render_ok()
+    Page(ChoicePage { layout: data.layout(ctx), title: w.t("survey-score"), note: notes.join(" "), links }).render_ok()
 }
 
 pub(super) async fn show_sheet(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {

@@ -16,7 +16,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "evaluate/survey/jury_host.html")]
 pub(super) struct JuryHostPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     lines: Vec<String>,
@@ -54,7 +54,7 @@ pub(super) async fn build_host_page(
     });
     let progress = progress.chain(untyped.map(|it| w.t1("survey-paper-missing", "name", &it.name)));
     Ok(Page(JuryHostPage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         data: data.clone(),
         can_count: one.check_can_count(ctx.today).is_ok() && one.template != SurveyTemplate::ThirdParty,

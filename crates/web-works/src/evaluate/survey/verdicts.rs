@@ -129,7 +129,7 @@ struct VerdictView {
 #[derive(Template)]
 #[template(path = "evaluate/survey/verdicts.html")]
 struct VerdictsSection<'f> {
-    v: PageLayout,
+    layout: PageLayout,
     f: &'f FormState,
     here: String,
     lines: Vec<String>,
@@ -278,7 +278,7 @@ pub(super) async fn render_verdicts(ctx: &RequestContext, data: &SurveyData, f: 
         one.jury().ok().and_then(|it| it.panel).map(|panel| (format!("/panels/{panel}"), "survey-panel-link")),
     ];
     Ok(VerdictsSection {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         here,
         lines,

@@ -29,7 +29,7 @@ const HOUSEHOLDS_PER_PAGE: u32 = 300;
 #[derive(Template)]
 #[template(path = "evaluate/survey/visit.html")]
 struct VisitPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     area: usize,
@@ -66,7 +66,7 @@ async fn build_page(ctx: &RequestContext, data: &SurveyData, area: usize, f: For
         ("vanished", "survey-visit-vanished"),
     ];
     Ok(Page(VisitPage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         data: data.clone(),
         area,

@@ -27,7 +27,7 @@ const SUMMARY_CHARS_MAX: usize = 200;
 #[derive(Template)]
 #[template(path = "evaluate/survey/words.html")]
 struct RemarksPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     data: SurveyData,
     /// The group at hand, and the other open remarks by group.
@@ -110,7 +110,7 @@ async fn build_page(
         group.iter().for_each(|(id, _)| f.push_value("remark", id));
     }
     Ok(Page(RemarksPage {
-        v: data.layout(ctx),
+        layout: data.layout(ctx),
         f,
         data: data.clone(),
         group,

@@ -101,7 +101,7 @@ struct OwnBookingView {
 #[derive(Template)]
 #[template(path = "manage/booking/calendar.html")]
 struct CalendarPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     note: Option<String>,
     about: String,
@@ -190,7 +190,7 @@ async fn build_calendar_page(
         kept: w.t1("booking-kept", "days", BOOKING_RETENTION_DAYS),
         here,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 

@@ -32,7 +32,7 @@ struct BookingView {
 #[derive(Template)]
 #[template(path = "manage/booking/keep.html")]
 struct ManageBookingsPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     href: String,
@@ -88,7 +88,7 @@ async fn build_manage_page(
         href: format!("/bookables/{id}"),
         bookings: rows.iter().map(view).collect(),
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 

@@ -18,7 +18,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "manage/booking/offer.html")]
 struct BookableFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     href: String,
@@ -41,7 +41,7 @@ fn build_bookable_form_page(
         title: w.t(if own.is_some() { "bookable-edit" } else { "bookable-offer" }),
         fresh: own.is_none(),
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 

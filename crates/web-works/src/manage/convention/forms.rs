@@ -21,7 +21,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "manage/convention/form.html")]
 struct ConventionFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     back: String,
@@ -61,7 +61,7 @@ async fn build_form_page(
         replaces: draft.is_none() && !f.value("replaces").is_empty(),
         force: draft.map(|one| format!("/conventions/{}/force", one.id)),
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 
@@ -253,7 +253,7 @@ pub(super) async fn activate_convention(
 #[derive(Template)]
 #[template(path = "manage/convention/end.html")]
 struct EndConventionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     back: String,
@@ -269,7 +269,7 @@ fn build_end_convention_page(ctx: &RequestContext, found: &ConventionData, f: Fo
         action: format!("/conventions/{id}/end"),
         area: found.one.terms.area.clone(),
         f,
-        v: found.loaded.page_layout(ctx),
+        layout: found.loaded.page_layout(ctx),
     })
 }
 

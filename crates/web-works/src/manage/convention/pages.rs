@@ -98,7 +98,7 @@ struct OtherConventionLink {
 #[derive(Template)]
 #[template(path = "manage/convention/convention.html")]
 struct ConventionPage {
-    v: PageLayout,
+    layout: PageLayout,
     facility: (String, String),
     state: String,
     area: String,
@@ -152,7 +152,7 @@ pub(super) async fn show_convention(ctx: RequestContext, Path(id): Path<String>)
         print: format!("/conventions/{id}/print"),
         correct: (keeps && stands).then(|| format!("{}/convention?replaces={id}", found.loaded.href())),
         end: (keeps && stands).then(|| format!("/conventions/{id}/end")),
-        v: found.loaded.page_layout(&ctx),
+        layout: found.loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
 }
@@ -160,7 +160,7 @@ pub(super) async fn show_convention(ctx: RequestContext, Path(id): Path<String>)
 #[derive(Template)]
 #[template(path = "manage/convention/sheet.html")]
 struct ConventionSheetPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     facility: String,
@@ -174,7 +174,7 @@ struct ConventionSheetPage {
 
 impl ConventionSheetPage {
     fn to_pdf_sheet(&self) -> PrintableDocument {
-        let t = |key: &str| self.v.t(key);
+        let t = |key: &str| self.layout.t(key);
         let title = t("convention-title");
         let lines = std::iter::once(self.adopted.clone()).chain(self.filing.clone());
         PrintableDocument {
@@ -224,7 +224,7 @@ pub(super) async fn print_convention(
         filing: one.terms.filing.as_ref().map(|filing| w.t1("convention-filed", "number", filing)),
         number,
         qr,
-        v: PageLayout::new(&ctx).with_print_style("sheet"),
+        layout: PageLayout::new(&ctx).with_print_style("sheet"),
     };
     if wants_pdf(&asked) { render_pdf(&ctx, "convention", page.to_pdf_sheet()).await } else { Page(page).render_ok() }
 }

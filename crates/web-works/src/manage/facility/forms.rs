@@ -36,7 +36,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "manage/facility/form.html")]
 struct FacilityFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     back: String,
@@ -159,7 +159,7 @@ fn build_form_page(ctx: &RequestContext, ground: &NewFacilityContext, f: FormSta
         own: None,
         gate: shut.then(|| format!("/m/{number}/stages/manage")),
         f,
-        v: PageLayout::new(ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
     })
 }
 
@@ -313,7 +313,7 @@ fn build_edit_page(ctx: &RequestContext, loaded: &FacilityData, f: FormState) ->
         }),
         gate: None,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 

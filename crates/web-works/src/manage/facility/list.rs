@@ -25,7 +25,7 @@ struct FacilityRowView {
 #[derive(Template)]
 #[template(path = "manage/facility/list.html")]
 struct FacilityListPage {
-    v: PageLayout,
+    layout: PageLayout,
     at: String,
     kind: String,
     kinds: Vec<(String, String)>,
@@ -94,7 +94,7 @@ pub(super) async fn list_facilities(ctx: RequestContext, fields: FormState) -> R
         kind,
         state,
         at,
-        v: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
     };
     Page(page).render_ok()
 }

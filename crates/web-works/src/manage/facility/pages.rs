@@ -62,7 +62,7 @@ struct FacilityPage {
     /// The responsibility matrix, as HTML.
     matrix: String,
     history: HistoryLink,
-    v: PageLayout,
+    layout: PageLayout,
     note: Option<String>,
     number: String,
     name: String,
@@ -289,7 +289,7 @@ pub(super) async fn show_facility(
             .map(|own| crate::manage::booking::build_bookable_item(own, one, &w))
             .collect(),
         bookable: (keeps && !gone).then(|| format!("{href}/bookable")).filter(|href| ctx.is_link_target_active(href)),
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
 }
@@ -316,7 +316,7 @@ pub(super) async fn show_photo(
 #[derive(Template)]
 #[template(path = "manage/facility/plate.html")]
 struct FacilitySignPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     other: (String, String),
     small: bool,
@@ -332,12 +332,12 @@ struct FacilitySignPage {
 
 impl FacilitySignPage {
     fn to_pdf_sheet(&self) -> PrintableDocument {
-        let (v, t) = (&self.v, |key: &str| self.v.t(key));
+        let (layout, t) = (&self.layout, |key: &str| self.layout.t(key));
         let parts = if self.small {
             vec![
                 DocumentPart::Picture {
                     svg: self.qr.clone(),
-                    alt: v.w.t1("plate-qr", "number", &self.number),
+                    alt: layout.w.t1("plate-qr", "number", &self.number),
                     width: 60,
                 },
                 DocumentPart::bold_paragraph(format!("{}{}", t("plate-who"), self.manager)),
@@ -345,8 +345,8 @@ impl FacilitySignPage {
                 DocumentPart::paragraph(t("plate-scan")),
             ]
         } else {
-            let say = v.w.t1("plate-say", "number", &self.number);
-            let phone = v.phone.as_ref().map(|phone| v.w.t1("plate-phone", "phone", phone));
+            let say = layout.w.t1("plate-say", "number", &self.number);
+            let phone = layout.phone.as_ref().map(|phone| layout.w.t1("plate-phone", "phone", phone));
             vec![
                 DocumentPart::labelled_values([
                     (t("facility-manager"), self.manager.clone()),
@@ -407,7 +407,11 @@ pub(super) async fn print_facility_sign(
         manager: one.sheet.manager.clone(),
         contact: one.sheet.contact.clone(),
         qr,
-        v: PageLayout::for_place(&ctx, &loaded.line).with_print_style(if small { "sheet ticket" } else { "sheet" }),
+        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style(if small {
+            "sheet ticket"
+        } else {
+            "sheet"
+        }),
     };
     if wants_pdf(&fields) { render_pdf(&ctx, "plate", page.to_pdf_sheet()).await } else { Page(page).render_ok() }
 }

@@ -57,7 +57,7 @@ async fn load_authorised_fault(ctx: &RequestContext, id: &str) -> Result<FaultDa
 #[derive(Template)]
 #[template(path = "manage/inspection/handle.html")]
 struct HandleFaultPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     back: String,
@@ -110,7 +110,7 @@ fn build_fault_page(ctx: &RequestContext, found: &FaultData, f: FormState) -> Pa
         max: REPORT_TEXT_CHARS_MAX,
         href,
         f,
-        v: found.loaded.page_layout(ctx),
+        layout: found.loaded.page_layout(ctx),
     })
 }
 

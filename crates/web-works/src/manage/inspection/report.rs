@@ -33,7 +33,7 @@ const HOUR_MS: i64 = 3_600_000;
 #[derive(Template)]
 #[template(path = "manage/inspection/report.html")]
 struct FacilityReportPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     back: String,
@@ -61,7 +61,7 @@ fn build_report_page(ctx: &RequestContext, loaded: &FacilityData, f: FormState) 
         gone: loaded.facility.state == FacilityState::Removed,
         max: REPORT_TEXT_CHARS_MAX,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 
@@ -158,7 +158,7 @@ pub(super) async fn submit_report(
 #[derive(Template)]
 #[template(path = "manage/inspection/slip.html")]
 struct FaultReportReceiptPage {
-    v: PageLayout,
+    layout: PageLayout,
     sent: bool,
     follow_up: String,
     danger: String,
@@ -212,7 +212,7 @@ pub(super) async fn show_fault_report_receipt(
         due: due.map(|due| w.t1("inspection-due", "day", w.format_day(&due, &today))),
         left: due.map(|due| (w.format_days_left(today.days_until(due)), over)),
         answer: note.answer.clone(),
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
 }

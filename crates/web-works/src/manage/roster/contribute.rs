@@ -47,7 +47,7 @@ fn list_shifts_without_contribution(
 #[derive(Template)]
 #[template(path = "manage/roster/worked.html")]
 struct ShiftContributionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     href: String,
@@ -82,7 +82,7 @@ async fn build_shift_contribution_page(
             .collect(),
         lengths: vec![("1".to_owned(), w.t("roster-worked-whole")), ("0.5".to_owned(), w.t("roster-worked-half"))],
         f,
-        v: ground.page_layout(ctx),
+        layout: ground.page_layout(ctx),
     }))
 }
 

@@ -23,7 +23,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "manage/roster/form.html")]
 struct RosterFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     back: String,
@@ -61,7 +61,7 @@ fn build_form_page(
         title: of.map(|found| found.roster.title.clone()).unwrap_or_default(),
         every: ShiftLength::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 

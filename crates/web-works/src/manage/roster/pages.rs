@@ -67,7 +67,7 @@ struct ShiftView {
 #[derive(Template)]
 #[template(path = "manage/roster/roster.html")]
 struct RosterPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     note: Option<String>,
     facility: (String, String),
@@ -178,7 +178,7 @@ fn build_roster_page(
         worked: (found.loaded.is_for_project() && me.is_some()).then(|| format!("/rosters/{id}/worked")),
         note,
         f,
-        v: found.loaded.page_layout(ctx),
+        layout: found.loaded.page_layout(ctx),
     })
 }
 
@@ -235,7 +235,7 @@ struct SheetRowView {
 #[derive(Template)]
 #[template(path = "manage/roster/sheet.html")]
 struct RosterSheetPage {
-    v: PageLayout,
+    layout: PageLayout,
     back: String,
     organ: String,
     title: String,
@@ -247,8 +247,8 @@ struct RosterSheetPage {
 
 impl RosterSheetPage {
     fn to_pdf_sheet(&self) -> PrintableDocument {
-        let t = |key: &str| self.v.t(key);
-        let mut parts = vec![DocumentPart::paragraph(self.v.w.join_list(&[&self.facility, &t("roster-choice")]))];
+        let t = |key: &str| self.layout.t(key);
+        let mut parts = vec![DocumentPart::paragraph(self.layout.w.join_list(&[&self.facility, &t("roster-choice")]))];
         parts.extend(self.care.clone().map(DocumentPart::paragraph));
         parts.push(DocumentPart::Table {
             caption: String::new(),
@@ -308,7 +308,7 @@ pub(super) async fn print_roster(ctx: RequestContext, Path(id): Path<String>, as
         care: found.roster.care.clone(),
         rows: found.slots.iter().filter(|slot| slot.state == ShiftState::Open).map(row).collect(),
         qr,
-        v: PageLayout::new(&ctx).with_print_style("sheet rows"),
+        layout: PageLayout::new(&ctx).with_print_style("sheet rows"),
     };
     if wants_pdf(&asked) { render_pdf(&ctx, "roster", page.to_pdf_sheet()).await } else { Page(page).render_ok() }
 }

@@ -25,7 +25,7 @@ const TRANSACTION_KIND_OPTIONS: [(&str, &str); 4] = [
 #[derive(Template)]
 #[template(path = "manage/upkeep/money.html")]
 struct UpkeepTransactionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     href: String,
@@ -39,7 +39,13 @@ fn build_upkeep_transaction_page(
 ) -> Page<UpkeepTransactionPage> {
     let w = ctx.locale();
     let ways = TRANSACTION_KIND_OPTIONS.iter().map(|(value, key)| ((*value).to_owned(), w.t(key))).collect();
-    Page(UpkeepTransactionPage { about: loaded.caption(&w), href: loaded.href(), ways, f, v: loaded.page_layout(ctx) })
+    Page(UpkeepTransactionPage {
+        about: loaded.caption(&w),
+        href: loaded.href(),
+        ways,
+        f,
+        layout: loaded.page_layout(ctx),
+    })
 }
 
 pub(super) async fn show_upkeep_transaction_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {

@@ -30,7 +30,7 @@ fn current_answering_body(ctx: &RequestContext) -> HandlingParty {
 #[derive(Template)]
 #[template(path = "manage/upkeep/order_new.html")]
 struct NewWorkOrderPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     href: String,
@@ -64,7 +64,7 @@ async fn build_new_work_order_page(
         faults,
         warranty,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 
@@ -124,7 +124,7 @@ async fn load_authorised_order(ctx: &RequestContext, id: &str) -> Result<(WorkOr
 #[derive(Template)]
 #[template(path = "manage/upkeep/order.html")]
 struct WorkOrderPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     href: String,
@@ -178,7 +178,7 @@ async fn build_order_page(
         mends: one.fault.is_some(),
         fault: one.fault.filter(|_| ctx.is_allowed(Action::KeepFacility, &path)),
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 

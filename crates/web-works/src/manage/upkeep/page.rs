@@ -99,7 +99,7 @@ fn build_transaction_list_item(one: &Movement, to_upkeep: bool, w: &Locale, toda
 #[derive(Template)]
 #[template(path = "manage/upkeep/upkeep.html")]
 struct UpkeepPage {
-    v: PageLayout,
+    layout: PageLayout,
     about: String,
     href: String,
     here: String,
@@ -214,7 +214,7 @@ pub(super) async fn show_upkeep(ctx: RequestContext, Path(number): Path<String>,
         cut: (more || more_money).then(|| w.t1("upkeep-cut", "n", ENDED_WORK_ORDERS_MAX)),
         years: near.map(other).collect(),
         href,
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
 }

@@ -23,7 +23,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_ph
 #[derive(Template)]
 #[template(path = "manage/upkeep/plan_new.html")]
 struct NewInspectionPlanPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     href: String,
@@ -42,7 +42,7 @@ fn build_new_inspection_plan_page(
         href: loaded.href(),
         intervals,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 
@@ -98,7 +98,7 @@ async fn load_authorised_plan(
 #[derive(Template)]
 #[template(path = "manage/upkeep/plan.html")]
 struct InspectionPlanPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     href: String,
@@ -121,7 +121,7 @@ fn build_plan_page(
         one: build_inspection_plan_view(one, &w, ctx.today),
         findings: InspectionFinding::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 

@@ -23,7 +23,7 @@ const QUESTION_DEADLINE_UPDATES_MAX: u32 = 1000;
 #[derive(Template)]
 #[template(path = "programme/announcement/new.html")]
 struct NewAnnouncementPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     places: Vec<(String, String)>,
     plain_max: usize,
@@ -43,7 +43,7 @@ async fn build_create_form_page(ctx: &RequestContext, f: FormState) -> Result<Pa
             .await?;
     }
     let places = places.iter().map(|place| (place.code.to_string(), place.name.clone())).collect();
-    Ok(Page(NewAnnouncementPage { v: PageLayout::new(ctx), f, places, plain_max: PLAIN_TEXT_CHARS_MAX }))
+    Ok(Page(NewAnnouncementPage { layout: PageLayout::new(ctx), f, places, plain_max: PLAIN_TEXT_CHARS_MAX }))
 }
 
 pub(super) async fn show_create_form(ctx: RequestContext) -> Result<Response> {
@@ -120,7 +120,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
 #[derive(Template)]
 #[template(path = "programme/announcement/correct.html")]
 struct CorrectionFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     action: String,
@@ -140,7 +140,7 @@ fn build_correction_page(
         back: format!("/announcements/{id}"),
         plain_max: PLAIN_TEXT_CHARS_MAX,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 
@@ -202,7 +202,7 @@ pub(super) async fn correct_announcement(
 #[derive(Template)]
 #[template(path = "programme/announcement/end.html")]
 struct EndAnnouncementPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     action: String,
@@ -220,7 +220,7 @@ fn build_end_announcement_page(
         action: format!("/announcements/{id}/end"),
         back: format!("/announcements/{id}"),
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 

@@ -75,7 +75,7 @@ impl AnnouncementItemView {
 #[derive(Template)]
 #[template(path = "programme/announcement/list.html")]
 struct AnnouncementListPage {
-    v: PageLayout,
+    layout: PageLayout,
     here: String,
     now: Vec<AnnouncementItemView>,
     past: Vec<AnnouncementItemView>,
@@ -155,7 +155,7 @@ pub(super) async fn list_announcements(ctx: RequestContext, asked: FormState) ->
             .is_allowed(Action::Announce, &anywhere)
             .then(|| "/announcements/new".to_owned())
             .filter(|href| ctx.is_link_target_active(href)),
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }

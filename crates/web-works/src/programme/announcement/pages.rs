@@ -65,7 +65,7 @@ fn build_correction_view(one: &AnnouncementCorrection, w: &Locale, today: Day) -
 #[template(path = "programme/announcement/announcement.html")]
 struct AnnouncementPage {
     history: HistoryLink,
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     meta: String,
     happens: Option<String>,
@@ -178,7 +178,7 @@ pub(super) async fn show_announcement(
         disclosed: disclosed.is_some(),
         hangs: hangs.map(|until| w.t1("disclosure-hangs", "day", w.format_day(&until, &today))),
         all: format!("/announcements?at={}", loaded.line.first().map(|p| p.code.to_string()).unwrap_or_default()),
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
 }

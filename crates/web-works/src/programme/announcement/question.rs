@@ -43,7 +43,7 @@ async fn load_authorised_subject(ctx: &RequestContext, id: &str) -> Result<Quest
 #[derive(Template)]
 #[template(path = "programme/announcement/ask.html")]
 struct QuestionFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     plain: String,
@@ -76,7 +76,7 @@ async fn build_question_page(
         helped: is_helper_mode(ctx),
         max: QUESTION_CHARS_MAX,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 
@@ -162,7 +162,7 @@ pub(super) async fn create_question(ctx: RequestContext, Path(id): Path<String>,
 #[derive(Template)]
 #[template(path = "programme/announcement/ask-for.html")]
 struct RecordQuestionPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     action: String,
@@ -196,7 +196,7 @@ fn build_record_question_page(
         channels: channels.iter().map(|c| (c.as_str().to_owned(), w.enum_label(*c))).collect(),
         max: QUESTION_CHARS_MAX,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 
@@ -236,7 +236,7 @@ pub(super) async fn record_question(ctx: RequestContext, Path(id): Path<String>,
 #[derive(Template)]
 #[template(path = "programme/announcement/answer.html")]
 struct AnswerPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     about: String,
     action: String,
@@ -307,7 +307,7 @@ fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, f: FormSta
         question_max: QUESTION_CHARS_MAX,
         answer_max: ANSWER_CHARS_MAX,
         f,
-        v: answering.loaded.page_layout(ctx),
+        layout: answering.loaded.page_layout(ctx),
     })
 }
 
@@ -405,7 +405,7 @@ async fn load_question_by_receipt_code(
 #[derive(Template)]
 #[template(path = "programme/announcement/slip.html")]
 struct QuestionReceiptPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     sent: bool,
     code: String,
@@ -454,7 +454,7 @@ fn build_question_receipt_page(
         answered: question.answered.map(|on| w.t1("question-answer-on", "day", w.format_day(&on, &today))),
         waits,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 

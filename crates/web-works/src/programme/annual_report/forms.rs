@@ -16,7 +16,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "programme/annual_report/form.html")]
 struct ReportFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     subjects: Vec<(String, String)>,
     months: Vec<(String, String)>,
@@ -32,7 +32,7 @@ fn build_page(ctx: &RequestContext, subjects: &[ReportSubject], f: FormState) ->
         (format_month(day), w.t2("annual-months", "year", day.year().to_string(), "month", i64::from(day.month())))
     });
     Page(ReportFormPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         subjects: subjects.iter().map(|one| (one.form_value(), one.name.clone())).collect(),
         months: months.collect(),

@@ -25,7 +25,7 @@ const RECORDS_PER_PAGE: u32 = 100;
 #[derive(Template)]
 #[template(path = "programme/annual_report/list.html")]
 struct ListPage {
-    v: PageLayout,
+    layout: PageLayout,
     title: String,
     lead: String,
     items: Vec<ListItemLinkView>,
@@ -56,7 +56,7 @@ pub(super) async fn list_reports(ctx: RequestContext, asked: FormState) -> Resul
     });
     let links = Vec::from_iter(own.first().map(|_| ("/annual-reports/new".to_owned(), "annual-new")));
     Page(ListPage {
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
         title: w.t("noun-annual_report"),
         lead: w.t("annual-lead"),
         items: items.collect(),
@@ -68,7 +68,7 @@ pub(super) async fn list_reports(ctx: RequestContext, asked: FormState) -> Resul
 #[derive(Template)]
 #[template(path = "programme/annual_report/report.html")]
 struct ReportPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     one: AnnualReport,
     document: ReportDocument,
@@ -101,9 +101,9 @@ pub(super) async fn show_report(ctx: RequestContext, Path(id): Path<String>, ask
         .await;
     }
     other_editions.retain(|other| other.is_public() && other.id != loaded.noun.id);
-    let (v, f, may_edit) = (loaded.page_layout(&ctx), FormState::empty(&ctx.app), own.is_some());
+    let (layout, f, may_edit) = (loaded.page_layout(&ctx), FormState::empty(&ctx.app), own.is_some());
     Page(ReportPage {
-        v,
+        layout,
         f,
         one: loaded.noun,
         document,
@@ -138,7 +138,7 @@ pub(super) async fn list_figure_records(
         ]),
     };
     Page(ListPage {
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
         title: format_figure(
             figure,
             loaded.noun.figures.iter().find(|one| one.figure == figure).map_or(0, |one| one.n),

@@ -23,7 +23,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[derive(Template)]
 #[template(path = "programme/disclosure/hang-out.html")]
 struct PublishDisclosurePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     due: String,
@@ -79,7 +79,7 @@ fn build_publish_disclosure_page(
         details_max: ORIGINAL_TEXT_CHARS_MAX.saturating_sub(booked.as_ref().map_or(0, |text| text.chars().count() + 2)),
         booked,
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     })
 }
 

@@ -29,7 +29,7 @@ struct DisclosureRowView {
 #[derive(Template)]
 #[template(path = "programme/disclosure/list.html")]
 struct DisclosureListPage {
-    v: PageLayout,
+    layout: PageLayout,
     here: String,
     lines: Vec<DisclosureRowView>,
     after: Option<String>,
@@ -100,7 +100,7 @@ pub(super) async fn list_disclosures(ctx: RequestContext, asked: FormState) -> R
         duties: build_legal_duty_views(&w, &rules, &rules.rules_in_force_at(&path, today), DutyTopic::Disclosure, None),
         lines: rows.iter().map(|line| build_disclosure_row(line, &w, today, !near, writes)).collect(),
         here,
-        v: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &line),
     };
     Page(page).render_ok()
 }

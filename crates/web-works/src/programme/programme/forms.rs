@@ -25,7 +25,7 @@ const SELECT_OPTIONS_MAX: u32 = 300;
 #[derive(Template)]
 #[template(path = "programme/programme/new.html")]
 struct NewProgrammePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     places: Vec<(String, String)>,
 }
@@ -38,7 +38,7 @@ fn can_organise_programme(place: &Place, _: StaffRole) -> bool {
 async fn build_create_form_page(ctx: &RequestContext, f: FormState) -> Result<Page<NewProgrammePage>> {
     let places = list_own_appointment_places(ctx, can_organise_programme).await?;
     let places = places.iter().map(|place| (place.code.to_string(), place.name.clone())).collect();
-    Ok(Page(NewProgrammePage { v: PageLayout::new(ctx), f, places }))
+    Ok(Page(NewProgrammePage { layout: PageLayout::new(ctx), f, places }))
 }
 
 pub(super) async fn show_create_form(ctx: RequestContext) -> Result<Response> {
@@ -86,7 +86,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
 #[derive(Template)]
 #[template(path = "programme/programme/keep.html")]
 struct ManageProgrammePage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     g: FormState,
     id: String,
@@ -122,7 +122,7 @@ async fn build_manage_page(
         places: places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect(),
         f,
         g,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 
@@ -187,7 +187,7 @@ pub(super) async fn close_programme(ctx: RequestContext, Path(id): Path<String>,
 #[derive(Template)]
 #[template(path = "programme/programme/task.html")]
 struct NewTaskPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     name: String,
     action: String,
@@ -212,7 +212,7 @@ async fn build_task_page(ctx: &RequestContext, loaded: &ProgrammeWithPlace, f: F
             .chain(lines.iter().map(|l| (l.organisation.id.to_string(), l.organisation.name.clone())))
             .collect(),
         f,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 
@@ -261,7 +261,7 @@ pub(super) async fn create_task(ctx: RequestContext, Path(id): Path<String>, mut
 #[derive(Template)]
 #[template(path = "programme/programme/task-keep.html")]
 struct ManageTaskPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     g: FormState,
     id: String,
@@ -321,7 +321,7 @@ async fn build_manage_task_page(
         ways: ["part", "whole"].map(|way| (way.to_owned(), w.t(&format!("task-show-{way}")))).to_vec(),
         f,
         g,
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
     }))
 }
 

@@ -22,7 +22,7 @@ const MATTERS_PER_PAGE: u32 = 20;
 #[derive(Template)]
 #[template(path = "programme/programme/matters.html")]
 struct ProgrammeMattersPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     one: Programme,
     items: Vec<ListItemLinkView>,
@@ -53,7 +53,7 @@ async fn build_page(
         && (ctx.is_allowed(Action::KeepProgramme, &loaded.place_path())
             || has_responsibility_role(ctx, id.uuid(), LEAD_ROLES).await?);
     Ok(Page(ProgrammeMattersPage {
-        v: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx),
         f,
         one,
         items: matters.into_iter().filter_map(to_item).collect(),

@@ -39,7 +39,7 @@ fn format_period(one: &Programme, w: &Locale, today: Day) -> String {
 #[derive(Template)]
 #[template(path = "programme/programme/list.html")]
 struct ProgrammeListPage {
-    v: PageLayout,
+    layout: PageLayout,
     open: Vec<ListItemLinkView>,
     closed: Vec<ListItemLinkView>,
     first: Option<String>,
@@ -86,7 +86,7 @@ pub(super) async fn list_programmes(ctx: RequestContext, asked: FormState) -> Re
             .is_allowed(Action::KeepProgramme, &anywhere)
             .then(|| "/programmes/new".to_owned())
             .filter(|href| ctx.is_link_target_active(href)),
-        v: PageLayout::new(&ctx),
+        layout: PageLayout::new(&ctx),
     };
     Page(page).render_ok()
 }
@@ -134,7 +134,7 @@ struct RoadmapMonthView {
 #[derive(Template)]
 #[template(path = "programme/programme/programme.html")]
 struct ProgrammePage {
-    v: PageLayout,
+    layout: PageLayout,
     name: String,
     brand: String,
     meta: String,
@@ -240,7 +240,7 @@ pub(super) async fn show_programme(ctx: RequestContext, Path(id): Path<String>, 
         )
         .await?,
         task: plans.then(|| format!("/programmes/{id}/task")).filter(|href| ctx.is_link_target_active(href)),
-        v: loaded.page_layout(&ctx),
+        layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
 }

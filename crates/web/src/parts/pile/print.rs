@@ -85,7 +85,7 @@ pub fn layout_signature_rows(
 #[derive(Template)]
 #[template(path = "pile/sheet.html")]
 struct ScannableSheetPrintPage {
-    v: PageLayout,
+    layout: PageLayout,
     name: String,
     back: String,
     pages: Vec<String>,
@@ -158,7 +158,7 @@ pub async fn render_scannable_sheet(
     let font_warning = describe_missing_characters(ctx, text).await;
     let pages = pages.iter().map(drawn::Page::to_svg).collect();
     Page(ScannableSheetPrintPage {
-        v: PageLayout::new(ctx).with_print_style("sheet marked"),
+        layout: PageLayout::new(ctx).with_print_style("sheet marked"),
         name,
         back: head.back,
         query: asked.value("area").parse::<usize>().map(|area| format!("area={area}&")).unwrap_or_default(),

@@ -43,7 +43,7 @@ civic::refusals! {
 #[derive(Template)]
 #[template(path = "record/overlay/calendar.html")]
 struct CalendarFormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     years: Vec<(String, String)>,
     evidence_choices: Vec<(String, String)>,
@@ -52,7 +52,7 @@ struct CalendarFormPage {
 #[derive(Template)]
 #[template(path = "record/overlay/calendar_preview.html")]
 struct CalendarPreviewPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     summary: String,
@@ -229,7 +229,7 @@ fn format_dates_for_input(w: &Locale, days: &BTreeSet<Day>) -> String {
 fn build_form_page(ctx: &RequestContext, f: FormState) -> Page<CalendarFormPage> {
     let w = ctx.locale();
     Page(CalendarFormPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         years: list_editable_years(ctx.today).map(|year| (year.to_string(), year.to_string())).into(),
         evidence_choices: SOURCE_RELIABILITY_CHOICES
@@ -288,7 +288,7 @@ pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut f: FormState) 
     let title = BilingualText { zh: title_in(Lang::Zh), en: title_in(Lang::En) };
     if !f.has_value("step", "adopt") {
         let page = CalendarPreviewPage {
-            v: PageLayout::new(&ctx),
+            layout: PageLayout::new(&ctx),
             f,
             title: w.bilingual_label_text(&title).to_owned(),
             summary: format_calendar_summary(&w, &calendar),

@@ -111,7 +111,7 @@ impl FormSection {
 #[derive(Template)]
 #[template(path = "record/overlay/form.html")]
 struct FormPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     action: &'static str,
@@ -125,7 +125,7 @@ struct FormPage {
 #[derive(Template)]
 #[template(path = "record/overlay/preview.html")]
 struct PreviewPage {
-    v: PageLayout,
+    layout: PageLayout,
     f: FormState,
     title: String,
     action: &'static str,
@@ -161,7 +161,7 @@ async fn build_form_page(
             section.inputs.iter().all(|one| f.value(&one.name).is_empty() && f.error_for(&one.name).is_none());
     }
     Ok(Page(FormPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f,
         title,
         action: form.url_path(),
@@ -426,7 +426,7 @@ fn render_preview(
         .map(|old| w.join_list(&[&old.about_whole, &old.say]))
         .collect();
     let page = PreviewPage {
-        v: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx),
         f: f.clone(),
         title: w.bilingual_label_text(&pack.title).to_owned(),
         action: form.url_path(),
